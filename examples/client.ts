@@ -1,5 +1,5 @@
-// Call a replicated state from another program, which imports only the types of the state. Start
-// serve-shop.ts first, and pass the addresses that it prints as arguments.
+// Call a replicated state from a separate application, which only needs to import the state's
+// types. Start serve-shop.ts first, and pass the addresses it prints as arguments.
 
 import { connect } from "@quorate/client";
 import type { shop } from "./shop.ts";
@@ -7,7 +7,7 @@ import type { shop } from "./shop.ts";
 const client = connect<typeof shop>({ endpoints: process.argv.slice(2) });
 
 const hits = await client.call.counters.add({ name: "hits", by: 1 });
-// A stale read can go to any node. With `minIndex`, the result includes this client's own write.
+// Any node can serve a stale read. Setting `minIndex` ensures that we still see our own write.
 const seen = await client.read.counters.get("hits", {
   consistency: "stale",
   minIndex: client.lastIndex,

@@ -1,13 +1,14 @@
-// One of three nodes that run in containers. Its directory may be empty at every
-// start, because the other nodes send it their data.
+// One node of a three-node cluster that runs in containers. The data directory doesn't have to
+// survive restarts, because an empty node catches up from the other two.
 //
 // Environment variables:
-// - ID: the id of this node.
-// - MEMBERS: all nodes as JSON, {"id": "host:port", …}.
+// - ID: this node's ID.
+// - MEMBERS: a JSON object listing all nodes, {"id": "host:port", …}.
 // - DATA: the data directory.
-// - TLS: a directory of certificates. Required unless all addresses are loopback addresses.
-// - QUORATE_BOOTSTRAP_UNTIL: empty nodes bootstrap a cluster only in the 24 hours before this time.
-//   Required unless all addresses are loopback addresses.
+// - TLS: the directory that contains the certificates. Required unless all addresses are loopback
+//   addresses.
+// - QUORATE_BOOTSTRAP_UNTIL: empty nodes can only bootstrap a cluster during the 24 hours before
+//   this time. Required unless all addresses are loopback addresses.
 
 import { rmSync, writeFileSync } from "node:fs";
 import { msgpackCodec } from "@quorate/codec-msgpack";
@@ -17,9 +18,9 @@ import { start } from "quorate";
 import { counters } from "./shop.ts";
 
 const { ID: id = "", MEMBERS = "{}", DATA = "data", TLS } = process.env;
-const members = JSON.parse(MEMBERS) as Record<string, string>; // start checks them
+const members = JSON.parse(MEMBERS) as Record<string, string>; // validated by start()
 const tls = { ca: `${TLS}/ca.pem`, cert: `${TLS}/${id}.pem`, key: `${TLS}/${id}-key.pem` };
-// The DNS name of a new container may not resolve yet, so the node listens on all addresses.
+// Listen on all interfaces, because a new container's DNS name may not resolve yet.
 const listen = { host: "0.0.0.0", port: Number(members[id]?.split(":").at(-1)) };
 const remote = TLS === undefined ? {} : { tls, listen };
 
@@ -32,8 +33,8 @@ const place = {
 };
 const node = await start({ cluster: "app", state: { counters, locks: locks.state }, ...place });
 
-// The file `ready` lets the deploy stop the next node. Write it only when this node votes
-// again, or the cluster would lose its majority.
+// The `ready` file tells the rolling deployment that it can stop the next node. Don't write it
+// until this node is voting again, or the cluster would lose quorum.
 await node.ready();
 const starts = await node.call.counters.add({ name: "starts", by: 1 }, { timeoutMs: 60_000 });
 const stopping = new AbortController();

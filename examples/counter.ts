@@ -1,11 +1,11 @@
-// The state machine of simulate.ts: a number, and commands that add to it.
+// The state machine used by simulate.ts: a single number, with commands that add to it.
 
 import { buffer } from "node:stream/consumers";
 import type { CommittedCommand, StateMachine } from "@quorate/contracts";
 
 /**
- * A counter. It uses no clock, random numbers or IO, so the same commands in the same order always
- * give the same state.
+ * A deterministic counter. It doesn't use the clock, random numbers or I/O, so applying the same
+ * commands in the same order always produces the same state.
  */
 export class Counter implements StateMachine<"value", number, number> {
   #value = 0;
@@ -31,7 +31,7 @@ export class Counter implements StateMachine<"value", number, number> {
   }
 }
 
-/** Returns the command that adds `amount`. */
+/** Encodes a command that adds `amount` to the counter. */
 export function add(amount: number): Uint8Array {
   return encode(amount);
 }

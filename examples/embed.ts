@@ -1,5 +1,6 @@
-// Raft alone: three nodes in one process replicate a sum. In production, each machine starts one
-// node, with a durable storage and a transport over the network, as in key-value.ts.
+// Use the Raft library directly to replicate a sum across three nodes in one process. In
+// production, you'd run one node per host, with durable storage and a network transport, as in
+// key-value.ts.
 
 import { text } from "node:stream/consumers";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";

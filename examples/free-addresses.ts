@@ -1,9 +1,9 @@
-// Finds free ports on this machine, so that the examples run anywhere.
+// Finds free local ports so that the examples can run anywhere.
 
 import { once } from "node:events";
 import { createServer } from "node:net";
 
-/** Returns distinct addresses as `host:port`. */
+/** Returns `count` distinct, unused addresses in `host:port` form. */
 export async function freeAddresses(count: 3): Promise<[string, string, string]>;
 export async function freeAddresses(count: number): Promise<string[]> {
   const servers = Array.from({ length: count }, () => createServer().listen(0, "127.0.0.1"));

@@ -1,5 +1,5 @@
-// Elect one worker and take a lock, without Redis. Here three nodes run in one process and in
-// memory. See container.ts for files and TCP.
+// Elect a single worker and take a distributed lock, without needing Redis. This example runs three
+// in-memory nodes in one process. See container.ts for a version that uses files and TCP.
 
 import { connect } from "@quorate/client";
 import { locks } from "@quorate/locks";
@@ -15,8 +15,8 @@ const network = memoryNetwork();
 const startOne = async (id: string) => {
   const place = { id, members, storage: memoryLogStorage(), transport: network.transport(id) };
   const node = await start({ state: shop, ...place });
-  // Only one node at a time runs the body of this loop. A real worker would continue until
-  // `signal` aborts. Leaving the loop passes the leadership to another node.
+  // Only one node runs the loop body at a time. A real worker would keep going until `signal` is
+  // aborted. Breaking out of the loop lets another node take over.
   for await (const { token, signal } of locks(node).lead("nightly-report")) {
     if (signal.aborted) continue;
     console.log(`${id} reports under token ${token}`);

@@ -1,5 +1,5 @@
-// A map that three processes replicate, with files and TCP. Start this file three times, with the
-// argument a, b or c.
+// A map replicated across three processes, using files and TCP. Run this file three times, passing
+// a, b or c as the argument.
 
 import { defineState, table } from "@quorate/state";
 import { start } from "quorate";
@@ -12,7 +12,7 @@ const map = defineState({
   queries: { all: ({ values }) => Object.fromEntries(values.entries()) },
 });
 
-// Further arguments replace the addresses of the three nodes.
+// Any extra arguments override the three nodes' addresses.
 const [id = "a", ...addresses] = process.argv.slice(2);
 const [a = "127.0.0.1:7101", b = "127.0.0.1:7102", c = "127.0.0.1:7103"] = addresses;
 const node = await start({ state: { map }, id, members: { a, b, c }, data: `data/${id}` });

@@ -1,4 +1,4 @@
-// Hold a lock on one node. In a cluster, the same calls exclude all other nodes.
+// Take a lock on a single node. In a cluster, the same code locks out all the other nodes too.
 
 import { locks, start } from "quorate";
 

@@ -1,4 +1,4 @@
-// The smallest state of your own: counters on one node, which survive a restart.
+// A minimal custom state: counters on a single node that survive a restart.
 
 import { defineState, start, table } from "quorate";
 
@@ -15,6 +15,6 @@ const counters = defineState({
 });
 
 const node = await start({ state: { counters } });
-console.log(await node.call.counters.add({ name: "hits", by: 1 })); // 1, and 2 after a restart
+console.log(await node.call.counters.add({ name: "hits", by: 1 })); // 1, then 2 after a restart
 console.log(await node.read.counters.get("hits"));
 await node.close();

@@ -1,5 +1,6 @@
-// Replicate a state to three nodes, each with its own directory. Here all run in one process. In
-// production, each machine starts one node, and the variables `QUORATE_*` replace these options.
+// Replicate a state across three nodes, each with its own data directory. This example runs them
+// all in one process. In production, you'd run one node per host and set these options through the
+// `QUORATE_*` environment variables.
 
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -26,7 +27,7 @@ for (const [position, node] of nodes.entries()) {
   console.log(`node ${position + 1} made it ${hits}`);
 }
 
-// Stop the leader. The other nodes elect a new leader, and calls continue.
+// Stop the leader. The other two nodes elect a new one, and calls keep working.
 const leader = nodes.find((node) => node.raft.currentStatus().role === "leader");
 await leader?.close();
 const [survivor] = nodes.filter((node) => node !== leader);

@@ -1,12 +1,12 @@
-// Serve a replicated state to other programs: three nodes, each with a port for clients. Prints
-// the addresses for client.ts.
+// Serve a replicated state to other applications from three nodes, each with its own client port.
+// Prints the addresses to pass to client.ts.
 
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { serve } from "@quorate/server";
 import { start } from "quorate";
 import { shop } from "./shop.ts";
 
-// In memory for brevity: replicated-state.ts has files and TCP.
+// These nodes run in memory to keep the example short. See replicated-state.ts for files and TCP.
 const members = { a: "a", b: "b", c: "c" };
 const network = memoryNetwork();
 

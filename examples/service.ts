@@ -1,6 +1,6 @@
-// Operate a replicated state as a service: HTTP with your own routes, a port for clients, status,
-// members and backups. Here three nodes run in one process and in memory. See replicated-state.ts
-// for files and TCP.
+// Run a replicated state as a service, with your own HTTP routes, a client port, and endpoints for
+// status, membership and backups. This example runs three in-memory nodes in one process. See
+// replicated-state.ts for a version that uses files and TCP.
 
 import { connect } from "@quorate/client";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
@@ -18,7 +18,7 @@ const members = {
 };
 const network = memoryNetwork();
 
-// The routes of the shop are an ordinary Hono app.
+// The shop's routes are an ordinary Hono app.
 const { call } = callersOf(shop);
 const routes = new Hono().post("/v1/counters/:name/increments", async (c) => {
   const name = c.req.param("name");
@@ -34,7 +34,7 @@ const startOne = async ([id, { http }]: [string, { http: string }]) => {
 };
 const services = await Promise.all(Object.entries(members).map(startOne));
 
-// A request can go to any node, because followers redirect it to the leader.
+// You can send a request to any node, because followers redirect it to the leader.
 const post = async (path: string, body: object) => {
   const headers = { "content-type": "application/json" };
   const response = await fetch(`${members.a.http}${path}`, {

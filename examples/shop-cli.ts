@@ -1,5 +1,5 @@
-// The command line of the shop: start, status, doctor, members, backups and recovery, and one
-// command of its own. Try `node shop-cli.ts --help`.
+// A CLI for the shop, with the built-in start, status, doctor, membership, backup and recovery
+// commands plus one custom command. Try `node shop-cli.ts --help`.
 
 import { runCli } from "@quorate/cli";
 import { shop } from "./shop.ts";

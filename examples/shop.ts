@@ -1,4 +1,5 @@
-// A replicated state: a table, a command and a query. Everything else is the same for every state.
+// A replicated state with one table, one command and one query. This is the only
+// application-specific code you need.
 
 import { defineState, rejection, table } from "@quorate/state";
 

@@ -1,6 +1,6 @@
-// Test your state machine with the simulator. It runs whole clusters in virtual time, with lost
-// messages, crashes and broken disks. Each seed gives a different run, which that seed repeats
-// exactly.
+// Test your state machine with the simulator, which runs whole clusters in virtual time while
+// injecting message loss, crashes and disk failures. Each seed produces a different run, and
+// reusing a seed reproduces that run exactly.
 
 import { simulate } from "@quorate/simulator";
 import { add, Counter } from "./counter.ts";

@@ -1,9 +1,9 @@
-// A `DurableStateMachine` that keeps counters in a SQLite file. For your own data, change `SCHEMA`,
-// `runCommand` and `query`. state-on-disk.ts runs it.
+// A `DurableStateMachine` that stores counters in a SQLite file. To adapt it to your own data,
+// change `SCHEMA`, `runCommand` and `query`. See state-on-disk.ts for how to run it.
 //
-// All commands since the last `persist` share one open transaction. `persist` commits it together
-// with the position in the log. So after a crash, the file has exactly the state at that position,
-// and the node applies the later commands again.
+// All commands since the last `persist` run in a single open transaction, which `persist` commits
+// along with the log position. After a crash, the file therefore holds exactly the state at that
+// position, and the node replays the later commands from its log.
 
 import fs from "node:fs";
 import { dirname, join } from "node:path";
@@ -21,12 +21,16 @@ import {
 import { crc32, StoreFiles } from "@quorate/contracts/adapter-kit";
 
 /**
- * Creates the initial state, so it must never change. Change the schema later with a command.
- * Use no deferred constraints: they would fail in `persist`, long after their command.
+ * This defines the initial state, so it must never change. Use a command for later schema changes.
+ * Avoid deferred constraints, because they would fail in `persist`, long after the command that
+ * violated them.
  */
 const SCHEMA = "create table counters (name text primary key, value integer)";
 
-/** A command is the name of a counter. An exception stops the node, so return expected errors. */
+/**
+ * Increments the counter that the command names. Throwing stops the node, so return expected errors
+ * as results instead.
+ */
 function runCommand(database: DatabaseSync, command: Uint8Array): number {
   const name = new TextDecoder().decode(command);
   const increment = database.prepare(
@@ -47,8 +51,8 @@ export class SqliteMachine implements DurableStateMachine<string, number, number
     return commands.map(({ data }) => {
       database.exec("savepoint command");
       const result = runCommand(database, data);
-      // This throws if the command has ended the transaction, as `on conflict rollback` does. The
-      // node would otherwise continue without the earlier commands.
+      // This throws if the command ended the transaction, for example with `on conflict rollback`.
+      // Otherwise the node would carry on after silently losing the earlier commands.
       database.exec("release command");
       return result;
     });
@@ -68,10 +72,13 @@ export class SqliteMachine implements DurableStateMachine<string, number, number
   }
 }
 
-/** Presents the committed database as a snapshot, and receives the database of a leader. */
+/**
+ * A snapshot store that exposes the committed database as a snapshot, and receives copies of the
+ * leader's database.
+ */
 class DatabaseStore implements SnapshotStore {
   readonly #liveFile: string;
-  /** A complete database of the leader that is not installed yet. */
+  /** Holds a database that has been fully received from the leader but not yet installed. */
   readonly #receivedFile: string;
   readonly #temporaryDirectory: string;
   readonly #files = new StoreFiles(fs.statSync);
@@ -116,7 +123,7 @@ class DatabaseStore implements SnapshotStore {
 
   switchToLatest(): void {
     if (this.#latest?.file !== this.#receivedFile) return;
-    // A write-ahead log that stayed behind would corrupt the new file.
+    // Turn off WAL mode first, because a leftover write-ahead log would corrupt the new file.
     this.database.exec("rollback; pragma journal_mode = delete");
     this.#closeDatabase();
     renameDurably(this.#receivedFile, this.#liveFile);
@@ -124,11 +131,14 @@ class DatabaseStore implements SnapshotStore {
     this.#open();
   }
 
-  /** Reads a copy, because commands continue during a transfer. Copying blocks the node. */
+  /**
+   * Serves the snapshot from a copy, because commands keep being applied during the transfer. The
+   * node is blocked while the copy is made.
+   */
   async openLatest(): Promise<SnapshotReader | undefined> {
     if (this.#latest === undefined) return undefined;
     const copy = join(this.#temporaryDirectory, crypto.randomUUID());
-    // A second connection sees only the committed state.
+    // Use a second connection, which only sees committed data.
     withDatabase(this.#latest.file, (committed) => committed.prepare("vacuum into ?").run(copy));
     const snapshot = { ...this.#latest.snapshot, sizeBytes: fs.statSync(copy).size };
     const handle = await fs.promises.open(copy);
@@ -183,7 +193,8 @@ class DatabaseStore implements SnapshotStore {
 
   #keepReceived(draft: string, snapshot: StoredSnapshot): StoredSnapshot {
     this.#checkNewer(snapshot);
-    // After a recovery, the position has another cluster id than the file.
+    // Overwrite the stored position, because after a recovery its cluster ID differs from the one
+    // in the received file.
     withDatabase(draft, (received) =>
       received.prepare("replace into raft values (1, ?)").run(JSON.stringify(snapshot)),
     );
@@ -203,7 +214,7 @@ class DatabaseStore implements SnapshotStore {
     this.#files.add(this.#liveFile);
   }
 
-  /** Discards the open transaction. */
+  /** Closes the database, rolling back the open transaction. */
   #closeDatabase(): void {
     this.#files.forget(this.#liveFile);
     this.#database?.close();

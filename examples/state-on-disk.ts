@@ -1,5 +1,6 @@
-// Three nodes keep their state in SQLite files, with the machine of sqlite-machine.ts. The third
-// node loses its disk and receives the leader's database. Then all nodes restart.
+// Three nodes store their state in SQLite files, using the state machine from sqlite-machine.ts.
+// The third node loses its disk and recovers by receiving the leader's database, and then all three
+// nodes restart.
 
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -19,7 +20,7 @@ async function startNode(id: string) {
     members,
     storage: fileLogStorage({ directory: join(data, id, "log") }),
     stateMachine: new SqliteMachine(join(data, id, "state")),
-    snapshots: { retainEntries: 0 }, // so that a node without data needs the database
+    snapshots: { retainEntries: 0 }, // forces an empty node to fetch a snapshot
     transport: network.transport(id),
   });
   await node.ready();

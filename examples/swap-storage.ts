@@ -1,5 +1,5 @@
-// Change the storage: the same program keeps its log in files, and then in SQLite. Only the line
-// that creates the stores differs.
+// Swap the storage adapter: the same application stores its log first in files and then in SQLite.
+// Only the line that creates the stores changes.
 
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -11,7 +11,7 @@ import { shop } from "./shop.ts";
 
 for (const [name, storesIn] of Object.entries({ files, SQLite: sqlite })) {
   const directory = await mkdtemp(join(tmpdir(), "swap-storage-"));
-  /** Starts the only member of the cluster, adds one, and stops it again. */
+  /** Starts a single-node cluster, increments the counter and shuts down again. */
   const addOne = async () => {
     const node = await start({ state: shop, storage: storesIn(directory) });
     await node.ready();

@@ -1,5 +1,5 @@
-// Change the transport: the same cluster runs in memory, over TCP, and over NATS. Only the line
-// that creates the transport differs.
+// Swap the transport: the same cluster runs in memory, over TCP and over NATS. Only the line that
+// creates the transport changes.
 
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
@@ -19,7 +19,7 @@ const transports = {
 };
 
 for (const [name, transportOf] of Object.entries(transports)) {
-  const [a, b, c] = await freeAddresses(3); // only TCP uses them
+  const [a, b, c] = await freeAddresses(3); // only used by TCP
   const cluster = { members: { a, b, c }, state: shop };
   const startOne = (id: string) =>
     start({ ...cluster, id, storage: memoryLogStorage(), transport: transportOf(id) });

@@ -1,4 +1,4 @@
-// Runs this package's tests with the settings that all packages share.
+// Runs this package's tests with the shared Vitest configuration.
 import { packageTests } from "@quorate/repo/vitest-config";
 import { chromiumSetup, natsServerSetup } from "@quorate/testkit/setups";
 

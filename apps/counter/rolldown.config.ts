@@ -1,5 +1,5 @@
-// Replaces dist/bin.js by a bundle. A node starts much faster from a few files than from hundreds
-// of modules.
+// Replaces dist/bin.js with a bundle, because a node starts much faster from a few files than from
+// hundreds of modules.
 
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { findPackageJSON } from "node:module";
@@ -7,7 +7,10 @@ import { isAbsolute } from "node:path";
 import { fileURLToPath } from "node:url";
 import { defineConfig, type Plugin, type RolldownOptions } from "rolldown";
 
-/** The licences of the bundled libraries require their texts beside the copies. */
+/**
+ * Collects the bundled libraries' licence texts, which their licences require us to distribute with
+ * the code.
+ */
 const licences = (fileName: string): Plugin => ({
   name: "licences",
   generateBundle() {
@@ -23,10 +26,16 @@ const licences = (fileName: string): Plugin => ({
   },
 });
 
-/** These modules may use `import.meta`: the files that they need are also beside the bundle. */
+/**
+ * Modules that are allowed to use `import.meta`, because the files they look up are in the same
+ * place relative to the bundle.
+ */
 const relocatable = /(counter.src.(bin|definition)\.ts|storage-sqlite.dist.worker-link\.js)$/;
 
-/** The service runs Raft in its main thread, and passes its own version. */
+/**
+ * Modules whose `import.meta` code never runs here, because the service runs Raft on the main
+ * thread and supplies its own version.
+ */
 const unused = /(node.dist.worker.(thread|options)|quorate.dist.label)\.js$/;
 
 const files: Plugin = {
@@ -34,7 +43,8 @@ const files: Plugin = {
   transform(code, id) {
     if (!code.includes("import.meta") || /node_modules|rolldown/.test(id)) return;
     if (relocatable.test(id) || unused.test(id)) return;
-    // An adapter passes `import.meta` to `portable` only for that worker.
+    // Adapters only pass `import.meta` to `portable` for the Raft worker thread, which this service
+    // doesn't use.
     if (!code.replaceAll("meta: import.meta,", "").includes("import.meta")) return;
     this.error(
       `${id} uses import.meta: add the files that it needs to the bundle, ` +
@@ -44,9 +54,9 @@ const files: Plugin = {
 };
 
 /**
- * Fails the build if the bundle copies a package of this workspace that package.json does not pin.
- * Changesets releases a package when a dependency leaves its range. So without the exact range, a
- * repair of the copied package would never reach the command.
+ * Fails the build if the bundle includes a workspace package that isn't pinned in package.json.
+ * Changesets only re-releases a package when a dependency moves outside its declared range, so
+ * without an exact pin, a fix to the bundled package would never reach the CLI.
  */
 const pinnedCopies: Plugin = {
   name: "pinned-copies",
@@ -81,10 +91,11 @@ const chunkName = "bin-[name].cjs";
 const bundles: readonly RolldownOptions[] = [
   {
     input: { main: "src/main.ts" },
-    // This library is large, and only `quorate tls` loads it.
+    // Keep node-forge out of the bundle, because it's large and only `quorate tls` needs it.
     external: ["node-forge"],
     plugins: [cleanUp],
-    // Node loads CommonJS faster, and initializes only the used parts of its built-in modules.
+    // Emit CommonJS, because Node.js loads it faster and only initializes the parts of built-in
+    // modules that are actually used.
     output: {
       dir: "dist",
       format: "cjs",

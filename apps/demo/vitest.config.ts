@@ -1,4 +1,4 @@
-// Runs this package's tests with the settings that all packages share.
+// Runs this package's tests with the workspace's shared settings.
 import { packageTests } from "@quorate/repo/vitest-config";
 import { chromiumSetup, natsServerSetup } from "@quorate/testkit/setups";
 

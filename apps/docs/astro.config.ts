@@ -1,14 +1,15 @@
-// Builds the site: a folder of static files that loads nothing from other hosts.
+// Astro config for the docs site. The output is a directory of static files that doesn't load
+// anything from third-party hosts.
 import starlight from "@astrojs/starlight";
 import { defineConfig, passthroughImageService } from "astro/config";
 import { guidesSidebar, packagesSidebar, projectSidebar } from "./src/documents/sidebar.ts";
 import { learnSidebar } from "./src/learn/sidebar.ts";
 import { referenceSidebar } from "./src/reference/sidebar.ts";
 
-/** The public address of the site, with its base path, such as https://example.org/quorate. */
+/** The site's public URL, including its base path, such as https://example.org/quorate. */
 const home = URL.parse(process.env["SITE_URL"] ?? "");
 
-/** With "quorate-source", the packages of the workspace are read from their sources. */
+/** The "quorate-source" condition resolves workspace packages to their TypeScript sources. */
 const conditions = ["quorate-source", "module", "development|production"];
 const onServer = { resolve: { conditions: [...conditions, "node"], noExternal: [/^@quorate\//] } };
 
@@ -18,7 +19,7 @@ export default defineConfig({
   server: { port: 7420 },
   image: { service: passthroughImageService() },
   devToolbar: { enabled: false },
-  // Starlight would add a script to every page that loads each link under the pointer.
+  // By default, Starlight adds a script to every page that prefetches links on hover.
   prefetch: false,
   integrations: [
     starlight({
@@ -37,7 +38,7 @@ export default defineConfig({
         defaultProps: { frame: "none" },
         styleOverrides: { borderRadius: "0.4rem", codeFontSize: "0.8125rem" },
       },
-      // Otherwise a search for the flag `--data` would find every page with the word "data".
+      // Index hyphens so that searching for `--data` doesn't match every page that mentions "data".
       pagefind: { index: { includeCharacters: "-" } },
       routeMiddleware: "./src/site/route-data.ts",
       sidebar: [

@@ -1,4 +1,4 @@
-// Runs this package's tests with the settings that all packages share.
+// Runs this package's tests using the shared Vitest config.
 import { loadedByVite, packageTests } from "@quorate/repo/vitest-config";
 import { chromiumSetup } from "@quorate/testkit/setups";
 

@@ -1,15 +1,16 @@
-// The browser's part of flags.ts. It imports only the types of the state, so the bundle contains
-// no code of the server.
+// The browser side of flags.ts. It only imports the state's types, so no server code ends up in the
+// bundle.
 
 import { connect } from "quorate/client";
 import type { state } from "./flags.ts";
 
-/** An element, such as `document.body`. */
+/** A DOM element, such as `document.body`. */
 type Element = { readonly dataset: Record<string, string | undefined> };
 
 /**
- * Keeps the attributes `data-flags` and `data-current` of an element up to date. Styles can then
- * select `[data-flags~="new-checkout"]`. During an outage, the last flags stay.
+ * Keeps an element's `data-flags` and `data-current` attributes up to date, so that CSS can use
+ * selectors like `[data-flags~="new-checkout"]`. During an outage, the element keeps the last known
+ * flags.
  */
 export async function followFlags({ dataset }: Element, endpoints: string[]): Promise<void> {
   const client = connect<typeof state>({ endpoints });

@@ -1,5 +1,6 @@
-// Feature flags that every page follows. This is the server; flags-page.ts runs in the browser.
-// Pages may watch the enabled flags and nothing else. Your own code sets them with `node.call`.
+// Feature flags that update live in every browser. This is the server side; flags-page.ts runs in
+// the browser. Browsers are only allowed to watch the enabled flags, and your own code sets them
+// with `node.call`.
 
 import { connect, defineState, start, type StateNode, table } from "quorate";
 import { serve } from "quorate/server";
@@ -18,11 +19,11 @@ const flags = defineState({
 
 export const state = { flags };
 
-/** `pageHost` is the host name from which the browser loads the page. */
+/** `pageHost` is the host name that the browser loads your page from. */
 export function serveFlags(node: StateNode<typeof state>, port: number, pageHost: string) {
   return serve(node, {
     http: { host: "127.0.0.1", port, hosts: [pageHost] },
-    // Visitors have no token, so this function is the only protection.
+    // Visitors don't have a token, so the `allow` function is the only access control.
     access: "open",
     authorize: { allow: ({ type, path }) => type === "query" && path === "flags.enabled" },
   });

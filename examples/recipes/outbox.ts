@@ -1,11 +1,12 @@
-// Send each e-mail at least once, under one key. A command cannot do IO, so it stores the e-mail
-// with its other writes. One node sends it, and deletes it afterwards.
+// A transactional outbox that sends each email at least once, always with the same idempotency key.
+// Commands can't do I/O, so the email is stored atomically with the command's other writes. One
+// node then sends it and deletes it from the outbox.
 
 import { setTimeout as pause } from "node:timers/promises";
 import { defineState, locks, rejection, start, type StateNode, table } from "quorate";
 
 export type Mail = { readonly to: string; readonly subject: string };
-/** Pass `key` as the provider's idempotency key: the provider then drops a duplicate. */
+/** Pass `key` to your email provider as the idempotency key, so that it can drop duplicates. */
 export type Send = (mail: Mail, options: { key: string; signal: AbortSignal }) => Promise<void>;
 
 const accounts = defineState({
@@ -14,7 +15,7 @@ const accounts = defineState({
     signUp({ users, outbox }, email: string) {
       if (users.has(email)) return rejection("USER_EXISTS");
       users.set(email, true);
-      // Only one run of a command takes effect, so the e-mail has only one key.
+      // A random key is safe here, because only one execution of a command ever takes effect.
       outbox.set(crypto.randomUUID(), { to: email, subject: "Welcome" });
       return email;
     },
@@ -28,9 +29,9 @@ const accounts = defineState({
 export const state = { accounts, locks: locks.state };
 type Node = StateNode<typeof state>;
 
-/** Sends e-mails while this node has the lock, until it stops. Every node runs it. */
+/** Sends emails whenever this node holds the lock, until the node stops. Run this on every node. */
 export async function runOutbox(node: Node, send: Send): Promise<void> {
-  // The lock avoids most duplicates. The key makes the remaining ones harmless.
+  // The lock prevents most duplicates, and the idempotency key makes the rest harmless.
   for await (const { signal } of locks(node).lead("outbox", { ttlMs: 3000 })) {
     while (!signal.aborted) {
       await sendAll(node, send, signal).catch((error: unknown) => {
@@ -47,13 +48,13 @@ async function sendAll(node: Node, send: Send, lock: AbortSignal): Promise<void>
     const page = await node.read.accounts.unsent({ after }, { signal: lock });
     for (const [key, mail] of page.entries) {
       try {
-        // Without a time limit, one request that hangs would stop all e-mails.
+        // Use a timeout so that one hung request can't block all the other emails.
         await send(mail, { key, signal: AbortSignal.any([lock, AbortSignal.timeout(30_000)]) });
-        // After a crash at this line, another node sends the e-mail again, under the same key.
+        // If we crash here, another node will send the email again with the same key.
         await node.call.accounts.sent(key, { signal: lock });
       } catch (error) {
         if (lock.aborted) return;
-        // An e-mail that fails must not hold back the others. It stays for the next round.
+        // Don't let one failed email hold up the others. It stays in the outbox for the next pass.
         console.error(`The e-mail ${key} stays in the outbox:`, error);
       }
     }

@@ -1,5 +1,5 @@
-// Allow each user a number of requests in a window, over all nodes together. The counter of a user
-// expires with its window, so nothing has to clean up.
+// A cluster-wide rate limiter that allows each user a fixed number of requests per time window.
+// Each counter expires at the end of its window, so there's no need for a cleanup job.
 
 import { defineState, start, table } from "quorate";
 
@@ -8,20 +8,24 @@ type Request = { readonly key: string; readonly limit: number; readonly windowMs
 export const rateLimit = defineState({
   tables: { counters: table<number>("rateCounters") },
   commands: {
-    /** Counts a request if it is allowed. `resetMs` is the time until its window ends. */
+    /**
+     * Counts a request if it's within the limit. `resetMs` is the time left in the current window.
+     */
     take({ counters }, { key, limit, windowMs }: Request) {
-      // An expired counter is visible until the leader has deleted it.
+      // Check the TTL, because an expired counter remains visible until the leader deletes it.
       const remainingMs = counters.remainingMs(key) ?? 0;
       const used = remainingMs > 0 ? (counters.get(key) ?? 0) : 0;
       const resetMs = remainingMs > 0 ? remainingMs : windowMs;
       if (used >= limit) return { isAllowed: false, resetMs };
-      // With `windowMs` here, each request would extend the window.
+      // Keep the remaining TTL. Using `windowMs` here would extend the window on every request.
       counters.set(key, used + 1, { ttlMs: resetMs });
       return { isAllowed: true, resetMs };
     },
   },
   queries: {
-    /** Undefined for a key without a counter. */
+    /**
+     * Returns the number of requests counted for a key, or undefined if it doesn't have a counter.
+     */
     used: ({ counters }, key: string) => counters.get(key),
   },
 });

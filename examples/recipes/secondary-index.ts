@@ -1,5 +1,6 @@
-// Find users by their e-mail address, and list them by team. An index is a second table. One
-// command writes the record and its indexes, so they cannot differ, even after a failover.
+// Look up users by email address and list them by team. Each index is just another table. A single
+// command updates both the record and its indexes, so they always stay consistent, even across a
+// failover.
 
 import {
   defineState,
@@ -14,13 +15,13 @@ type User = { readonly id: string; readonly email: string; readonly team: string
 
 const tables = {
   users: table<User>("users"),
-  /** A unique index: the key is the address, and the value is the id of the user. */
+  /** A unique index from email address to user ID. */
   byEmail: table<string>("users-by-email"),
-  /** An index with many users for one team: the key is `TEAM/ID`. */
+  /** A non-unique index. A team can have many users, so the key is `TEAM/ID`. */
   byTeam: table<string>("users-by-team"),
 };
 
-/** Without the encoding, the prefix of the team `a` would also match the team `a/b`. */
+/** Escapes the team name. Otherwise the prefix for team `a` would also match team `a/b`. */
 const teamPrefix = (team: string) => `${encodeURIComponent(team)}/`;
 
 function remove({ users, byEmail, byTeam }: WritableTables<typeof tables>, id: string): void {
@@ -35,7 +36,7 @@ export const directory = defineState({
   tables,
   commands: {
     save(all, user: User) {
-      // The old record has keys in the indexes. A rejection undoes this removal too.
+      // Remove the old record's index entries first. If we reject below, this is rolled back too.
       remove(all, user.id);
       if (all.byEmail.has(user.email)) return rejection("EMAIL_TAKEN", { email: user.email });
       all.users.set(user.id, user);

@@ -1,13 +1,14 @@
-// Cancel an order that is not paid in time. The timer is a record, so it survives restarts and
-// failovers. One command deletes it and cancels the order, so it fires once, without a lock.
+// Cancel orders that aren't paid in time. Timers are stored in a table, so they survive restarts
+// and failovers. A single command both deletes the timer and cancels the order, so each timer fires
+// exactly once without needing a lock.
 
 import { setTimeout as pause } from "node:timers/promises";
 import { defineState, type ReadableTable, rejection, start, type StateNode, table } from "quorate";
 
-/** Keys are sorted as strings. With equal lengths, the earliest time comes first. */
+/** Keys sort as strings, so pad timestamps to a fixed width to keep them in chronological order. */
 const sortable = (timeMs: number) => String(Math.ceil(timeMs)).padStart(16, "0");
 
-/** Returns at most 100 timers, so that a backlog does not block other calls. */
+/** Returns up to 100 due timers. The limit stops a large backlog from blocking other calls. */
 function dueTimers(timers: ReadableTable<string>, nowMs: number) {
   return timers.page({ limit: 100 }).entries.filter(([key]) => key < sortable(nowMs + 1));
 }
@@ -15,7 +16,7 @@ function dueTimers(timers: ReadableTable<string>, nowMs: number) {
 export const shop = defineState({
   tables: {
     orders: table<"open" | "paid" | "cancelled">("orders"),
-    /** The key is `TIME/ORDER`, and the value is the id of the order. */
+    /** Maps `TIME/ORDER` to the order ID. */
     timers: table<string>("timers"),
   },
   commands: {
@@ -30,7 +31,7 @@ export const shop = defineState({
       orders.set(id, "paid");
       return id;
     },
-    /** Runs on the leader, so only the leader's clock decides that a timer is due. */
+    /** Commands run on the leader, so only the leader's clock determines when a timer is due. */
     fire({ orders, timers }, _input: undefined, { now }) {
       const due = dueTimers(timers, now);
       for (const [key, id] of due) {
@@ -46,11 +47,12 @@ export const shop = defineState({
   },
 });
 
-/** Fires due timers until the node stops. Every node runs it. */
+/** Fires timers as they become due, until the node stops. Run this on every node. */
 export async function runTimers(node: StateNode<{ shop: typeof shop }>): Promise<void> {
   while (!node.signal.aborted) {
     try {
-      // A stale read is local: while no timer is due, nothing is sent or written.
+      // Poll with a stale read, which is served locally, to avoid network traffic and writes while
+      // no timers are due.
       const isDue = await node.read.shop.isDue({ consistency: "stale" });
       const fired = isDue ? await node.call.shop.fire(undefined) : 0;
       if (fired > 0) continue;

@@ -1,20 +1,24 @@
-// A queue in a SQLite table. A task is added in the caller's transaction, and runs at least once
-// on any node. A worker holds its task by a lease, so the task survives a crash of that worker.
+// A work queue stored in a SQLite table. Tasks are added as part of your own transaction, and run
+// at least once on any node. Workers hold a lease on each task, so if a worker crashes, another one
+// picks the task up when the lease expires.
 
 import { setTimeout } from "node:timers/promises";
 import { type Database, openDatabase, sql, type SqlFragment } from "@quorate/sqlite";
 
 export type Task = { readonly id: number; readonly payload: string; readonly attempts: number };
-/** It can run twice for one task, so use `task.id` as an idempotency key. */
+/**
+ * A task handler. It may run more than once for the same task, so use `task.id` as an idempotency
+ * key.
+ */
 export type Handle = (task: Task, signal: AbortSignal) => Promise<void>;
 
 const LEASE_SECONDS = 30;
 const MAX_ATTEMPTS = 5;
 const POLL_MS = 200;
-/** In a write, this is the time on the leader's clock. */
+/** The current time. In a write, this comes from the leader's clock. */
 const now = sql`unixepoch('subsec')`;
 
-/** Without `autoincrement`, a new task could get the id of a finished task. */
+/** `autoincrement` stops a new task from reusing the ID of a finished one. */
 const createTasks = `
   create table tasks (
     id integer primary key autoincrement,
@@ -25,12 +29,14 @@ const createTasks = `
   ) strict;
   create index tasks_by_due_at on tasks (due_at);`;
 
-/** Returns the statement that adds a task. Run it in your transaction or batch. */
+/** Returns a statement that enqueues a task, for you to run in your own transaction or batch. */
 export function enqueue(payload: string): SqlFragment {
   return sql`insert into tasks (payload, due_at) values (${payload}, ${now})`;
 }
 
-/** Runs one task at a time, until the database closes. Every node runs one or more workers. */
+/**
+ * Runs tasks one at a time until the database is closed. Start one or more workers on each node.
+ */
 export async function runWorker(
   db: Database,
   handle: Handle,
@@ -52,10 +58,11 @@ export async function runWorker(
 
 async function claim(db: Database): Promise<Task | undefined> {
   const next = sql`select id from tasks where due_at <= ${now} order by due_at, id limit 1`;
-  // A stale read is local: while no task is due, nothing is sent or written.
+  // Poll with a stale read, which is served locally, to avoid network traffic and writes while no
+  // tasks are due.
   const due = await db.stale.sql`${next}`;
   if (due.length === 0) return undefined;
-  // The attempt counts from its start, so a task that crashes its workers runs out of attempts too.
+  // Count the attempt up front, so that a task that crashes its worker still runs out of attempts.
   const [task] = await db.sql<Task>`
     update tasks
     set attempts = attempts + 1,
@@ -69,7 +76,7 @@ async function run(db: Database, task: Task, handle: Handle): Promise<void> {
   try {
     await handle(task, AbortSignal.any([db.signal, AbortSignal.timeout(LEASE_SECONDS * 1000)]));
   } catch (error) {
-    // If `attempts` has changed, another worker has the task, and its lease must stay as it is.
+    // If `attempts` has changed, another worker has claimed the task, so leave its lease alone.
     await db.sql`
       update tasks
       set error = ${String(error)},

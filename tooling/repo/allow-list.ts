@@ -1,5 +1,5 @@
-// The exceptions to the house rules. Each names the rule, the file, and the reason why the rule is
-// wrong there; an entry that is no longer needed makes the test fail.
+// Exceptions to the repository's lint rules. Each entry names a rule and a file, and explains why
+// the rule doesn't apply. The lint test fails if an entry is no longer needed.
 import type { Allowance } from "./src/tidy/check.ts";
 
 export const allowList: readonly Allowance[] = [

@@ -1,5 +1,5 @@
-// Fails with a clear message if scripts would run on an old Node of the host, because the
-// workspace's own Node was not installed. It is plain JavaScript, so that an old Node can run it.
+// Fails with a clear message if the workspace's own Node.js wasn't installed and the host's version
+// is too old. This file is plain JavaScript so that old versions can still run it.
 import { readFileSync } from "node:fs";
 
 const { engines } = JSON.parse(

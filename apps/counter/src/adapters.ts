@@ -1,7 +1,8 @@
-// The storages, transports and codecs of this service. To offer another adapter, add a row.
+// The storage, transport and codec adapters that this service supports. To support another one, add
+// an entry here.
 //
-// A section of the configuration, such as "storage": { "type": "sqlite" }, selects a row. Its other
-// keys arrive as `options`, and the adapter checks them.
+// A config section such as `"storage": { "type": "sqlite" }` selects an entry by its type. The
+// section's other keys are passed as `options`, which the adapter validates.
 
 import type { Adapters } from "@quorate/cli";
 import { jsonCodec } from "@quorate/codec-json";
@@ -10,7 +11,7 @@ import { files } from "@quorate/storage-file";
 import { sqlite } from "@quorate/storage-sqlite";
 import { tcpTransport } from "@quorate/transport-tcp";
 
-/** The adapters that the configuration of `quorate-counter` can select. */
+/** The adapters that can be selected in the `quorate-counter` configuration. */
 export const adapters: Adapters = {
   storages: {
     file: ({ directory, options, onEvent }) => files(directory, { ...options, onEvent }),
@@ -24,7 +25,8 @@ export const adapters: Adapters = {
     nats: {
       usesBroker: true,
       async create({ options, codec }) {
-        // Loaded only here, because the NATS client would delay the start of every command.
+        // Import the NATS client lazily, because loading it up front would slow down every
+        // command's startup.
         const { nats } = await import("@quorate/transport-nats");
         return nats({ servers: [], ...options, codec });
       },

@@ -1,19 +1,21 @@
-// What every node of this service runs: its state and its HTTP routes.
+// Defines the state and HTTP routes that every node in this service runs.
 
 import { createRequire } from "node:module";
 import type { ServiceDefinition } from "@quorate/cli/service";
 import type { RejectionsOf } from "@quorate/state";
 import { describeRejection, type ServiceState, serviceState } from "./state/service-state.ts";
 
-// Read at run time, because a copy in the source would be outdated after the next release.
+// Read the version from package.json at run time, because a hard-coded copy would go stale with the
+// next release.
 const manifest: { readonly version: string } = createRequire(import.meta.url)("../package.json");
 
 export const definition: ServiceDefinition<ServiceState> = {
   state: serviceState,
   version: manifest.version,
-  // Only a node needs the routes. The other commands start faster without them.
+  // Load the routes lazily, since only a running node needs them and other commands start faster
+  // without them.
   routes: async () => (await import("./routes/service-routes.ts")).serviceRoutes,
-  // The code and the facts come from a rejection of this state.
+  // The cast is safe because the code and details always come from one of this state's rejections.
   describeRejection: (code, details) =>
     describeRejection({ code, details } as RejectionsOf<ServiceState>),
 };

@@ -1,4 +1,4 @@
-// The public interface of @quorate/counter.
+// The public API of @quorate/counter.
 
 export { counters } from "./state/counters.ts";
 export { registers } from "./state/registers.ts";

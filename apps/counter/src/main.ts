@@ -1,5 +1,4 @@
-// The command `quorate-counter`: the command line of @quorate/cli, with commands for counters and
-// registers.
+// The `quorate-counter` CLI, which extends @quorate/cli with commands for counters and registers.
 
 import { type CliOptions, runCli } from "@quorate/cli";
 import { adapters } from "./adapters.ts";
@@ -10,7 +9,7 @@ import type { ServiceState } from "./state/service-state.ts";
 
 export { adapters };
 
-/** The options of `runCli` that make it this program. */
+/** The `runCli` options that define `quorate-counter`. */
 export const program: CliOptions<ServiceState> = {
   ...definition,
   name: "quorate-counter",
@@ -22,7 +21,7 @@ export const program: CliOptions<ServiceState> = {
   },
 };
 
-/** Runs the command of this process, and ends the process. `bin.ts` calls it. */
+/** Runs the command given on the command line, then exits the process. Called by `bin.ts`. */
 export function main(descriptors: readonly number[]): Promise<never> {
   return runCli({ ...program, descriptors });
 }

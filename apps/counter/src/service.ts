@@ -1,16 +1,18 @@
-// Starts a node of this service inside another program, without a configuration file.
+// Embeds a counter service node in another application, without needing a config file.
 
 import * as embedded from "@quorate/cli/service";
 import { definition } from "./definition.ts";
 import type { ServiceState } from "./state/service-state.ts";
 
-/** The options of `startNode` and of `serve`, except those that `definition` sets. */
+/**
+ * The combined options for `startNode` and `serve`, excluding those that `definition` already sets.
+ */
 export type ServiceOptions = embedded.ServiceOptions<ServiceState>;
 
-/** A running node of the service. */
+/** A running counter service node. */
 export type RunningService = embedded.RunningService<ServiceState>;
 
-/** Starts a node of the service. Rejects with the errors of `startNode` and `serve`. */
+/** Starts a counter service node. Rejects with the same errors as `startNode` and `serve`. */
 export function startService(options: ServiceOptions): Promise<RunningService> {
   return embedded.startService(definition, options);
 }

@@ -1,5 +1,5 @@
-// The faults and repairs that a user can trigger at this moment. The page shows them as buttons,
-// and the terminal has keys for some of them.
+// Lists the faults and repairs that the user can currently trigger. The dashboard shows them as
+// buttons, and some also have keyboard shortcuts in the terminal.
 
 import type { Action } from "@quorate/dashboard/internal";
 import { type Direction, faultOf, linkSettings, type LinkSettings } from "./network.ts";
@@ -15,13 +15,13 @@ export const keysHelp: string = [
   "q quit",
 ].join("  ");
 
-/** An action that has no id yet. */
+/** An action that hasn't been assigned an ID yet. */
 type Offer = Omit<Action, "id"> & {
-  /** Resolves when the action has taken effect. It does not wait for the cluster to react. */
+  /** Resolves once the action has taken effect, without waiting for the cluster to react. */
   readonly run: () => Promise<void> | void;
 };
 
-/** Returns the actions that are possible now. There are none once the run is ending. */
+/** Returns the actions that are currently available, or an empty list once the run is ending. */
 export function actionsOf(session: Session): readonly (Action & Offer)[] {
   if (session.ending.signal.aborted) return [];
   const { ids } = session.cluster;
@@ -35,7 +35,7 @@ export function actionsOf(session: Session): readonly (Action & Offer)[] {
   ];
   return offers.map((offer) => {
     const id = `${offer.label} ${offer.target ?? ""}`.trim();
-    // If several actions have the same key, only the first action keeps it.
+    // If several actions share a keyboard shortcut, only the first one gets it.
     const ownsKey = offers.find(({ key }) => key === offer.key) === offer;
     return { ...offer, id, key: ownsKey ? offer.key : undefined };
   });
@@ -44,7 +44,7 @@ export function actionsOf(session: Session): readonly (Action & Offer)[] {
 function nodeRepairs(session: Session, id: string): readonly Offer[] {
   const condition = session.conditionOf(id);
   if (condition === "down") {
-    // A restart also waits until the node has caught up, so it continues in the background.
+    // Run the restart in the background, because it also waits for the node to catch up.
     const run = (): void => {
       session.restart(id).catch((error: unknown) => session.log.write(String(error)));
     };
@@ -59,7 +59,7 @@ function nodeRepairs(session: Session, id: string): readonly Offer[] {
 function nodeFaults(session: Session, target: string): readonly Offer[] {
   const condition = session.conditionOf(target);
   if (condition === "down") return [];
-  // The keys always act on the leader.
+  // Keyboard shortcuts always target the leader.
   const isLeader = leaderOf(session.recorder.statuses)?.id === target;
   const keys = isLeader ? { kill: "k", pause: "s", cutOff: "p" } : {};
   const offers: Offer[] = [
@@ -74,7 +74,7 @@ function nodeFaults(session: Session, target: string): readonly Offer[] {
   return offers;
 }
 
-/** Returns the changes of the link between two nodes, except for those that are in force. */
+/** Returns the actions for the link between two nodes, omitting any that are already in effect. */
 function linkChanges(session: Session, { from, to }: Direction): readonly Offer[] {
   const target = `${from}–${to}`;
   const isEnd = (id: string): boolean => id === from || id === to;
@@ -123,7 +123,10 @@ function networkChanges(session: Session): readonly Offer[] {
   return offers;
 }
 
-/** Returns the largest group that includes the leader and leaves a majority to the other nodes. */
+/**
+ * Returns the largest group that includes the leader while still leaving the other nodes with a
+ * majority.
+ */
 function minorityWithLeader({ cluster: { ids }, recorder }: Session): readonly string[] {
   const leaderId = leaderOf(recorder.statuses)?.id;
   const leaderFirst = ids.toSorted((a, b) => Number(b === leaderId) - Number(a === leaderId));

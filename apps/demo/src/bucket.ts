@@ -1,5 +1,6 @@
-// The witness of a pair: a bucket in a temporary directory, which `rclone serve s3` serves on
-// loopback. The process ends with this process, even if this process is killed.
+// Provides the witness for a two-node cluster: an S3 bucket in a temporary directory, served on
+// loopback by `rclone serve s3`. rclone exits along with this process, even if this process is
+// killed.
 
 import { type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
 import { randomUUID } from "node:crypto";
@@ -10,18 +11,21 @@ import { QuorateError } from "@quorate/contracts";
 import { killWithParent } from "@quorate/transport-nats/test-server";
 
 export type Bucket = {
-  /** The value of the option `archive`. */
+  /** The URL to pass as the `archive` option. */
   readonly url: string;
-  /** The environment variables that a node needs to use the bucket. */
+  /** The environment variables that a node needs to access the bucket. */
   readonly variables: NodeJS.ProcessEnv;
-  /** Resolves when rclone has ended. Idempotent. */
+  /** Stops rclone and resolves once it has exited. Safe to call more than once. */
   close(): Promise<void>;
 };
 
 const bucketName = "demo";
 const adapter = "@quorate/archive-s3";
 
-/** Starts the program that `RCLONE` names, or else `rclone` from the `PATH`. */
+/**
+ * Starts rclone, using the binary in the `RCLONE` environment variable or else the one on the
+ * `PATH`.
+ */
 export async function startBucket(directory: string): Promise<Bucket> {
   checkAdapter();
   mkdirSync(join(directory, bucketName), { recursive: true });
@@ -30,11 +34,12 @@ export async function startBucket(directory: string): Promise<Bucket> {
     "--addr=127.0.0.1:0",
     `--auth-key=${Object.values(credentials).join()}`,
     "--config=",
-    // Otherwise each listing would read all its objects.
+    // Disable ETag hashing, which would otherwise read every object on each listing.
     "--etag-hash=",
   ];
   const { RCLONE, PATH } = process.env;
-  // The user's own settings, such as RCLONE_LOG_FILE, could hide the line with the address.
+  // Don't inherit the user's rclone settings. RCLONE_LOG_FILE, for example, would hide the log line
+  // that we read the address from.
   const rclone = spawn(RCLONE || "rclone", ["serve", "s3", directory, ...flags], { env: { PATH } });
   killWithParent(rclone);
   const ended = new Promise((resolve) => rclone.once("close", resolve));
@@ -49,7 +54,10 @@ export async function startBucket(directory: string): Promise<Bucket> {
   };
 }
 
-/** The nodes would advise `npm install`, which does not reach a demo that npx has installed. */
+/**
+ * Checks for the S3 adapter up front. The nodes' own error would suggest `npm install`, which
+ * doesn't help when the demo was installed by npx.
+ */
 function checkAdapter(): void {
   try {
     import.meta.resolve(adapter);
@@ -61,13 +69,19 @@ function checkAdapter(): void {
   }
 }
 
-/** The user's own settings, such as AWS_PROFILE, would override the credentials of the bucket. */
+/**
+ * Clears the user's AWS settings, such as AWS_PROFILE, which would override the bucket's
+ * credentials.
+ */
 function unsetAwsVariables(): NodeJS.ProcessEnv {
   const names = Object.keys(process.env).filter((name) => name.startsWith("AWS_"));
   return Object.fromEntries(names.map((name) => [name, undefined]));
 }
 
-/** Resolves when rclone accepts requests. Rejects if it is missing, or too old to serve S3. */
+/**
+ * Resolves with rclone's URL once it's listening. Rejects if rclone is missing or too old to serve
+ * S3.
+ */
 function endpointOf(rclone: ChildProcessWithoutNullStreams): Promise<string> {
   const { promise, resolve, reject } = Promise.withResolvers<string>();
   const fail = (cause: string): void => {

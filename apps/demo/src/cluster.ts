@@ -1,6 +1,6 @@
-// A cluster of node processes on this machine. It writes their configuration files, starts, kills
-// and pauses them, and removes their temporary files at the end. The demo and the tests with real
-// processes both use it.
+// Manages a cluster of node processes on the local host, for the demo and for multi-process tests.
+// It writes the nodes' config files, starts, kills and pauses the processes, and removes their
+// temporary files afterwards.
 
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -13,28 +13,30 @@ import type { NetworkOrder } from "./network.ts";
 import { describeExit, NodeProcess, type ServerCommand } from "./node-process.ts";
 import { findFreePorts } from "./ports.ts";
 
-/** The settings that the nodes of a cluster share. */
+/** Settings shared by every node in the cluster. */
 export type ClusterOptions = {
   readonly command: ServerCommand;
   readonly nodes: number;
   readonly transport: string;
   readonly storage: string;
-  /** The peer, HTTP and client port of each node in turn. Default: any free ports. */
+  /** The peer, HTTP and client ports for each node, in that order. Defaults to any free ports. */
   readonly ports?: readonly number[];
-  /** A folder for the nodes' data, which `close` keeps. Default: a temporary directory. */
+  /**
+   * A directory for the nodes' data, which `close` won't delete. Defaults to a temporary directory.
+   */
   readonly data?: string;
-  /** More keys of the configuration file, such as `raft`. */
+  /** Extra settings for the config file, such as `raft`. */
   readonly config?: Readonly<Record<string, unknown>>;
-  /** Called when a process exits without a call of `kill`. */
+  /** Called when a process exits without having been stopped by `kill`. */
   readonly onFailure?: (message: string) => void;
 };
 
-/** The addresses and files of a node. They stay the same across restarts. */
+/** A node's addresses and file paths, which stay the same across restarts. */
 export type ClusterMember = {
   readonly id: string;
-  /** Base address of its HTTP interface. */
+  /** The base URL of the node's HTTP API. */
   readonly url: string;
-  /** Address of its client port, for the binary protocol. */
+  /** The URL of the node's client port, which speaks the binary protocol. */
   readonly clientUrl: string;
   readonly peer: string;
   readonly configFile: string;
@@ -45,19 +47,19 @@ type Addresses = Record<string, Readonly<Record<"peer" | "http" | "client", stri
 
 const clusterName = "demo";
 /**
- * The time that a process gets to print its `ready` line. A busy machine needs a minute just to
- * load the program.
+ * How long to wait for a process to log `ready`. This is generous because a busy host can take a
+ * minute just to load the code.
  */
 const readyWithinMs = 180_000;
 
-/** Node processes on loopback ports. */
+/** A set of node processes listening on loopback ports. */
 export class Cluster {
   readonly members: readonly ClusterMember[];
   /** The NATS server, if the transport is `nats`. */
   readonly broker: NatsServer | undefined;
   readonly #directory = mkdtempSync(join(tmpdir(), "quorate-demo-"));
   readonly #options: ClusterOptions;
-  /** All processes that were started, the latest last. */
+  /** Every process that has been started, oldest first, including those that have exited. */
   readonly #processes: NodeProcess[] = [];
   readonly #expectedExits = new WeakSet<NodeProcess>();
   #bucket: Bucket | undefined;
@@ -87,8 +89,8 @@ export class Cluster {
   }
 
   /**
-   * Writes the configuration of a new cluster, and starts a broker if the transport needs one.
-   * Starts no node.
+   * Writes the config files for a new cluster and starts a broker if the transport needs one.
+   * Doesn't start any nodes.
    */
   static async create(options: ClusterOptions): Promise<Cluster> {
     const ports = options.ports ?? (await findFreePorts(options.nodes * 3));
@@ -141,7 +143,7 @@ export class Cluster {
     return member;
   }
 
-  /** Returns the latest process of a node, or undefined before its first start. */
+  /** Returns a node's most recent process, or undefined if it has never been started. */
   process(id: string): NodeProcess | undefined {
     return this.#processes.findLast((node) => node.id === id);
   }
@@ -154,19 +156,19 @@ export class Cluster {
     return this.process(id)?.paused === true;
   }
 
-  /** True if the process runs and is not paused. */
+  /** Returns true if the node's process is running and isn't paused. */
   isAwake(id: string): boolean {
     return this.isRunning(id) && !this.isPaused(id);
   }
 
-  /** Changes keys in a node's configuration file. The changes take effect at its next start. */
+  /** Updates a node's config file. The changes take effect the next time the node starts. */
   configure(id: string, changes: Readonly<Record<string, unknown>>): void {
     const { configFile } = this.member(id);
     const config: object = JSON.parse(readFileSync(configFile, "utf8"));
     writeFileSync(configFile, JSON.stringify({ ...config, ...changes }, undefined, 2));
   }
 
-  /** Starts a bucket, makes it the witness of the nodes that start later, and returns its URL. */
+  /** Starts an S3 bucket and returns its URL. Nodes started afterwards use it as their witness. */
   async startWitness(): Promise<string> {
     this.#bucket = await startBucket(join(this.#directory, "buckets"));
     const archive = this.#bucket.url;
@@ -174,12 +176,12 @@ export class Cluster {
     return archive;
   }
 
-  /** Starts all nodes and resolves when all are ready. */
+  /** Starts every node and resolves once they're all ready. */
   async startAll(): Promise<void> {
     await Promise.all(this.ids.map((id) => this.start(id)));
   }
 
-  /** Starts a node that is not running, and resolves when it is ready. */
+  /** Starts a node that isn't running and resolves once it's ready. */
   async start(id: string): Promise<NodeProcess> {
     const node = this.launch(id);
     const timeout = Promise.withResolvers<never>();
@@ -195,7 +197,7 @@ export class Cluster {
     return node;
   }
 
-  /** Starts a node, and returns without waiting until it is ready. */
+  /** Starts a node without waiting for it to become ready. */
   launch(id: string): NodeProcess {
     const { configFile } = this.member(id);
     const node = new NodeProcess(id, this.#options.command, configFile, this.#bucket?.variables);
@@ -213,7 +215,7 @@ export class Cluster {
     );
   }
 
-  /** Sends a signal to a node's process, and resolves when the process has exited. */
+  /** Sends a signal to a node's process and resolves once the process has exited. */
   async kill(id: string, signal: NodeJS.Signals = "SIGKILL"): Promise<void> {
     const node = this.process(id);
     if (node === undefined) return;
@@ -232,26 +234,26 @@ export class Cluster {
   }
 
   /**
-   * Sets the faults of the network, including for nodes that start later. Only nodes that run
-   * `demoNodeCommand` support this.
+   * Sets the network faults for every node, including nodes that start later. This only works for
+   * nodes started with `demoNodeCommand`.
    *
-   * Resolves when every running node that is not paused has applied the faults. At that point,
-   * `countOf` is up to date.
+   * Resolves once every running, unpaused node has applied the faults, at which point `countOf` is
+   * up to date.
    */
   async setNetwork(order: NetworkOrder): Promise<void> {
     this.#network = order;
     const running = this.#processes.filter((node) => node.running);
-    // A paused node applies the order when it resumes.
+    // Don't wait for paused nodes, which will apply the faults when they resume.
     for (const node of running.filter(({ paused }) => paused)) void node.tell(order);
     await Promise.all(running.filter(({ paused }) => !paused).map((node) => node.tell(order)));
   }
 
-  /** Returns how often a fault was injected, summed over running and exited processes. */
+  /** Returns how many times a fault has been injected, across both running and exited processes. */
   countOf(fault: keyof FaultCounts): number {
     return this.#processes.reduce((sum, node) => sum + (node.faultCounts?.[fault] ?? 0), 0);
   }
 
-  /** Kills every process and removes the temporary directory. Idempotent. */
+  /** Kills every process and removes the temporary directory. Safe to call more than once. */
   async close(): Promise<void> {
     await Promise.all(this.ids.map((id) => this.kill(id)));
     await this.#bucket?.close();

@@ -1,4 +1,4 @@
-// The interactive demo: press keys to inject faults, and watch the cluster recover.
+// The interactive demo, where you press keys to inject faults and watch the cluster recover.
 
 import { setTimeout as delay } from "node:timers/promises";
 import { actionsOf, keysHelp } from "./actions.ts";
@@ -9,13 +9,15 @@ import type { Session } from "./session.ts";
 
 const redrawEveryMs = 200;
 
-/** Runs until `q` is pressed or the page ends the run. Then checks the replicas. */
+/**
+ * Runs until the user presses `q` or stops the run from the dashboard, then verifies the replicas.
+ */
 export async function runInteractive(options: {
   readonly session: Session;
   readonly demo: DemoOptions;
-  /** The latest event lines. The caller keeps this array up to date. */
+  /** The most recent log lines. The caller keeps this array up to date. */
   readonly events: readonly string[];
-  /** The address of the page. */
+  /** The dashboard's URL. */
   readonly page: string;
   readonly signal: AbortSignal;
 }): Promise<Verdict> {
@@ -54,7 +56,7 @@ export async function runInteractive(options: {
 
 function press(session: Session, key: string): void {
   const action = actionsOf(session).find((each) => each.key === key);
-  // In raw mode, Ctrl-C arrives as a key.
+  // In raw mode, Ctrl-C arrives as a keystroke instead of raising SIGINT.
   if (key === "\u0003") process.emit("SIGINT");
   else if (action !== undefined) void action.run();
   else if ("kphsr".includes(key)) session.log.write(`the key ${key} has no effect now`);

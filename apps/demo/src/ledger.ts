@@ -1,64 +1,66 @@
-// The clients' record of the load: every acknowledged write with its result, and every write with
-// an unknown outcome. `proof.ts` compares this record with the replicas.
+// Records the workload from the clients' point of view: every acknowledged write with its result,
+// and every write whose outcome is unknown. `proof.ts` checks the replicas against this record.
 
 import type { JsonValue } from "@quorate/counter";
 
 /** A position in the replicated log. */
 export type EntryId = { readonly index: number; readonly term: number };
 
-/** A write that was sent, and whose outcome is not known yet. */
+/** A write that has been sent but whose outcome isn't known yet. */
 export type OpenWrite =
   | { readonly kind: "addition"; readonly counter: string }
   | { readonly kind: "set"; readonly key: string };
 
-/** An acknowledged addition of 1. `value` is the value of the counter after the addition. */
+/** An acknowledged increment by 1. `value` is the counter's value after the increment. */
 type Addition = { readonly counter: string; readonly value: number };
 type RegisterSet = { readonly key: string; readonly value: JsonValue; readonly revision: number };
 
-/** The facts that a proof starts from. */
+/** The recorded writes that the replicas are checked against. */
 export type LedgerDetails = {
   readonly additions: readonly Addition[];
   readonly sets: readonly RegisterSet[];
   /** Writes that may or may not have taken effect. */
   readonly open: readonly OpenWrite[];
   /**
-   * The error of each write that the cluster rejected. Every write of the load is valid, so a
-   * rejection fails the proof.
+   * The error for each write that the cluster rejected. The workload only sends valid writes, so
+   * any rejection fails the proof.
    */
   readonly rejections: readonly string[];
 };
 
 type Period = { readonly fromMs: number; readonly toMs: number };
 
-/** A period without acknowledgements, in milliseconds since 1970. */
+/** A period during which no writes were acknowledged, in Unix milliseconds. */
 type Pause = { readonly fromMs: number; readonly untilMs: number };
 
 type CounterProgress = {
-  /** The highest value that an addition has returned. */
+  /** The highest value returned by any increment. */
   readonly highest: number;
-  /** The values below `highest` that no addition has returned. */
+  /** Values below `highest` that no increment has returned. */
   readonly missing: Set<number>;
-  /** The time of the latest acknowledgement, in milliseconds since 1970. */
+  /** When the most recent acknowledgement arrived, in Unix milliseconds. */
   readonly atMs: number;
 };
 
-/** Collects the writes that the workers report, and counts lost and duplicated additions. */
+/** Collects the writes reported by the workers, and counts lost and duplicated increments. */
 export class Ledger implements LedgerDetails {
   readonly additions: Addition[] = [];
   readonly sets: RegisterSet[] = [];
   readonly rejections: string[] = [];
-  /** When acknowledgements arrived, ascending, in monotonic milliseconds. */
+  /**
+   * The arrival time of each acknowledgement, oldest first, in milliseconds on the monotonic clock.
+   */
   readonly acknowledgedAtMs: number[] = [];
   readonly #open = new Set<OpenWrite>();
   readonly #counters = new Map<string, CounterProgress>();
   /**
-   * The number of lost additions. If a counter returns the same value twice, it went back in
-   * between, so an earlier addition was lost.
+   * The number of lost increments. If a counter returns the same value twice, it must have gone
+   * backwards in between, which means that an earlier increment was lost.
    */
   lost = 0;
-  /** The time of the latest acknowledgement, in milliseconds since 1970. */
+  /** When the most recent acknowledgement arrived, in Unix milliseconds. */
   lastWriteAtMs: number | undefined;
-  /** The highest log index of an acknowledged write. */
+  /** The highest log index of any acknowledged write. */
   lastIndex = 0;
   /** The highest term in which a write was acknowledged. */
   lastTerm = 0;
@@ -72,8 +74,8 @@ export class Ledger implements LedgerDetails {
   }
 
   /**
-   * The number of duplicated additions: counter values that neither an acknowledged addition nor an
-   * open addition can have produced.
+   * The number of duplicated increments, measured as counter values that can't be accounted for by
+   * an acknowledged increment or one whose outcome is still unknown.
    */
   get duplicated(): number {
     let sum = 0;
@@ -84,11 +86,11 @@ export class Ledger implements LedgerDetails {
   }
 
   /**
-   * Returns the longest pause in the acknowledgements around an election. Both periods are in
-   * milliseconds since 1970.
+   * Returns the longest pause in acknowledgements around an election. The argument and the result
+   * are both in Unix milliseconds.
    *
-   * Returns null if the load began after the election. Returns undefined until every counter has
-   * been written again, because only then does `lost` include the losses of this election.
+   * Returns null if the workload started after the election. Returns undefined until every counter
+   * has been written again, because until then `lost` may not include writes lost in this election.
    */
   pauseAround({ fromMs, toMs }: Period): Pause | null | undefined {
     const offsetMs = Date.now() - performance.now();
@@ -100,7 +102,7 @@ export class Ledger implements LedgerDetails {
     return { fromMs: gap.fromMs + offsetMs, untilMs: gap.toMs + offsetMs };
   }
 
-  /** Returns the number of acknowledgements since `sinceMs`, a value of `performance.now()`. */
+  /** Returns the number of writes acknowledged since `sinceMs`, a `performance.now()` timestamp. */
   acknowledgedSince(sinceMs: number): number {
     const earlier = this.acknowledgedAtMs.findLastIndex((atMs) => atMs < sinceMs) + 1;
     return this.acknowledgedAtMs.length - earlier;
@@ -140,20 +142,20 @@ export class Ledger implements LedgerDetails {
   }
 }
 
-/** Returns the number of additions to a counter that may or may not have taken effect. */
+/** Returns how many of a counter's increments have an unknown outcome. */
 export function openAdditions({ open }: LedgerDetails, counter: string): number {
   return open.filter((write) => write.kind === "addition" && write.counter === counter).length;
 }
 
-/** Returns the length of the longest gap between acknowledgements that touches the window. */
+/** Returns the length of the longest gap between acknowledgements that overlaps the window. */
 export function largestGapMs(acknowledgedAtMs: readonly number[], window: Period): number {
   const { fromMs, toMs } = largestGap(acknowledgedAtMs, window);
   return toMs - fromMs;
 }
 
 /**
- * Returns the longest gap between consecutive acknowledgements that touches the window. If no
- * acknowledgement follows the window, the last gap ends where the window ends.
+ * Returns the longest gap between consecutive acknowledgements that overlaps the window. If nothing
+ * was acknowledged after the window, the last gap is cut off at the end of the window.
  */
 function largestGap(acknowledgedAtMs: readonly number[], window: Period): Period {
   const before = acknowledgedAtMs.findLast((atMs) => atMs <= window.fromMs) ?? window.fromMs;

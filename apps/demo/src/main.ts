@@ -1,6 +1,6 @@
 #!/usr/bin/env node
-// The entry point of the demo. It reads the options, runs the demo or a lasting cluster,
-// handles signals, and sets the exit code.
+// The demo's entry point. It parses the options, runs either the demo or a development cluster,
+// handles signals and sets the exit code.
 
 import { once } from "node:events";
 import { constants } from "node:os";
@@ -19,8 +19,9 @@ const usageExitCode = 2;
 const stopped = new AbortController();
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
   process.on(signal, () => {
-    // A second Ctrl-C exits at once. An exit handler still kills the child processes.
-    // SIGTERM can arrive twice without that intent: from its sender, and from a parent process.
+    // A second Ctrl-C exits immediately, leaving an exit handler to kill the child processes. A
+    // second SIGTERM doesn't, because one signal can arrive twice: directly, and forwarded by a
+    // parent process.
     if (stopped.signal.aborted && signal === "SIGINT") process.exit(128 + constants.signals.SIGINT);
     process.exitCode = 128 + constants.signals[signal];
     stopped.abort(new Error(`stopped by ${signal}`));
@@ -40,7 +41,8 @@ async function main(): Promise<number> {
     }
     if (demo.serve !== undefined) {
       await serve(demo, demo.serve, stopped.signal);
-      // A signal is the normal end of this cluster. With its exit code, npm would report a failure.
+      // A signal is the normal way to stop `--serve`, so exit with 0. Otherwise npm would report a
+      // failure.
       process.exitCode = 0;
       return 0;
     }
@@ -53,8 +55,8 @@ async function main(): Promise<number> {
 }
 
 /**
- * Runs the demo and returns its exit code. An unattended run prints its events to stderr, so that
- * stdout contains only the JSON report.
+ * Runs the demo and returns its exit code. Unattended runs log to stderr so that stdout only
+ * contains the JSON report.
  */
 async function run(demo: DemoOptions): Promise<number> {
   const { signal } = stopped;
@@ -88,9 +90,10 @@ async function run(demo: DemoOptions): Promise<number> {
   }
 }
 
-/** Like `run`, for `--app sqlite`. */
+/** The equivalent of `run` for `--app sqlite`. */
 async function runShop(demo: DemoOptions): Promise<number> {
-  // In another Node, the package managers do not install the optional `@quorate/sqlite`.
+  // On unsupported Node.js versions, package managers skip the optional `@quorate/sqlite`
+  // dependency, so check the version before importing it.
   const { node } = process.versions;
   const minNode = node.startsWith("24.") ? "24.16" : "26.1";
   if (node.localeCompare(minNode, "en", { numeric: true }) < 0) {
@@ -100,7 +103,7 @@ async function runShop(demo: DemoOptions): Promise<number> {
       hint: "Update Node, or run the demo without this option.",
     });
   }
-  // Only this demo loads `node:sqlite`, which prints a warning in some versions of Node.
+  // Import this lazily because loading `node:sqlite` prints a warning on some Node.js versions.
   const { runShopDemo } = await import("./sqlite/shop-demo.ts");
   const print = demo.once ? console.error : console.log;
   const log = (line: string): void => print(withTime(line));
@@ -109,7 +112,7 @@ async function runShop(demo: DemoOptions): Promise<number> {
   return (await orStopped(running)) ? 0 : 1;
 }
 
-/** Returns the result of `work`, but rejects as soon as the demo is stopped. */
+/** Resolves with the result of `work`, or rejects as soon as the demo is stopped. */
 async function orStopped<Result>(work: Promise<Result>): Promise<Result> {
   const { signal } = stopped;
   const stopping = signal.aborted ? Promise.resolve() : once(signal, "abort");

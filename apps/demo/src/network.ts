@@ -1,46 +1,49 @@
-// The faults that the network should have, for each direction between two nodes. The keys, the page
-// and the unattended run change this plan. The demo sends the plan to each node over the IPC
-// channel, and the node applies it with `applyOrder`.
+// Describes which faults to inject in each direction between two nodes. Keyboard shortcuts, the
+// dashboard and unattended runs all edit this plan. The demo then sends it to each node over IPC,
+// and the node applies it with `applyOrder`.
 
 import type { FaultCounts, FaultyNetwork, LinkFaults } from "@quorate/memory";
 import * as v from "valibot";
 
-/** A `bad` network loses, duplicates, delays and reorders messages. */
+/** A `bad` network drops, duplicates, delays and reorders messages. */
 export const networkQualities = ["good", "bad"] as const;
 export type NetworkQuality = (typeof networkQualities)[number];
 
-/** One direction between two nodes. */
+/** One direction of the link between two nodes. */
 export type Direction = { readonly from: string; readonly to: string };
 export type LinkSettings = { readonly cut: boolean; readonly faults: Required<LinkFaults> };
 type Link = Direction & LinkSettings;
 
 /**
- * The message that replaces all faults in a node's network. A direction that is not listed has no
- * faults.
+ * An IPC message that replaces all of a node's network faults. Directions that aren't listed become
+ * healthy.
  */
 export type NetworkOrder = { readonly type: "network"; readonly links: readonly Link[] };
 
 const none = { drop: 0, duplicate: 0, reorder: 0, delayMs: [0, 0] } as const;
 
-/** The settings that the page offers for a link. */
+/** The link presets that the dashboard offers. */
 export const linkSettings: Readonly<Record<NetworkQuality | "slow" | "cut", LinkSettings>> = {
   good: { cut: false, faults: none },
-  // Every kind of fault happens many times a second, but a leader can still keep its majority.
+  // These rates trigger each kind of fault many times a second, but still let a leader keep its
+  // majority.
   bad: { cut: false, faults: { drop: 0.1, duplicate: 0.1, reorder: 0.1, delayMs: [0, 10] } },
   slow: { cut: false, faults: { ...none, delayMs: [40, 60] } },
   cut: { cut: true, faults: none },
 };
 
-/** Returns the fault of a direction as one word, or undefined if it has no fault. */
+/** Describes a link's fault in one word, or returns undefined if the link is healthy. */
 export function faultOf({ cut, faults }: LinkSettings): string | undefined {
   if (cut) return "cut";
   if (faults.drop > 0) return "lossy";
   return faults.delayMs[1] > 0 ? "slow" : undefined;
 }
 
-/** The intended faults of all links. A change takes effect only when `order()` is sent. */
+/**
+ * The desired faults for every link. Changes only take effect once `order()` is sent to the nodes.
+ */
 export class NetworkPlan {
-  /** Every direction between two nodes. */
+  /** One entry for each direction between each pair of nodes. */
   links: readonly Link[];
   readonly #nodes: readonly string[];
   #base: LinkSettings;
@@ -53,35 +56,35 @@ export class NetworkPlan {
     );
   }
 
-  /** Gives these directions the same settings. */
+  /** Applies `settings` to each of the given directions. */
   set(directions: readonly Direction[], settings: LinkSettings): void {
     this.#change((link) =>
       directions.some(({ from, to }) => from === link.from && to === link.to) ? settings : {},
     );
   }
 
-  /** Makes all directions good or bad. Cuts remain. */
+  /** Makes every link good or bad, without healing any links that are cut. */
   setQuality(quality: NetworkQuality): void {
     this.#base = linkSettings[quality];
     this.#change(() => ({ faults: this.#base.faults }));
   }
 
-  /** Cuts a group off from the other nodes, and heals all other cuts. */
+  /** Partitions `group` from the other nodes and heals any other cut links. */
   partition(group: readonly string[]): void {
     this.#change(({ from, to }) => ({ cut: group.includes(from) !== group.includes(to) }));
   }
 
-  /** Cuts all links of a node. Other cuts remain. */
+  /** Cuts all of a node's links, leaving the other links as they are. */
   isolate(id: string): void {
     this.#change(({ cut, from, to }) => ({ cut: cut || from === id || to === id }));
   }
 
-  /** Ends all cuts. */
+  /** Reconnects every cut link. */
   heal(): void {
     this.#change(() => ({ cut: false }));
   }
 
-  /** Ends all cuts, and gives every direction the quality that was set last. */
+  /** Reconnects every cut link and restores all links to the most recently set quality. */
   reset(): void {
     this.#change(() => this.#base);
   }
@@ -90,7 +93,7 @@ export class NetworkPlan {
     return this.links.some(({ cut }) => cut);
   }
 
-  /** Returns a node together with the nodes that are connected to it in both directions. */
+  /** Returns the given node and every node that has a two-way connection to it. */
   connectedGroupOf(id: string): readonly string[] {
     const isCut = (from: string, to: string) =>
       this.links.some(
@@ -99,12 +102,12 @@ export class NetworkPlan {
     return this.#nodes.filter((other) => !isCut(id, other) && !isCut(other, id));
   }
 
-  /** Whether a node has no connection to any other node. */
+  /** Returns true if the node is partitioned from every other node. */
   isCutOff(id: string): boolean {
     return this.#nodes.length > 1 && this.connectedGroupOf(id).length === 1;
   }
 
-  /** Returns the message that applies this plan to a node. */
+  /** Returns the IPC message that tells a node to apply this plan. */
   order(): NetworkOrder {
     return {
       type: "network",
@@ -134,8 +137,8 @@ const linkSchema = v.strictObject({
 const orderSchema = v.strictObject({ type: v.literal("network"), links: v.array(linkSchema) });
 
 /**
- * Runs in a node. Applies a `NetworkOrder` to its network, and returns how many faults the network
- * has injected so far. Throws if `message` is malformed.
+ * Applies a `NetworkOrder` inside a node process, and returns the number of faults injected so far.
+ * Throws if `message` is malformed.
  */
 export function applyOrder(network: FaultyNetwork, message: unknown): FaultCounts {
   const { links } = v.parse(orderSchema, message);

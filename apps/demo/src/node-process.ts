@@ -1,5 +1,5 @@
-// One node process. It starts from a configuration file, counts as ready when it logs `ready`,
-// and is killed when this process ends.
+// Wraps a single node process. The node is started from a config file, is considered ready once it
+// logs `ready`, and is killed when the parent process exits.
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { createInterface } from "node:readline";
@@ -8,29 +8,27 @@ import type { FaultCounts } from "@quorate/memory";
 import { killWithParent } from "@quorate/transport-nats/test-server";
 import type { NetworkOrder } from "./network.ts";
 
-/** The program and the arguments that start a node. `start --config FILE` is appended. */
+/** The executable and arguments used to start a node. `start --config FILE` is appended to them. */
 export type ServerCommand = readonly [program: string, ...args: readonly string[]];
 
 type ExitStatus = { readonly code: number | null; readonly signal: NodeJS.Signals | null };
 
-/** Lines of output that are kept to explain a failure. */
+/** How many lines of output to keep for error messages. */
 const keptLines = 30;
 
-/** A running or ended node process. */
+/** A node's process, which may be running or may have exited. */
 export class NodeProcess {
   readonly id: string;
-  /** Resolves when the node accepts requests. Rejects if the process exits first. */
+  /** Resolves once the node is accepting requests. Rejects if the process exits first. */
   readonly ready: Promise<void>;
   readonly exited: Promise<ExitStatus>;
-  /** The number of injected network faults, as of the node's latest response to `tell`. */
+  /** How many network faults the node had injected when it last responded to `tell`. */
   faultCounts: FaultCounts | undefined;
   running = true;
   paused = false;
   readonly #child: ChildProcess;
   readonly #lines: string[] = [];
-  /**
-   * The callbacks of the `tell` calls in flight. The node responds in the order of the requests.
-   */
+  /** Callbacks for pending `tell` calls. A queue is enough because the node responds in order. */
   readonly #awaiting: ((counts: FaultCounts) => void)[] = [];
 
   constructor(
@@ -39,8 +37,8 @@ export class NodeProcess {
     configFile: string,
     variables: NodeJS.ProcessEnv = {},
   ) {
-    // Variables meant for a real node, such as QUORATE_DATA, would override the demo's
-    // configuration file.
+    // Filter out environment variables meant for a real node, such as QUORATE_DATA, because they
+    // would override the demo's config file.
     const inherited = Object.entries(process.env).filter(([key]) => !key.startsWith("QUORATE_"));
     const child = spawn(program, [...args, "start", "--config", configFile], {
       stdio: ["ignore", "pipe", "pipe", "ipc"],
@@ -53,7 +51,7 @@ export class NodeProcess {
     this.#child = child;
     this.ready = ready.promise;
     this.exited = exited.promise;
-    // Not every caller awaits `ready`, and an unhandled rejection would end this process.
+    // Not every caller awaits `ready`, and an unhandled rejection would crash this process.
     this.ready.catch(() => {});
     const onEnd = (status: ExitStatus, cause?: Error): void => {
       this.running = false;
@@ -85,7 +83,7 @@ export class NodeProcess {
     return this.#child.pid;
   }
 
-  /** The last lines that the process printed. */
+  /** The process's most recent output. */
   get output(): string {
     return this.#lines.join("\n");
   }
@@ -105,25 +103,25 @@ export class NodeProcess {
   }
 
   /**
-   * Sends network faults to a node of the demo. Resolves with its fault counts, or with undefined
-   * if the process exits first.
+   * Tells a demo node which network faults to inject. Resolves with the node's fault counts, or
+   * with undefined if the process exits first.
    */
   tell(request: NetworkOrder): Promise<FaultCounts | undefined> {
     const { promise, resolve } = Promise.withResolvers<FaultCounts | undefined>();
     this.#awaiting.push(resolve);
-    // The send fails if the process is exiting. The error is ignored, because `exited` resolves
-    // soon.
+    // Sending fails if the process is exiting. It's safe to ignore that error because `exited` will
+    // resolve shortly.
     if (this.running) this.#child.send(request, () => {});
     return Promise.race([promise, this.exited.then(() => undefined)]);
   }
 }
 
-/** Returns the signal or the exit code that ended a process. */
+/** Describes the signal or exit code that a process exited with. */
 export function describeExit({ code, signal }: ExitStatus): string {
   return signal === null ? `exit code ${code ?? "unknown"}` : signal;
 }
 
-/** Whether a line of the structured log reports that the node serves requests. */
+/** Returns true if a structured log line reports that the node is ready to serve requests. */
 export function isReadyLine(line: string): boolean {
   try {
     return JSON.parse(line)?.msg === "ready";

@@ -1,5 +1,5 @@
-// The program of a node in the demo. It runs `quorate-counter start`, but over a network into which
-// the parent process can inject faults.
+// The entry point for a demo node. It runs `quorate-counter start` with a wrapped transport, so
+// that the parent process can inject network faults.
 
 import { runCli } from "@quorate/cli";
 import { systemClock } from "@quorate/contracts";

@@ -1,16 +1,16 @@
-// Reads the status of each node over HTTP, and waits for conditions such as a new leader.
+// Polls each node's status over HTTP and waits for events such as a new leader being elected.
 
 import type { NodeStatus } from "@quorate/counter";
 import type { Cluster } from "./cluster.ts";
 import { until } from "./wait.ts";
 
-/** The status of each node that responded, by id. */
+/** The status of each node that responded, keyed by node ID. */
 export type Statuses = ReadonlyMap<string, NodeStatus>;
 
-/** A node that takes longer is treated as not responding. */
+/** Nodes that take longer than this to respond are treated as unresponsive. */
 const responseTimeoutMs = 1000;
 
-/** Asks the running nodes of a cluster for their status. */
+/** Fetches the status of a cluster's running nodes. */
 export class Observer {
   readonly #cluster: Cluster;
 
@@ -18,7 +18,7 @@ export class Observer {
     this.#cluster = cluster;
   }
 
-  /** Returns the statuses of the nodes that run, are not paused, and respond in time. */
+  /** Returns the status of every running, unpaused node that responds in time. */
   async statuses(): Promise<Statuses> {
     const awake = this.#cluster.members.filter(({ id }) => this.#cluster.isAwake(id));
     const responses = await Promise.all(
@@ -32,7 +32,7 @@ export class Observer {
     return statuses;
   }
 
-  /** Waits for a leader of a later term than `afterTerm`. */
+  /** Waits for a leader whose term is greater than `afterTerm`. */
   async leader(afterTerm = 0, signal?: AbortSignal): Promise<NodeStatus> {
     const what = `a leader of a later term than ${afterTerm}`;
     return until({ what, withinMs: 20_000, signal }, async () =>
@@ -40,7 +40,7 @@ export class Observer {
     );
   }
 
-  /** Waits until every one of `ids` has applied the log up to `index`. */
+  /** Waits until every node in `ids` has applied the log up to `index`. */
   async applied(index: number, ids: readonly string[], signal?: AbortSignal): Promise<void> {
     const what = `index ${index} to be applied on ${ids.join(", ")}`;
     await until({ what, withinMs: 60_000, everyMs: 50, signal }, async () => {
@@ -50,8 +50,8 @@ export class Observer {
   }
 
   /**
-   * Waits until the nodes `ids` have all applied the same index, which is at least `index`.
-   * Returns their statuses.
+   * Waits until every node in `ids` has applied exactly the same index, which must be at least
+   * `index`. Returns their statuses.
    */
   async settled(
     index: number,
@@ -74,13 +74,14 @@ async function statusOf(url: string): Promise<NodeStatus> {
   const response = await fetch(`${url}/v1/status`, {
     signal: AbortSignal.timeout(responseTimeoutMs),
   });
-  // The shape is part of the published interface of the service.
+  // The cast is safe because the response format is part of the service's public API.
   return (await response.json()) as NodeStatus;
 }
 
 /**
- * Returns the leader with the highest term, if that term is later than `afterTerm`. Several nodes
- * can report the role, because a deposed leader keeps it until it sees the new term.
+ * Returns the leader with the highest term, provided that it's greater than `afterTerm`. More than
+ * one node can claim to be leader, because a deposed leader doesn't step down until it sees the new
+ * term.
  */
 export function leaderOf(statuses: Statuses, afterTerm = 0): NodeStatus | undefined {
   return [...statuses.values()]

@@ -1,38 +1,40 @@
-// The demo's command line.
+// Parses the demo's command-line options.
 
 import { parseArgs } from "node:util";
 import { messageOf, QuorateError } from "@quorate/contracts";
 import { networkQualities, type NetworkQuality } from "./network.ts";
 
 export type DemoOptions = {
-  /** The program that the nodes run: the service of counters, or a shop on `@quorate/sqlite`. */
+  /**
+   * The application that the nodes run: the counter service, or a shop built on `@quorate/sqlite`.
+   */
   readonly app: "counter" | "sqlite";
-  /** True to run unattended and exit with a verdict, instead of waiting for keys. */
+  /** Whether to run unattended and exit with a verdict, instead of waiting for keyboard input. */
   readonly once: boolean;
-  /** True to serve the cluster page, which shows the run and can inject faults. */
+  /** Whether to serve the dashboard, where you can watch the run and inject faults. */
   readonly page: boolean;
   readonly nodes: number;
   readonly transport: string;
   readonly storage: string;
   readonly network: NetworkQuality;
-  /** How many times the leader is cut off from the others. */
+  /** How many times to partition the leader from the other nodes. */
   readonly partitions: number;
-  /** The minimum duration of the load. */
+  /** The minimum time to keep writing. */
   readonly seconds: number;
-  /** How many times the leader is killed. */
+  /** How many times to kill the leader. */
   readonly kills: number;
-  /** Present with `--serve`, which runs a lasting cluster instead of a proof. */
+  /** Set by `--serve`, which runs a development cluster instead of the demo. */
   readonly serve?: ServeOptions | undefined;
 };
 
 export type ServeOptions = {
-  /** The HTTP port of the first node. The other ports are derived from it. */
+  /** The first node's HTTP port. All other ports are derived from it. */
   readonly port: number;
-  /** The folder that has a directory for each node. */
+  /** The parent of each node's data directory. */
   readonly data: string;
 };
 
-/** The text of `--help`. */
+/** The text printed by `--help`. */
 export const usage: string = `Usage: demo [options]
 Starts a cluster, writes to it, kills the leader, and proves that no acknowledged write
 was lost or applied twice.
@@ -82,7 +84,10 @@ const flagsOfShop: readonly string[] = ["app", "once", "seconds", "kills"];
 const flagsOnlyOfServe: readonly string[] = ["serve", "data", "port"];
 const flagsOfServe: readonly string[] = [...flagsOnlyOfServe, "app", "transport", "storage"];
 
-/** Parses the command line. Returns undefined for `--help`. Throws `QUORATE_OPTIONS_INVALID`. */
+/**
+ * Parses the command line. Returns undefined for `--help`, and throws `QUORATE_OPTIONS_INVALID` if
+ * the arguments are invalid.
+ */
 export function parseOptions(
   args: readonly string[],
   isTerminal: boolean,
@@ -118,7 +123,7 @@ export function parseOptions(
   };
 }
 
-/** True if the nodes get a witness. Without it, two nodes would tolerate no failure. */
+/** Returns true for a two-node cluster, which needs a witness in order to tolerate a failure. */
 export function isPair({ nodes }: DemoOptions): boolean {
   return nodes === 2;
 }
@@ -136,7 +141,7 @@ function serveOptions({ port, data }: Record<"port" | "data", string>): ServeOpt
 
 function parse(args: readonly string[]) {
   try {
-    // pnpm passes the separator "--" on to the script.
+    // pnpm passes the "--" separator through to the script, so strip it.
     return parseArgs({ args: args.filter((arg) => arg !== "--"), options: flags, tokens: true });
   } catch (error) {
     throw usageError(messageOf(error));

@@ -1,5 +1,5 @@
-// Serves the demo's cluster page on loopback. The HTML contains no data. The picture and the
-// actions require the token of this run in a header, which pages from other sites cannot send.
+// Serves the demo's dashboard on loopback. The HTML itself doesn't contain any data. The data and
+// action routes require this run's token in a header, which pages from other sites can't send.
 
 import { randomBytes } from "node:crypto";
 import { setTimeout as delay } from "node:timers/promises";
@@ -11,13 +11,13 @@ import { actionsOf } from "./actions.ts";
 import type { Session } from "./session.ts";
 
 /**
- * How long the server stays open after the run, so that open pages can fetch the verdict. Browsers
- * run the timers of hidden tabs only once a second.
+ * How long to keep serving after the run ends, so that open dashboards can fetch the verdict. This
+ * has to exceed a second because browsers throttle timers in background tabs to once a second.
  */
 const graceMs = 1500;
 
 export type OpenPage = {
-  /** The address, with the token. */
+  /** The dashboard's URL, including the token. */
   readonly url: string;
   close(): Promise<void>;
 };
@@ -27,7 +27,7 @@ export async function openPage(session: Session, title: string): Promise<OpenPag
   let wasRead = false;
   const app = new Hono();
   app.use(async (context, next) => {
-    // Any other host name could come from a foreign site that uses DNS rebinding.
+    // Reject any other hostname to prevent DNS rebinding attacks.
     const host = context.req.header("host") ?? "";
     if (/^(?:127\.0\.0\.1|localhost)(?::\d{1,5})?$/i.test(host)) return next();
     return context.json({ detail: "Open this page as 127.0.0.1 or localhost." }, 403);
@@ -46,7 +46,8 @@ export async function openPage(session: Session, title: string): Promise<OpenPag
     await action.run();
     return context.body(null, 204);
   });
-  // A malformed token gets the same 401 as a wrong token, so that the page asks for it again.
+  // Return the same 401 for a malformed token as for a wrong one, so that the dashboard prompts for
+  // it again.
   app.onError((error, context) =>
     "status" in error
       ? context.json({ detail: "Use the address that the demo printed." }, 401)

@@ -1,5 +1,6 @@
-// The state of two nodes with a witness. The injected faults alone do not determine it: whether a
-// node can continue depends on which node ran alone before. So the demo uses the nodes' reports.
+// Works out the health of a two-node cluster with a witness. This relies on the nodes' own reports
+// rather than on the injected faults, because whether a node can continue also depends on which
+// node previously ran alone.
 
 import type { NodeStatus } from "@quorate/counter";
 
@@ -7,15 +8,16 @@ type Report = Pick<NodeStatus, "tolerates" | "conditions">;
 type Condition = Report["conditions"][number];
 
 /**
- * Returns 1 if either node may fail, -1 if writes wait for a repair, and otherwise 0. `reports` are
- * from the nodes that are awake. `isConnected` is true if both are awake and reach each other.
+ * Returns 1 if the pair can tolerate either node failing, -1 if writes are blocked until a fault is
+ * repaired, and 0 otherwise. `reports` come from the running, unpaused nodes, and `isConnected` is
+ * true if both nodes are up and can reach each other.
  */
 export function spareNodesOfPair(reports: readonly Report[], isConnected: boolean): number {
   if (isConnected) return reports.some(isWhole) ? 1 : 0;
   return reports.every(({ conditions }) => conditions.some(needsPartner)) ? -1 : 0;
 }
 
-/** True on the leader while both nodes vote, and both can use the witness. */
+/** Returns true for the leader's report while both nodes are voters and can use the witness. */
 export function isWhole({ tolerates }: Report): boolean {
   return tolerates === 1;
 }
@@ -24,7 +26,7 @@ export function runsAlone({ conditions }: Report): boolean {
   return conditions.some(({ code }) => code === "QUORATE_ON_ONE_DISK");
 }
 
-/** True for the conditions that only a pair has. */
+/** Returns true for conditions that only occur in a two-node cluster. */
 export function isAboutWitness(condition: Condition): boolean {
   const { code, reason } = condition;
   if (code === "QUORATE_ON_ONE_DISK" || code === "QUORATE_WITNESS_UNUSABLE") return true;

@@ -1,24 +1,24 @@
-// Chooses loopback ports, and checks that they are free.
+// Finds free loopback ports.
 
 import { once } from "node:events";
 import { createServer, type Server } from "node:net";
 
 /**
- * The ports lie below the range that operating systems use for outgoing connections. Otherwise a
- * connection could take the port of a node while that node restarts.
+ * Stay below the operating system's ephemeral port range. Otherwise an outgoing connection could
+ * take a node's port while the node is restarting.
  */
 const lowestPort = 15_000;
 const highestPort = 31_999;
 /**
- * The ports that were returned recently, oldest first. They are not returned again, because such a
- * port may be free only until its node has started.
+ * Recently allocated ports, oldest first. We skip these even if they look free, because the node
+ * that was given one may not have started listening yet.
  */
 let recentPorts: readonly number[] = [];
 const maxRecentPorts = 2000;
 
 /**
- * Returns distinct free ports of 127.0.0.1. The search listens on each port, and releases them all
- * before it resolves.
+ * Returns `count` distinct free ports on 127.0.0.1. Each port is tested by listening on it, and
+ * they're all released before the promise resolves.
  */
 export async function findFreePorts(count: number): Promise<readonly number[]> {
   const held = new Map<number, Server>();
@@ -37,13 +37,13 @@ export async function findFreePorts(count: number): Promise<readonly number[]> {
   }
 }
 
-/** Returns the peer, HTTP and client port of each of the three nodes of `--serve`. */
+/** Returns the peer, HTTP and client ports for each of the three `--serve` nodes. */
 export function fixedPorts(firstHttpPort: number): readonly number[] {
   const httpPorts = [firstHttpPort, firstHttpPort + 1, firstHttpPort + 2];
   return httpPorts.flatMap((http) => [http + 200, http, http + 100]);
 }
 
-/** Returns the `ports` of 127.0.0.1 on which this process cannot listen. */
+/** Returns the subset of `ports` that this process can't listen on at 127.0.0.1. */
 export async function findTakenPorts(ports: readonly number[]): Promise<readonly number[]> {
   const taken: number[] = [];
   for (const port of ports) {

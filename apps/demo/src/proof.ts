@@ -1,40 +1,40 @@
-// The proof: compares the acknowledged writes with the contents of each replica, and finds the
-// writes that were lost or applied twice.
+// Checks each replica against the acknowledged writes to find any that were lost or applied twice.
 //
-// Each addition adds 1 and returns the new value. If every addition took effect exactly once, the
-// results for one counter are 1, 2, 3 … without a gap or a repetition, and every replica holds the
-// last of these values.
+// Each increment adds 1 to a counter and returns the new value. If every increment was applied
+// exactly once, a counter's results are 1, 2, 3 and so on with no gaps or repeats, and every
+// replica holds the final value.
 //
-// Each register is set only once, and the write returns a revision. Every replica must hold that
-// value at that revision. A different revision means that the write was applied again.
+// Each register is only set once, and the write returns a revision. Every replica must hold that
+// value at that revision, since a different revision means that the write was applied again.
 
 import { isDeepStrictEqual } from "node:util";
 import type { JsonValue } from "@quorate/counter";
 import { type LedgerDetails, openAdditions } from "./ledger.ts";
 
-/** The content of one replica, read from that replica alone. */
+/** A replica's contents, read locally without consulting any other node. */
 export type ReplicaContents = {
   readonly id: string;
   readonly lastApplied: number;
   readonly stateHash: string;
-  /** The value of each counter that exists on this replica. */
   readonly counters: ReadonlyMap<string, number>;
-  /** The value and revision of each register that exists on this replica. */
   readonly registers: ReadonlyMap<string, { readonly value: JsonValue; readonly revision: number }>;
 };
 
-/** The result of the proof. */
+/** The result of checking the replicas. */
 export type Verdict = {
-  /** True only if nothing is lost, duplicated, open, rejected or different between replicas. */
+  /**
+   * True only if all replicas match, and no write was lost, duplicated, rejected or left with an
+   * unknown outcome.
+   */
   readonly holds: boolean;
   readonly acknowledged: number;
-  /** Acknowledged writes that are missing on some replica. */
+  /** The number of acknowledged writes that are missing from at least one replica. */
   readonly lost: number;
-  /** Writes that took effect more than once on some replica. */
+  /** The number of writes that were applied more than once on at least one replica. */
   readonly duplicated: number;
-  /** The state hash that all replicas share. Undefined if they differ. */
+  /** The state hash shared by all replicas, or undefined if they differ. */
   readonly stateHash: string | undefined;
-  /** Descriptions of all problems; empty if the proof holds. */
+  /** A description of each problem found. Empty if the proof holds. */
   readonly problems: readonly string[];
 };
 
@@ -76,7 +76,7 @@ export function prove(details: LedgerDetails, replicas: readonly ReplicaContents
   };
 }
 
-/** Returns the verdict as lines for the terminal. */
+/** Formats the verdict as lines of terminal output. */
 export function describeVerdict(verdict: Verdict, nodes: number): readonly string[] {
   if (!verdict.holds) return ["PROOF FAILED", ...verdict.problems.map((problem) => `  ${problem}`)];
   return [
@@ -99,8 +99,8 @@ function checkCounters(
   )) {
     const results = new Set<number>();
     for (const [each, { value }] of additions.entries()) {
-      // If two additions return the same value, the counter went back between them, and the first
-      // addition is lost.
+      // If two increments returned the same value, the counter must have gone backwards in between,
+      // so the first one was lost.
       if (results.has(value)) {
         lost.add(`${counter} = ${value} (returned again, acknowledgement ${each})`);
       }
@@ -113,8 +113,8 @@ function checkCounters(
       for (let value = 1; value <= held; value += 1) {
         if (!results.has(value)) unexplained.push(value);
       }
-      // Each open addition may have produced one of these values. The remaining values come from
-      // additions that took effect twice.
+      // Each increment with an unknown outcome can account for one of these values. Any that are
+      // left over must come from increments that were applied twice.
       for (const value of unexplained.slice(openAdditions(details, counter))) {
         duplicated.add(`${counter} = ${value}`);
       }

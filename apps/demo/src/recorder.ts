@@ -1,5 +1,5 @@
-// Records what happens during a run. It combines the statuses of all nodes, the injected faults and
-// the ledger into the `Picture` for the page, and logs an explanation of each election.
+// Records what happens during a run. It combines node statuses, injected faults and the ledger into
+// a `Picture` for the dashboard, and logs an explanation of each election.
 
 import type { NodeStatus } from "@quorate/counter";
 import {
@@ -18,27 +18,27 @@ import { faultOf, type NetworkPlan } from "./network.ts";
 import { leaderOf, type Statuses } from "./observer.ts";
 import { isAboutWitness, isWhole } from "./pair.ts";
 
-/** Receives each event of the demo as one line, for the terminal. */
+/** Receives each demo event as a line of terminal output. */
 export type EventLog = { write(line: string): void };
 
-/** The condition of a node's process and of its connections. */
+/** The state of a node's process and network connections. */
 export type Condition = "running" | "cut off" | "paused" | "down";
 
 const keptIncidents = 20;
 /**
- * A fault up to this long before a pause in the writes counts as its cause. The pause begins later
- * than the fault, because responses that were in flight still arrive.
+ * A fault that happens up to this long before a write pause is treated as its cause. The pause
+ * starts slightly after the fault because in-flight responses are still being delivered.
  */
 const causeWithinMs = 500;
 /**
- * Under load, even a healthy follower is a few entries behind. The page shows only a larger lag.
+ * Even a healthy follower trails by a few entries under load, so the dashboard ignores lag up to
+ * this size.
  */
 const entriesInFlight = 64;
 
 export class Recorder {
-  /** The latest statuses. */
   statuses: Statuses = new Map();
-  /** The term of the latest election that was logged. */
+  /** The term of the most recently logged election. */
   loggedTerm = 0;
   readonly #history = new History();
   readonly #lastIndexes = new Map<string, number>();
@@ -56,8 +56,8 @@ export class Recorder {
   }
 
   /**
-   * Records and logs a fault or a repair. Call this before the action: the cluster reacts within
-   * milliseconds, and its election must not appear earlier than the cause.
+   * Records and logs a fault or repair. Call this before performing the action, because the cluster
+   * reacts within milliseconds and the election would otherwise appear to precede its cause.
    */
   incident(text: string, isFault: boolean, detail: string = ""): void {
     const incident = { atMs: Date.now(), text, isFault };
@@ -65,7 +65,10 @@ export class Recorder {
     this.#log.write(text + detail);
   }
 
-  /** Records the current state of all nodes, and logs the elections that can now be explained. */
+  /**
+   * Records every node's current state, and logs any elections that we now know enough about to
+   * explain.
+   */
   sample(statuses: Statuses, conditions: ReadonlyMap<string, Condition>): void {
     this.statuses = statuses;
     for (const { id, lastIndex, lastElection } of statuses.values()) {
@@ -82,7 +85,7 @@ export class Recorder {
     this.#history.sample(Date.now(), this.#members, this.#ledger.acknowledged);
   }
 
-  /** Records the state of a pair according to the latest sample, and logs its changes. */
+  /** Records a two-node cluster's state from the latest sample, and logs any changes. */
   samplePair(): void {
     const reports = [...this.statuses.values()];
     const reporter = leaderOf(this.statuses) ?? reports[0];
@@ -143,8 +146,9 @@ export class Recorder {
   }
 
   /**
-   * Adds the preceding faults and the clients' pause to an election. Logs the election as soon as
-   * the ledger can measure that pause. Until then, each sample calls this method again.
+   * Annotates an election with the faults that preceded it and the write pause that clients saw.
+   * This is called on every sample until the ledger can measure the pause, at which point the
+   * election is logged.
    */
   #explain(election: Election): void {
     const { term, leaderId, wonAtMs, committedAtMs, startedAtMs, silentMs } = election;

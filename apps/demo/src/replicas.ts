@@ -1,5 +1,5 @@
-// Reads everything that the load has written from each replica, for the proof. It uses stale reads,
-// because a node serves these from its own state instead of asking the leader.
+// Reads everything the workload wrote back from each replica, for verification. It uses stale reads
+// so that each node answers from its own state instead of asking the leader.
 
 import { connect } from "@quorate/client";
 import type { ServiceState } from "@quorate/counter";
@@ -8,12 +8,12 @@ import type { Ledger } from "./ledger.ts";
 import { Observer } from "./observer.ts";
 import { prove, type ReplicaContents, type Verdict } from "./proof.ts";
 
-/** The number of requests in flight to each node. */
+/** The number of concurrent requests to each node. */
 const concurrency = 16;
 
 /**
- * Waits until the replicas have applied the same index, and compares them with the ledger. `ids`
- * selects the replicas. The default is all nodes.
+ * Waits until the replicas have all applied the same index, then checks them against the ledger.
+ * `ids` selects which replicas to check, and defaults to all of them.
  */
 export async function proveReplicas(
   cluster: Cluster,
@@ -38,13 +38,13 @@ export async function proveReplicas(
   return prove(ledger, replicas);
 }
 
-/** Returns the values that exist, by key. */
+/** Reads every key and returns the values that exist. */
 async function readAll<Value>(
   keys: ReadonlySet<string>,
   read: (key: string) => Promise<Value | undefined>,
 ) {
   const found = new Map<string, Value>();
-  // The workers share one iterator, so each key is read once.
+  // The workers share one iterator, so each key is only read once.
   const remaining = keys.values();
   const work = async (): Promise<void> => {
     for (const key of remaining) {

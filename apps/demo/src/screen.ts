@@ -1,5 +1,5 @@
-// The display of the interactive demo in the terminal: nodes, load, keys and latest events. Each
-// update overwrites the previous update.
+// Draws the interactive demo's terminal display: the nodes, write counts, keyboard shortcuts and
+// recent events. Each frame overwrites the previous one.
 
 import { styleText } from "node:util";
 import type { NodeStatus } from "@quorate/counter";
@@ -12,7 +12,7 @@ type Statuses = ReadonlyMap<
 
 type NodeRow = { readonly id: string; readonly url: string; readonly condition: Condition };
 
-/** Everything that the terminal shows at one moment. */
+/** Everything displayed in one frame. */
 export type Picture = {
   readonly title: string;
   readonly rows: readonly NodeRow[];
@@ -22,16 +22,16 @@ export type Picture = {
   readonly inFlight: number;
   readonly events: readonly string[];
   readonly keys: string;
-  /** The address of the page. */
+  /** The dashboard's URL. */
   readonly page: string;
 };
 
-/** Event lines in the picture. */
+/** The number of event lines in each frame. */
 export const shownEvents = 8;
 
 /**
- * Returns the lines of a picture. Their number is constant, so that a picture covers the previous
- * picture exactly.
+ * Returns the lines of a frame. There are always the same number, so that each frame exactly covers
+ * the previous one.
  */
 export function linesOf(picture: Picture, width: number = Infinity): readonly string[] {
   const { acknowledged, perSecond, inFlight } = picture;
@@ -51,15 +51,14 @@ export function linesOf(picture: Picture, width: number = Infinity): readonly st
   ];
 }
 
-/**
- * Draws a picture over the last `drawnLines` lines, and returns the number of lines that it drew.
- */
+/** Draws a frame over the last `drawnLines` lines, and returns the number of lines drawn. */
 export function draw(output: NodeJS.WriteStream, picture: Picture, drawnLines: number): number {
-  // A terminal whose size was never set reports 0 columns.
+  // A terminal reports 0 columns if its size was never set.
   const width = output.columns || 80;
   const lines = linesOf(picture, width);
   const up = drawnLines === 0 ? "" : `\u001b[${drawnLines}A`;
-  // If the terminal wrapped a long line, the next update would move up too few lines.
+  // Truncate long lines. If the terminal wrapped them, the next frame wouldn't move the cursor up
+  // far enough.
   const text = lines.map((line) => `${cut(line, width)}\u001b[K\n`).join("");
   output.write(`${up}\r${text}`);
   return lines.length;
@@ -90,7 +89,7 @@ function columns(...cells: readonly (string | number)[]): string {
   return `  ${id.padEnd(5)} ${role.padEnd(12)} ${numbers}   ${address}`;
 }
 
-/** Breaks a long event after a clause, and indents the rest past the timestamp. */
+/** Wraps a long event at a clause boundary, and indents the continuation to clear the timestamp. */
 function wrap(line: string, width: number): readonly string[] {
   if (line.length < width) return [line];
   const ends = ["; ", ". ", ": "].map((mark) => line.lastIndexOf(mark, width - 2) + 1);
@@ -101,8 +100,8 @@ function wrap(line: string, width: number): readonly string[] {
 }
 
 /**
- * Truncates a line to the width. A line with escape codes is left alone: only the short rows of the
- * table have them.
+ * Truncates a line to fit `width`. Lines with escape codes are left alone, which is safe because
+ * only the short table rows have them.
  */
 function cut(line: string, width: number): string {
   return line.includes("\u001b") || line.length < width

@@ -1,5 +1,5 @@
-// `demo --serve`: three nodes of the service on fixed ports, without load or faults. Their data
-// stays, so the next run continues the same cluster.
+// Implements `demo --serve`, which runs three counter service nodes on fixed ports with no load or
+// faults. Their data is kept, so the next run resumes the same cluster.
 
 import { once } from "node:events";
 import { resolve } from "node:path";
@@ -13,7 +13,9 @@ import { findTakenPorts, fixedPorts } from "./ports.ts";
 import { serverCommand } from "./server-command.ts";
 import { until } from "./wait.ts";
 
-/** Runs the cluster until `signal` aborts. Rejects if a node cannot start, or all have exited. */
+/**
+ * Runs the cluster until `signal` aborts. Rejects if a node fails to start or all the nodes exit.
+ */
 export async function serve(
   demo: DemoOptions,
   { port, data }: ServeOptions,
@@ -32,7 +34,10 @@ export async function serve(
   }
 }
 
-/** Without this check, some nodes would start and connect to another program on those ports. */
+/**
+ * Checks every port up front. Otherwise some nodes would start and connect to whatever else is
+ * listening there.
+ */
 async function checkPorts(ports: readonly number[]): Promise<void> {
   const taken = await findTakenPorts(ports);
   if (taken.length === 0) return;
@@ -63,10 +68,10 @@ async function runNodes(cluster: Cluster, signal: AbortSignal): Promise<never> {
 }
 
 /**
- * Waits until every node has a leader, and the current address of each node.
+ * Waits until every node knows the leader and every member's current address.
  *
- * A node without a leader would respond to the first request with 503. After a change of `--port`,
- * a node would redirect to an old address until the new addresses are in the log.
+ * Without a leader, a node would answer the first request with a 503. And if `--port` has changed,
+ * nodes would redirect to the old addresses until the new ones are in the log.
  */
 async function waitUntilReady(cluster: Cluster, signal: AbortSignal): Promise<void> {
   const observer = new Observer(cluster);

@@ -1,5 +1,5 @@
-// The commands that start a node. They run the built files if the demo is built, and the sources if
-// it runs from its sources.
+// Builds the commands that start a node. They use the compiled files when the demo itself is
+// compiled, and the TypeScript sources when it's running from source.
 
 import { createRequire } from "node:module";
 import { dirname, join } from "node:path";
@@ -9,16 +9,16 @@ import type { ServerCommand } from "./node-process.ts";
 const isSource = import.meta.url.endsWith(".ts");
 
 /**
- * Returns the command of the installed service.
+ * Returns the command that runs the installed counter service.
  *
- * Tests run from the sources, but use the service's bundle if the workspace's test command has just
- * built it. The bundle starts in half the time.
+ * Tests run from source, but they use the service's bundle if the workspace's test command has just
+ * built it, because the bundle starts in half the time.
  */
 export function serverCommand(): ServerCommand {
   return binOf("@quorate/counter");
 }
 
-/** Returns the command `quorate` that operates any cluster. */
+/** Returns the command that runs the `quorate` CLI. */
 export function quorateCommand(): ServerCommand {
   return binOf("@quorate/cli");
 }
@@ -29,12 +29,12 @@ function binOf(name: string): ServerCommand {
   return commandFor(join(folder, isBuilt ? "dist/bin.js" : "src/bin.ts"));
 }
 
-/** Returns the command of a node whose network `Cluster.setNetwork` controls. */
+/** Returns the command for a node whose network faults can be set with `Cluster.setNetwork`. */
 export function demoNodeCommand(): ServerCommand {
   return ownCommand("node");
 }
 
-/** Returns the command of a node of the shop. */
+/** Returns the command for a node that runs the shop. */
 export function shopNodeCommand(): ServerCommand {
   return ownCommand("sqlite/member");
 }

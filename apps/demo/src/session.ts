@@ -1,5 +1,6 @@
-// One run of the demo. A session owns the cluster and its load, injects faults, and ends with the
-// proof. The interactive demo, the unattended demo and the page all act through it.
+// A session is one run of the demo. It owns the cluster and the workload, injects faults, and
+// verifies the replicas at the end. The interactive demo, the unattended demo and the dashboard all
+// control the cluster through it.
 
 import { setTimeout as delay } from "node:timers/promises";
 import { Cluster } from "./cluster.ts";
@@ -15,17 +16,14 @@ import { demoNodeCommand } from "./server-command.ts";
 import { until } from "./wait.ts";
 import { Workload } from "./workload.ts";
 
-/**
- * The load is light, so that the nodes can still send their heartbeats on time on a small
- * machine.
- */
+/** Keep the load light so that the nodes can still send heartbeats on time on a small host. */
 const workers = 8;
 const writesPerSecond = 400;
 
-/** When the load ends, the writes in flight get this long to complete. */
+/** How long to wait for in-flight writes to finish when the workload stops. */
 const settleWithinMs = 30_000;
 
-/** The interval between requests for the status of each node. */
+/** How often to poll each node's status. */
 const sampleEveryMs = 100;
 
 type SessionOptions = {
@@ -36,18 +34,18 @@ type SessionOptions = {
   readonly onFailure: (message: string) => void;
 };
 
-/** A cluster under load. */
+/** A cluster with a workload running against it. */
 export class Session {
   readonly cluster: Cluster;
-  /** The intended faults of the network. `changeNetwork` sends them to the nodes. */
+  /** The desired network faults. Call `changeNetwork` to send them to the nodes. */
   readonly network: NetworkPlan;
   readonly observer: Observer;
   readonly ledger: Ledger = new Ledger();
-  /** The longest pause in the acknowledgements around each `killLeader`, in ms. */
+  /** The longest pause in acknowledgements caused by each `killLeader` call, in milliseconds. */
   readonly failoversMs: number[] = [];
   readonly log: EventLog;
   readonly recorder: Recorder;
-  /** Abort this to end the run and start the proof. */
+  /** Abort this to end the run and start verifying the replicas. */
   readonly ending: AbortController = new AbortController();
   verdict: Verdict | undefined;
   readonly #signal: AbortSignal;
@@ -65,7 +63,7 @@ export class Session {
     this.#isPair = isPair(demo);
   }
 
-  /** Starts the processes, and resolves when they have bootstrapped the cluster. */
+  /** Starts the node processes and resolves once they've bootstrapped the cluster. */
   static async start(options: SessionOptions): Promise<Session> {
     const { demo, log, signal, onFailure } = options;
     const cluster = await Cluster.create({ ...demo, command: demoNodeCommand(), onFailure });
@@ -76,8 +74,8 @@ export class Session {
       if (demo.network === "bad") await session.setQuality("bad");
       await cluster.startAll();
       await session.observer.leader(0, signal);
-      // The cluster has bootstrapped only when every node has the first entry. A fault before
-      // that could keep it from bootstrapping.
+      // Wait for every node to apply the first entry, because a fault injected any earlier could
+      // stop the cluster from bootstrapping.
       await session.observer.applied(1, cluster.ids, signal);
       for (const { id, url } of cluster.members) log.write(`${id}  ${url}`);
       await session.#sample();
@@ -99,7 +97,7 @@ export class Session {
     });
   }
 
-  /** Returns the condition of a node according to the injected faults, without asking the node. */
+  /** Infers a node's state from the injected faults, without contacting the node. */
   conditionOf(id: string): Condition {
     if (!this.cluster.isRunning(id)) return "down";
     if (this.cluster.isPaused(id)) return "paused";
@@ -141,22 +139,23 @@ export class Session {
     return this.changeNetwork(`network is ${quality}`, quality === "bad", detail);
   }
 
-  /** Reports a change of the network plan, and applies it to the nodes. */
+  /** Logs a change to the network plan and sends the new plan to the nodes. */
   changeNetwork(...incident: Parameters<Recorder["incident"]>): Promise<void> {
     this.recorder.incident(...incident);
     return this.#applyNetwork();
   }
 
   /**
-   * Kills the leader, waits until a new leader acknowledges writes, and returns the id of the
-   * killed node. If the others cannot continue, it restarts that node at once.
+   * Kills the leader, waits for a new leader to acknowledge writes, and returns the killed node's
+   * ID. If the remaining nodes can't continue without it, the killed node is restarted immediately.
    */
   async killLeader(): Promise<string> {
     await this.#waitUntilWhole();
     const { id, term } = await this.observer.leader(0, this.#signal);
     const fromMs = performance.now();
     await this.kill(id);
-    // The leader of a pair may have begun to run alone just before the kill.
+    // In a two-node cluster, the leader may have started running alone just before it was killed,
+    // in which case there won't be a new leader.
     await this.#until("a new leader", () => this.ledger.lastTerm > term || this.spareNodes < 0);
     if (this.spareNodes < 0) {
       const cause = this.#isPair ? "the other node cannot continue" : "no majority is left";
@@ -170,8 +169,8 @@ export class Session {
   }
 
   /**
-   * Cuts the leader off from the other nodes, and returns the id of the node that misses writes.
-   * If the cluster can continue, it first waits until writes are acknowledged again.
+   * Partitions the leader from the other nodes, and returns the ID of the node that's left behind.
+   * If the cluster can still make progress, first waits until writes are being acknowledged again.
    */
   async cutOffLeader(): Promise<string> {
     await this.#waitUntilWhole();
@@ -183,7 +182,7 @@ export class Session {
     return id;
   }
 
-  /** Starts a node that is down. If the node can reach a majority, waits until it has caught up. */
+  /** Restarts a node that's down, and waits for it to catch up if it can reach a majority. */
   async restart(id: string): Promise<void> {
     const startedMs = performance.now();
     this.recorder.incident(`${id} restarted`, false);
@@ -192,7 +191,7 @@ export class Session {
     else if (this.#nodesBeyondMajority >= 0) await this.catchUp(id, startedMs);
   }
 
-  /** Waits until a node has applied everything that is acknowledged by now. */
+  /** Waits until a node has applied every write that has been acknowledged so far. */
   async catchUp(id: string, sinceMs: number = performance.now()): Promise<void> {
     const { lastIndex } = this.ledger;
     await this.observer.applied(lastIndex, [id], this.#signal);
@@ -200,7 +199,7 @@ export class Session {
     this.log.write(`${id} is back and has applied index ${lastIndex}, after ${tookMs} ms`);
   }
 
-  /** Repairs all faults, ends the load, and compares every replica with the ledger. */
+  /** Repairs all faults, stops the workload, and checks every replica against the ledger. */
   async prove(): Promise<Verdict> {
     this.ending.abort();
     if (this.network.hasCuts) await this.heal();
@@ -221,26 +220,27 @@ export class Session {
     return verdict;
   }
 
-  /** Ends the load and every process, and removes the data. Idempotent. */
+  /** Stops the workload, kills every process and removes the data. Safe to call more than once. */
   async close(): Promise<void> {
     this.#isClosed = true;
     await this.#workload?.stop(0);
     await this.cluster.close();
   }
 
-  /** How many more nodes may fail before writes wait for a repair, or -1 if they wait now. */
+  /** How many more nodes can fail before writes block, or -1 if they're already blocked. */
   get spareNodes(): number {
     if (!this.#isPair) return this.#nodesBeyondMajority;
     const { cluster, recorder } = this;
     const awakeIds = cluster.ids.filter((id) => cluster.isAwake(id));
-    // A node that is too busy to respond may still continue.
+    // A node that's too busy to report its status may still be able to continue, so assume that it
+    // has no conditions.
     const reports = awakeIds.map((id) => recorder.statuses.get(id) ?? { conditions: [] });
     return spareNodesOfPair(reports, this.#nodesBeyondMajority === 0);
   }
 
   /**
-   * How many more nodes may fail before no connected majority is left, or -1 if there is no such
-   * majority now. A node counts as failed if it is down, paused or cut off.
+   * How many more nodes can fail before there's no connected majority, or -1 if there already isn't
+   * one. Nodes that are down, paused or partitioned count as failed.
    */
   get #nodesBeyondMajority(): number {
     const isAwake = (id: string): boolean => this.cluster.isAwake(id);
@@ -265,7 +265,10 @@ export class Session {
     if (this.#isPair) this.recorder.samplePair();
   }
 
-  /** Waits until a pair tolerates a failure, unless a fault from the page prevents that. */
+  /**
+   * Waits until a two-node cluster can tolerate a failure, unless a fault injected from the
+   * dashboard makes that impossible.
+   */
   async #waitUntilWhole(): Promise<void> {
     if (!this.#isPair) return;
     await this.#until("the pair to be whole", async () => {
@@ -275,8 +278,8 @@ export class Session {
   }
 
   /**
-   * Waits until one node of a pair acknowledges writes alone, and returns the id of the other node.
-   * Both reach the witness, so a leader that is cut off may win, and keep its term.
+   * Waits until one node in a pair is acknowledging writes alone, and returns the other node's ID.
+   * Both nodes can still reach the witness, so the partitioned leader may win and keep its term.
    */
   async #waitForLoser(): Promise<string> {
     const { cluster, recorder, ledger } = this;
@@ -287,13 +290,15 @@ export class Session {
     return cluster.ids.find((id) => id !== winner.id) ?? winner.id;
   }
 
-  /** Waits until a leader of a later term has acknowledged a write, and its election was logged. */
+  /**
+   * Waits until a leader in a later term has acknowledged a write and its election has been logged.
+   */
   async #waitForNewLeader(term: number): Promise<void> {
     const isDone = () => this.ledger.lastTerm > term && this.recorder.loggedTerm > term;
     await this.#until("a write acknowledged by a new leader", isDone);
   }
 
-  /** Resolves with the first result of `probe` that is neither false nor undefined. */
+  /** Polls `probe` and resolves with its first truthy result. */
   #until<Value>(what: string, probe: () => Promise<Value> | Value | undefined): Promise<Value> {
     const wait = { what, withinMs: 2 * settleWithinMs, signal: this.#signal };
     return until<Value>(wait, async () => (await probe()) || undefined);
@@ -303,7 +308,7 @@ export class Session {
     return this.cluster.setNetwork(this.network.order());
   }
 
-  /** Ends the network faults before the proof, and reports their counts. */
+  /** Stops injecting network faults before verification, and logs how many were injected. */
   async #endFaults(): Promise<void> {
     this.network.setQuality("good");
     await this.#applyNetwork();

@@ -1,5 +1,5 @@
-// The unattended demo: applies load, injects faults into the leader at regular intervals, and
-// checks the replicas.
+// The unattended demo, which runs a workload, partitions or kills the leader at regular intervals,
+// and then verifies the replicas.
 
 import { setTimeout as delay } from "node:timers/promises";
 import type { DemoOptions } from "./options.ts";
@@ -8,14 +8,14 @@ import type { Session } from "./session.ts";
 import { delayUnless } from "./wait.ts";
 
 /**
- * How long a node stays down or cut off after the others have recovered. It misses writes during
- * this time, and must then catch up.
+ * How long a node stays down or partitioned after the others have recovered, so that it misses some
+ * writes and has to catch up.
  */
 const downMs = 500;
 
 /**
- * Runs the load and spreads the faults evenly over it. The page can end the run early. Then checks
- * the replicas.
+ * Runs the workload with evenly spaced faults, then verifies the replicas. The run can be ended
+ * early from the dashboard.
  */
 export async function runUnattended(session: Session, demo: DemoOptions): Promise<Verdict> {
   const ended = session.ending.signal;
@@ -56,7 +56,9 @@ async function killAndRestart(session: Session): Promise<void> {
   await session.restart(dead);
 }
 
-/** Returns the JSON object that an unattended run prints last. Scripts rely on its shape. */
+/**
+ * Returns the JSON report printed at the end of an unattended run. Scripts depend on its format.
+ */
 export function reportOf(
   demo: DemoOptions,
   verdict: Verdict,
@@ -71,17 +73,15 @@ export function reportOf(
     acknowledged: verdict.acknowledged,
     lost: verdict.lost,
     duplicated: verdict.duplicated,
-    // Each kill causes a pause between acknowledged writes. This is the median of these pauses, or
-    // null if there was no kill.
+    // The median write pause caused by killing the leader, or null if the leader was never killed.
     failover_ms: failoverMs === undefined ? null : Math.round(failoverMs),
-    // Null if the replicas differ or could not be read.
+    // Null if the replicas differ or couldn't be read.
     state_hash: verdict.stateHash ?? null,
   };
 }
 
 /**
- * Returns the middle value, or the mean of the two middle values. Returns undefined for an empty
- * list.
+ * Returns the median, averaging the two middle values if necessary, or undefined for an empty list.
  */
 export function median(values: readonly number[]): number | undefined {
   const sorted = values.toSorted((a, b) => a - b);

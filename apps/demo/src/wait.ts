@@ -1,21 +1,21 @@
-// Polls for a condition. If the deadline passes, the error names the condition.
+// Polls until a condition is met, with a timeout error that says what we were waiting for.
 
 import { setTimeout as delay } from "node:timers/promises";
 import { QuorateError } from "@quorate/contracts";
 
-/** Name, deadline and polling interval of a condition. */
+/** What to wait for, how long to wait, and how often to poll. */
 export type WaitOptions = {
-  /** The condition, as the end of the sentence "Timed out while waiting for …". */
+  /** Describes the condition, worded to complete the sentence "Timed out while waiting for …". */
   readonly what: string;
   readonly withinMs: number;
-  /** Default 20 ms. */
+  /** The polling interval. Defaults to 20 ms. */
   readonly everyMs?: number;
   readonly signal?: AbortSignal | undefined;
 };
 
 /**
- * Resolves with the first value of `probe` that is not undefined. Rejects with
- * `QUORATE_DEMO_TIMEOUT`.
+ * Polls `probe` and resolves with the first result that isn't undefined. Rejects with
+ * `QUORATE_DEMO_TIMEOUT` after `withinMs`.
  */
 export async function until<Value>(
   options: WaitOptions,
@@ -40,7 +40,10 @@ export async function until<Value>(
   }
 }
 
-/** Resolves after `ms`, or earlier if `signal` aborts. A negative time counts as 0. */
+/**
+ * Resolves after `ms` milliseconds, or as soon as `signal` aborts. Negative delays are treated as
+ * 0.
+ */
 export function delayUnless(signal: AbortSignal, ms: number): Promise<void> {
   return delay(Math.max(0, ms), undefined, { signal }).catch(() => {});
 }

@@ -1,5 +1,5 @@
-// The load of the demo. Workers add to shared counters and set their own registers. Each write has
-// an idempotency key, and is retried with that key until its outcome is known.
+// The demo's workload. Workers increment shared counters and set their own registers. Each write
+// has an idempotency key and is retried with that key until its outcome is known.
 
 import { setTimeout as delay } from "node:timers/promises";
 import { type ClientCallOptions, connect, type StateClient } from "@quorate/client";
@@ -7,20 +7,20 @@ import { QuorateError } from "@quorate/contracts";
 import type { ServiceState } from "@quorate/counter";
 import type { Ledger, EntryId, OpenWrite } from "./ledger.ts";
 
-/** Size and pace of the load. */
+/** The workload's targets, concurrency and rate. */
 export type WorkloadOptions = {
   readonly endpoints: readonly string[];
   readonly ledger: Ledger;
   readonly workers: number;
-  /** The maximum rate of all workers together. */
+  /** The maximum combined rate across all workers. */
   readonly writesPerSecond: number;
 };
 
 const counterCount = 3;
-/** Every eighth write of a worker sets a register. The other writes add to a counter. */
+/** Every eighth write from a worker sets a register, and the rest increment a counter. */
 const setEvery = 8;
 
-/** A load that runs until it is stopped. */
+/** Sends writes continuously until `stop` is called. */
 export class Workload {
   readonly #ledger: Ledger;
   readonly #client: StateClient<ServiceState>;
@@ -38,8 +38,8 @@ export class Workload {
   }
 
   /**
-   * Starts no more writes, and resolves when the writes in flight have completed. Writes that take
-   * longer than `withinMs` are abandoned and stay open in the ledger.
+   * Stops sending writes and resolves once the in-flight ones have finished. Writes that take
+   * longer than `withinMs` are abandoned, and stay in the ledger with an unknown outcome.
    */
   async stop(withinMs: number): Promise<void> {
     this.#stopping = true;
@@ -54,7 +54,7 @@ export class Workload {
     for (let sequence = 1; !this.#stopping; sequence += 1) {
       const aheadMs = nextMs - performance.now();
       if (aheadMs > 0) await delay(aheadMs);
-      // After a delay, a worker does not send a burst to catch up.
+      // If the worker has fallen behind schedule, don't send a burst of writes to catch up.
       nextMs = Math.max(nextMs, performance.now()) + intervalMs;
       if (sequence % setEvery === 0) await this.#set(worker, sequence);
       else await this.#add(`demo-${(worker + sequence) % counterCount}`);
@@ -80,7 +80,7 @@ export class Workload {
   }
 
   /**
-   * The latest log position that any response has reported. It is at or after every acknowledged
+   * The latest log position reported in any response, which is at or after every acknowledged
    * write.
    */
   get #position(): EntryId {

@@ -1,4 +1,4 @@
-// Tells Astro where the documents of the site come from.
+// Defines the site's Astro content collections.
 import { docsSchema, i18nSchema } from "@astrojs/starlight/schema";
 import { defineCollection } from "astro/content/config";
 import { z } from "astro/zod";
@@ -6,9 +6,9 @@ import { documentLoader } from "./documents/loader.ts";
 import { chineseLabels } from "./site/chinese-labels.ts";
 
 const extend = z.object({
-  /** True for a page among the Chinese ones that shows the English text. */
+  /** True for a page on the Chinese site that falls back to the English text. */
   isUntranslated: z.boolean().default(false),
-  /** The files of the repository that the page links to. */
+  /** The repository files that the page links to. */
   linked: z.array(z.object({ kind: z.string(), path: z.string() })).default([]),
 });
 

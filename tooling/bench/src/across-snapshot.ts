@@ -1,25 +1,28 @@
-// Makes a sample of writes include a snapshot of every node. Most samples of a fixed length would
-// fall between two snapshots, so their median would leave that cost out.
+// Extends a write sample until every node has taken a snapshot. With a fixed duration, most samples
+// would fall between two snapshots, so the median wouldn't include the cost of snapshotting.
 //
-// A sample ends with a snapshot, and the next one continues from there. So it covers the whole
-// period between two snapshots. Only a slow load gets more snapshots than it would have by itself.
+// Each sample ends with a snapshot and the next sample picks up from there, so a sample covers one
+// full snapshot interval. Only slow workloads end up taking more snapshots than they normally
+// would.
 import { elapsedMsOf, joinLoads, type Load } from "./load.ts";
 
-/** The longest wait for a snapshot, as a multiple of `--sample-ms`. */
+/**
+ * How long to wait for an automatic snapshot before forcing one, as a multiple of `--sample-ms`.
+ */
 export const PATIENCE = 50;
 
-/** The snapshots of a running cluster. */
+/** Observes and triggers snapshots in a running cluster. */
 export interface Snapshots {
-  /** Returns the index of each node's latest snapshot, or 0. */
+  /** Returns the index of each node's latest snapshot, or 0 for a node that hasn't taken one. */
   readonly latestIndexes: () => readonly number[];
-  /** Resolves when each node has taken a snapshot. */
+  /** Asks every node to take a snapshot, and resolves once they all have. */
   readonly request: () => Promise<unknown>;
 }
 
 /**
- * Repeats `run` until every node has taken a snapshot, and returns all runs as one load. A slow
- * load would need many minutes, so the snapshot is requested after `patienceMs`. Without
- * `snapshots`, it runs once.
+ * Repeats `run` until every node has taken a snapshot, and returns the combined results. A slow
+ * workload could take many minutes to trigger a snapshot, so one is forced after `patienceMs`. If
+ * `snapshots` is undefined, `run` is only called once.
  */
 export async function acrossSnapshot(
   run: () => Promise<Load>,

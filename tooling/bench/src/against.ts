@@ -1,11 +1,11 @@
-// Compares the packages of this working tree with the packages of another commit, which is
-// installed in a temporary folder.
+// Compares the performance of the working tree with that of another commit, which is installed in a
+// temporary directory.
 //
-// The benchmarks of the working tree measure both versions. Otherwise a change of a benchmark would
-// look like a change of speed, and a new benchmark could not be compared at all.
+// Both versions are measured with the working tree's benchmarks. Otherwise, editing a benchmark
+// would look like a performance change, and new benchmarks couldn't be compared at all.
 //
-// The two versions run in turns, and each pair of runs gives one ratio. Other work on the machine
-// then affects both versions alike.
+// Runs alternate between the two versions, and each pair of runs produces one ratio, so that
+// background load on the host affects both versions equally.
 import { cpSync, existsSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "@quorate/repo/workspace";
@@ -13,43 +13,43 @@ import { temporaryFolder } from "@quorate/testkit/clean-up";
 import type { Command, Ended } from "./processes.ts";
 import { type Result, rounded, spreadOf } from "./measure.ts";
 
-/** The comparison is impossible. The message gives the reason. */
+/** Thrown when the two versions can't be compared. The message explains why. */
 export class CannotCompare extends Error {}
 
 export interface Against {
-  /** Any name that git accepts for a commit. */
+  /** The commit to compare against, in any form that git accepts. */
   readonly commit: string;
   readonly pairs: number;
-  /** The names of benchmarks, and all options except `--json`. Both versions receive them. */
+  /** The arguments to pass to both versions: benchmark names and any options except `--json`. */
   readonly args: readonly string[];
   readonly execute: (command: Command) => Promise<Ended>;
   readonly onProgress: (text: string) => void;
 }
 
 /**
- * One line of the comparison. "Here" is the working tree, and "there" is the other commit. Each
- * ratio is the value here divided by the value there.
+ * One row of the comparison table. "Here" means the working tree and "there" means the other
+ * commit. Ratios are calculated as here divided by there.
  */
 export interface Comparison {
   readonly name: string;
   readonly unit: string;
   readonly ratio: Pick<Result, "median" | "min" | "max">;
-  /** The median of all runs of the working tree. */
+  /** The working tree's median across all runs. */
   readonly here: number;
-  /** The median of all runs of the other commit. */
+  /** The other commit's median across all runs. */
   readonly there: number;
-  /** The ratio of each pair, in order. */
+  /** The ratio from each pair of runs, in the order they ran. */
   readonly ratios: readonly number[];
 }
 
 type Reading = Pick<Result, "name" | "unit" | "median">;
-/** Runs the benchmarks of one version once. */
+/** Runs the benchmarks once against one of the two versions. */
 export type Side = () => Promise<readonly Reading[]>;
 
 const versionProgram = "tooling/bench/src/one-version.ts";
-/** A commit without this file lacks the packages that the benchmarks import. */
+/** Commits that predate this file don't have the packages that the benchmarks import. */
 const requiredFile = "tooling/testkit/package.json";
-/** The benchmarks, and the tools that they import. */
+/** The paths to copy into the other checkout: the benchmarks and the tooling they import. */
 const benchmarkSources = [
   "tooling/bench/src",
   "tooling/system-tests/src",
@@ -58,7 +58,10 @@ const benchmarkSources = [
   "tooling/repo/src/workspace.ts",
 ];
 
-/** Installs the other commit and measures both versions. Rejects with {@link CannotCompare}. */
+/**
+ * Installs the other commit and benchmarks both versions. Rejects with {@link CannotCompare} if the
+ * commit can't be installed or a run fails.
+ */
 export async function compareAgainst(against: Against): Promise<Comparison[]> {
   const { commit, pairs, args, execute, onProgress } = against;
   using folder = temporaryFolder("against");
@@ -67,7 +70,10 @@ export async function compareAgainst(against: Against): Promise<Comparison[]> {
   await installCommit(against, otherWorkspace);
   copyBenchmarks(otherWorkspace);
 
-  /** Runs the benchmarks in a workspace, with this Node. They build the packages that they need. */
+  /**
+   * Runs the benchmarks in a workspace using the current Node.js binary. There's no separate build
+   * step, because the benchmarks build the packages they need.
+   */
   const run = async (cwd: string, version: string): Promise<readonly Reading[]> => {
     const nodeArgs = ["--conditions=quorate-source", join(cwd, versionProgram)];
     const allArgs = [...nodeArgs, ...args, "--json", resultsFile];
@@ -91,8 +97,8 @@ export async function compareAgainst(against: Against): Promise<Comparison[]> {
 }
 
 /**
- * Runs both versions `pairs` times, and compares their values by name. `unmatched` lists the names
- * that are missing from any run.
+ * Runs both versions `pairs` times and matches up their results by name. Results that are missing
+ * from any run can't be compared, so their names are returned in `unmatched`.
  */
 export async function comparePairs(
   sides: Readonly<Record<"here" | "there", Side>>,
@@ -102,7 +108,7 @@ export async function comparePairs(
   const readings: Record<"here" | "there", Reading[]> = { here: [], there: [] };
   for (let pair = 1; pair <= pairs; pair += 1) {
     onPair(pair);
-    // The first run of a pair may have an advantage, so the order alternates.
+    // Alternate the order, in case the version that runs first has an advantage.
     const order = pair % 2 === 1 ? (["there", "here"] as const) : (["here", "there"] as const);
     for (const side of order) readings[side].push(...(await sides[side]()));
   }
@@ -148,7 +154,7 @@ async function installCommit(
   await run("pnpm", ["install", "--frozen-lockfile", "--prefer-offline"], workspace);
 }
 
-/** Copies the benchmarks into a workspace. The copies import the packages of that workspace. */
+/** Copies the benchmarks into another workspace, so that they import that workspace's packages. */
 function copyBenchmarks(workspace: string): void {
   for (const path of benchmarkSources) {
     cpSync(join(root, path), join(workspace, path), { recursive: true });

@@ -1,11 +1,11 @@
-// Every benchmark, in the order of the report.
+// Lists all the benchmarks, in the order they appear in the report.
 import type { Benchmark } from "./measure.ts";
 
 /**
- * Loads all benchmarks. If a file cannot be loaded, prints the reason and leaves that file out.
+ * Loads all the benchmarks. If a file fails to load, logs the error and skips that file.
  *
- * With `--against`, these files run on the packages of another commit. An export that is missing
- * there must not stop the benchmarks that do not use it.
+ * With `--against`, these files run against another commit's packages, which may be missing some
+ * exports. That shouldn't prevent unrelated benchmarks from running.
  */
 export async function loadBenchmarks({
   keys,

@@ -1,28 +1,28 @@
-// Parses and checks the arguments of `pnpm bench`.
+// Parses and validates the command-line arguments for `pnpm bench`.
 import assert from "node:assert";
 import { parseArgs } from "node:util";
 import { loadBenchmarks } from "./all-benchmarks.ts";
 import { type Benchmark, MIN_PUBLISHED_MS, SAMPLE_LENGTH, select } from "./measure.ts";
 
 export interface Options {
-  /** The names as the user wrote them. */
+  /** The benchmark names exactly as they were given on the command line. */
   readonly names: readonly string[];
-  /** The benchmarks that the names select. */
+  /** The benchmarks selected by `names`. */
   readonly benchmarks: readonly Benchmark[];
-  /** The number of samples of each benchmark, without the warm-up. */
+  /** How many samples to take of each benchmark, not counting the warm-up. */
   readonly runs: number;
   readonly sampleMs: number;
-  /** The number of keys in the benchmark `large-state`. */
+  /** How many keys the `large-state` benchmark writes. */
   readonly keys: number;
-  /** The size of the database in the benchmarks `sqlite-large` and `archive-large`. */
+  /** The database size for the `sqlite-large` and `archive-large` benchmarks. */
   readonly databaseMiB: number;
-  /** The path of the file for the results. */
+  /** The path to write the results to as JSON. */
   readonly json: string | undefined;
-  /** If true, the measured figures replace their rows in the documents. */
+  /** Whether to update the matching rows in the documentation with the new results. */
   readonly readme: boolean;
-  /** The commit to compare the working tree with. */
+  /** The commit to compare the working tree against. */
   readonly against: string | undefined;
-  /** The number of times that `--against` runs both versions. */
+  /** How many times `--against` runs each version. */
   readonly pairs: number;
 }
 
@@ -47,8 +47,8 @@ const flags = {
 } as const;
 
 /**
- * Returns the options of this process. Prints the usage and exits with 2 if they are invalid, or
- * with 0 for `--help`.
+ * Parses this process's command line. If the arguments are invalid, prints the usage and exits with
+ * code 2. With `--help`, prints the usage and exits with code 0.
  */
 export async function readArguments(): Promise<Options> {
   let known: readonly Benchmark[] = [];

@@ -1,5 +1,5 @@
-// The benchmarks control their own programs over HTTP: the path names an action, and the body is
-// its argument.
+// A minimal HTTP protocol that the benchmarks use to control their child processes. The request
+// path names an action, and the request body is the action's argument.
 import { once } from "node:events";
 import { createServer, type IncomingMessage, request as httpRequest } from "node:http";
 import { json, text } from "node:stream/consumers";
@@ -7,17 +7,20 @@ import type { Member } from "./systems/system.ts";
 
 type AnyActions = Readonly<Record<string, (input: never) => unknown>>;
 
-/** Runs an action in a member's process. Rejects with its error. */
+/** Runs an action in a node's process. Rejects if the action throws. */
 export type Ask<Actions extends AnyActions> = <Name extends keyof Actions & string>(
   member: Member,
   action: Name,
   ...input: Parameters<Actions[Name]>
 ) => Promise<Awaited<ReturnType<Actions[Name]>>>;
 
-/** Assign this function to an `Ask` to get the types of a program's actions. */
+/**
+ * Sends an action to a node's control port. Assign this function to an `Ask` variable to get type
+ * checking for a particular program's actions.
+ */
 export async function askForAction({ id, http }: Member, action: string, ...[input]: unknown[]) {
   const body = JSON.stringify(input ?? null);
-  // `fetch` would give up after five minutes, and a large import may take longer.
+  // Avoid `fetch`, because it times out after five minutes and a large import can take longer.
   const sent = httpRequest(`http://127.0.0.1:${http}/${action}`, { method: "POST", agent: false });
   const [response] = (await once(sent.end(body), "response")) as [IncomingMessage];
   const received = await text(response);
@@ -27,9 +30,11 @@ export async function askForAction({ id, http }: Member, action: string, ...[inp
 
 export function serveActions(actions: AnyActions, port: number): void {
   createServer((request, response) => {
-    // Only an `Ask` sends requests, and its types match those of the actions.
+    // The cast is safe because every request comes from an `Ask`, which is typed to match the
+    // actions.
     const action = actions[request.url?.slice(1) ?? ""] as (input: unknown) => unknown;
-    // Without keep-alive: after a stall, the server would close a connection that is in use again.
+    // Disable keep-alive. Otherwise, after a stall, the server could close a seemingly idle
+    // connection that the client has already reused.
     response.setHeader("connection", "close");
     json(request)
       .then(action)

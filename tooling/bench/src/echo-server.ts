@@ -1,4 +1,4 @@
-// A server that sends back all that it receives. It shows the cost of HTTP itself.
+// An HTTP server that echoes each request body, used as a baseline for the overhead of HTTP itself.
 //
 // Usage: `node echo-server.ts PORT`
 import http from "node:http";

@@ -1,5 +1,7 @@
-// An application with an embedded member, files and TCP: `embedded-member SETTINGS_AS_JSON`.
-// It uses only the public API, so that `--against` can run it on the packages of other commits.
+// An application that embeds a node with file storage and TCP. It sticks to the public API so that
+// `--against` can run it with packages from other commits.
+//
+// Usage: `embedded-member SETTINGS_AS_JSON`
 import { setTimeout as delay } from "node:timers/promises";
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import { startNode } from "@quorate/node";
@@ -15,7 +17,9 @@ export interface Settings {
   readonly members: Readonly<Record<string, string>>;
   readonly controlPort: number;
   readonly maxStateBytes: number;
-  /** Off when rates are measured, because its timer costs processor time. */
+  /**
+   * Whether to run the stall meter. Throughput benchmarks turn it off because its timer uses CPU.
+   */
   readonly measuresStalls: boolean;
   readonly usesWorker: boolean;
 }
@@ -28,7 +32,7 @@ const KEYS = 1000;
 const FILL_BATCH = 100;
 const FILL_IN_FLIGHT = 8;
 const smallValue = "v".repeat(128);
-/** A stall or an election must not fail a call. */
+/** Use a long timeout so that calls survive stalls and elections. */
 const patiently = { timeoutMs: 240_000 };
 const stale = { consistency: "stale" } as const;
 const anyKey = (): string => `key-${Math.floor(Math.random() * KEYS)}`;
@@ -51,7 +55,7 @@ const store = defineState({
 const settings: Settings = JSON.parse(process.argv[2] ?? "");
 const stalls = new StallMeter();
 if (settings.measuresStalls) stalls.start();
-// Loading the modules does not count as a part of the start.
+// Start the clock here so that startup time doesn't include loading modules.
 const startedAtMs = performance.now();
 const cpuAtStart = process.cpuUsage();
 const node = await startNode({
@@ -82,7 +86,7 @@ const actions = {
   load: (plan: { operation: OperationName; inFlight: number; forMs: number }) =>
     closedLoop(operations[plan.operation], plan.inFlight, plan.forMs),
 
-  /** Writes the keys with the numbers from `from` to `to`, exclusive. */
+  /** Writes the keys numbered from `from` (inclusive) to `to` (exclusive). */
   async fill({ from, to }: { from: number; to: number }) {
     let next = from;
     const writeBatches = async (): Promise<void> => {
@@ -99,9 +103,12 @@ const actions = {
     await node.raft.takeSnapshot();
   },
 
-  /** Waits until this member has the entry. Returns the time and the CPU time since its start. */
+  /**
+   * Waits until this node has applied the given write. Returns the wall-clock and CPU time since
+   * the node started.
+   */
   async catchUp({ key, value }: Entry) {
-    // A member may reject reads while it loads a snapshot.
+    // Ignore errors, because the node may reject reads while it's loading a snapshot.
     const read = () => node.read.store.get(key, stale).catch(() => undefined);
     while ((await read()) !== value) await delay(10);
     const { user, system } = process.cpuUsage(cpuAtStart);
@@ -110,11 +117,14 @@ const actions = {
 
   takeLongestStallMs: () => stalls.takeLongestMs(),
 
-  /** Returns the resident memory after a full collection, which does not count as a stall. */
+  /**
+   * Returns the resident memory after a full garbage collection. The GC pause isn't counted as a
+   * stall.
+   */
   async residentBytes() {
     globalThis.gc?.();
     stalls.takeLongestMs();
-    // Other threads return the freed pages to the system.
+    // Give the background threads time to return the freed pages to the operating system.
     await delay(200);
     return process.memoryUsage.rss();
   },
@@ -122,7 +132,8 @@ const actions = {
 
 function adaptersHere() {
   const { storage, snapshots } = files(settings.id);
-  // With the default, the log would keep the whole state, and no follower would get a snapshot.
+  // Retain fewer entries than the default. Otherwise the log would still hold the entire state, and
+  // followers would never be sent a snapshot.
   const retained = settings.measuresStalls ? { retainEntries: 1000 } : {};
   const transport = tcp({ codec: msgpackCodec() });
   return { storage, snapshots: { ...snapshots, ...retained }, transport };

@@ -1,12 +1,15 @@
-// The figures in the report, and the measurements that each figure compares.
+// Defines the rows of the benchmark report, and which measurements each row compares.
 import { median, medianRatio, rounded, type Series } from "./measure.ts";
 
 interface Row {
   readonly title: string;
-  /** The name of Quorate's series, without the prefix of its section. */
+  /** The name of the series that holds Quorate's results, without the section prefix. */
   readonly of: string;
   readonly against?: readonly [label: string, series: string];
-  /** Combines the samples. Default: the median, and the median of the rounds' ratios. */
+  /**
+   * How to aggregate the samples. By default, the value is the median sample and the ratio is the
+   * median of the per-round ratios.
+   */
   readonly by?: (samples: readonly number[]) => number;
 }
 
@@ -15,7 +18,7 @@ export interface Figure {
   readonly unit: string;
   readonly value: number;
   readonly other?: { readonly label: string; readonly value: number };
-  /** Absent if the other value is absent or 0. */
+  /** Quorate's value divided by the baseline. Omitted if the baseline is missing or 0. */
   readonly ratio?: number;
 }
 
@@ -238,7 +241,7 @@ const driverRows: readonly Row[] = [
   },
 ];
 
-/** The tables of the report. The title of a row is unique among all tables. */
+/** The tables in the report. Row titles must be unique across all of the tables. */
 export const sections = [
   { heading: "Raft library", prefix: "library", rows: libraryRows },
   { heading: "Proposals with other adapters", prefix: "library", rows: adapterRows },
@@ -247,7 +250,7 @@ export const sections = [
   { heading: "better-sqlite3 driver", prefix: "sqlite", rows: driverRows },
 ] as const;
 
-/** Returns the figures of which both sides were measured. */
+/** Returns the report's figures, skipping any row whose result or baseline wasn't measured. */
 export function figuresOf(all: readonly Series[]): readonly Figure[] {
   return sections.flatMap(({ prefix, rows }) => {
     const find = (wanted: string) => all.find(({ name }) => name === `${prefix}-${wanted}`);

@@ -1,4 +1,4 @@
-// The programs of other projects that benchmarks start: servers and load generators.
+// Locates the third-party servers and load generators that the benchmarks run.
 import { getProgram, type Program } from "@quorate/testkit/programs";
 import { buildHashicorpMember } from "./library/build-hashicorp.ts";
 import type { Benchmark, ForeignName } from "./measure.ts";
@@ -6,8 +6,8 @@ import type { Benchmark, ForeignName } from "./measure.ts";
 const requested = new Map<ForeignName, Promise<Program>>();
 
 /**
- * Finds a program, or unpacks its Debian package. Rejects with the name of the package to install.
- * The result is cached.
+ * Finds a program, unpacking its Debian package if necessary, and caches the result. If the program
+ * isn't available, rejects with an error that names the package to install.
  */
 export function foreignProgram(name: ForeignName): Promise<Program> {
   const program = requested.get(name) ?? findOrBuild(name);
@@ -19,7 +19,9 @@ function findOrBuild(name: ForeignName): Promise<Program> {
   return name === "hashicorp/raft" ? buildHashicorpMember() : getProgram(name);
 }
 
-/** Returns the benchmarks whose programs are available, and reports the others. */
+/**
+ * Filters out the benchmarks that need an unavailable program, and reports which ones were skipped.
+ */
 export async function withoutMissingPrograms(
   benchmarks: readonly Benchmark[],
   report: (text: string) => void,
@@ -39,7 +41,7 @@ export async function withoutMissingPrograms(
   return benchmarks.filter((benchmark) => !leftOut.has(benchmark));
 }
 
-/** Returns the name and the version of each program that was found, such as `etcd 3.5.16`. */
+/** Returns the name and version of each program that was found, such as `etcd 3.5.16`. */
 export async function foreignVersions(): Promise<readonly string[]> {
   const versions: string[] = [];
   for (const [name, program] of requested) {
@@ -49,7 +51,10 @@ export async function foreignVersions(): Promise<readonly string[]> {
   return versions;
 }
 
-/** Throws if etcd is older than 3.5. Its reads are much slower, which would flatter Quorate. */
+/**
+ * Throws if etcd is older than 3.5. Reads are much slower in those versions, so the comparison
+ * would unfairly favour Quorate.
+ */
 export function checkVersionsToPublish(versions: readonly string[]): void {
   const outdated = versions.find((version) => /^etcd 3\.[0-4]\./.test(version));
   if (outdated === undefined) return;

@@ -1,40 +1,48 @@
-// Generates load in this process. `native-load.ts` has the generators that are written in C.
+// In-process load generators. See `native-load.ts` for the ones written in C.
 import { setTimeout as delay } from "node:timers/promises";
 import type { Sample } from "./measure.ts";
 
-/** Performs one operation. The callers of a load are numbered from 0. */
+/** Performs a single operation on behalf of `caller`. Callers are numbered from 0. */
 export type Operation = (caller: number) => Promise<unknown>;
 
 export interface Load {
-  /** Operations that have ended, including the failed ones. */
+  /** The number of operations that finished, including those that failed. */
   readonly completed: number;
-  /** Absent if the generator rejects at the first failure. */
+  /** The number of failed operations. Omitted by generators that reject on the first failure. */
   readonly failed?: number;
   readonly perSecond: number;
   readonly latenciesMs: { readonly p50: number; readonly p99: number };
-  /** The percentiles of several loads cannot be merged without it. Empty for redis-benchmark. */
+  /**
+   * The raw latencies, which are needed to calculate percentiles across several runs. This is empty
+   * for redis-benchmark.
+   */
   readonly allLatenciesMs: readonly number[];
 }
 
 export interface ClosedLoad extends Load {
-  /** The longest time in which no operation ended. */
+  /** The longest period during which no operation completed. */
   readonly longestPauseMs: number;
 }
 
-/** A fixed number of operations, of which one is in flight at a time. */
+/** A fixed number of operations to run one at a time. */
 export interface Sequence {
   readonly count: number;
-  /** The time between the beginnings of two operations. By default, there is no pause. */
+  /**
+   * The interval from the start of one operation to the start of the next. By default, operations
+   * run back to back.
+   */
   readonly everyMs?: number;
 }
 
-/** Returns a sampler that repeats synchronous work, and counts units per second. */
+/**
+ * Returns a sampler that calls the synchronous `work` function in a loop and reports units per
+ * second.
+ */
 export function repeating(unitsPerCall: number, work: () => unknown): (sampleMs: number) => number {
   return (sampleMs) => {
     const start = performance.now();
     let calls = 0;
-    // Reads the clock only once in ten calls, so that the cost of the clock does not distort the
-    // result.
+    // Only check the clock every ten calls, so that its overhead doesn't skew the result.
     for (; performance.now() - start < sampleMs; calls += 10) {
       for (let call = 0; call < 10; call += 1) work();
     }
@@ -43,8 +51,8 @@ export function repeating(unitsPerCall: number, work: () => unknown): (sampleMs:
 }
 
 /**
- * Runs `inFlight` callers for `forMs`, or until `signal` aborts. Each caller begins its next
- * operation when its previous operation has ended. Rejects with the first failure.
+ * Runs `inFlight` concurrent callers for `forMs`, or until `signal` is aborted. Each caller starts
+ * its next operation as soon as the previous one finishes. Rejects on the first failure.
  */
 export async function closedLoop(
   operation: Operation,
@@ -73,10 +81,10 @@ export async function closedLoop(
 }
 
 /**
- * Begins operations at a fixed rate, even while earlier operations are in flight.
+ * Starts operations at a fixed rate, regardless of whether earlier operations have finished.
  *
- * Each latency counts from the planned beginning. A pause of the system or of this loop therefore
- * shows in every operation that it delays. This avoids coordinated omission.
+ * To avoid coordinated omission, latency is measured from each operation's scheduled start time.
+ * That way, a stall in either the system or this loop shows up in every operation it delays.
  */
 export async function openLoop(
   operation: Operation,
@@ -89,14 +97,17 @@ export async function openLoop(
     const plannedAt = start + (number * 1000) / perSecond;
     while (now() < plannedAt) await wait();
     const latency = operation(number).then(() => now() - plannedAt);
-    // Prevents an unhandled rejection. `Promise.all` below reports the failure.
+    // Avoid an unhandled rejection. The failure is still reported by `Promise.all` below.
     latency.catch(() => {});
     latencies.push(latency);
   }
   return loadOf(await Promise.all(latencies), now() - start);
 }
 
-/** Runs a sequence. Its pauses are not a part of the latencies. Rejects with the first failure. */
+/**
+ * Runs operations one at a time. Pauses between operations don't count towards their latency.
+ * Rejects on the first failure.
+ */
 export async function oneByOne(
   operation: Operation,
   { count, everyMs = 0 }: Sequence,
@@ -114,12 +125,12 @@ export async function oneByOne(
   return loadOf(latencies, now() - start);
 }
 
-/** Returns the median latency of a load in ms, with its p99 as a detail. */
+/** Returns a sample whose value is the median latency in ms, with the p99 latency as a detail. */
 export function latencyOf({ latenciesMs: { p50, p99 } }: Load): Sample {
   return { value: p50, details: { p99: [p99, "ms"] } };
 }
 
-/** Returns the rate and the latencies of a load as lines of the report. */
+/** Returns a sample whose value is the throughput, with the p50 and p99 latencies as details. */
 export function sampleOf({ perSecond, latenciesMs: { p50, p99 } }: Load): Sample {
   return { value: perSecond, details: { p50: [p50, "ms"], p99: [p99, "ms"] } };
 }
@@ -136,7 +147,7 @@ export function loadOf(latencies: readonly number[], elapsedMs: number): Load {
   };
 }
 
-/** Returns loads that ran one after the other as one load. */
+/** Merges the results of consecutive runs as though they had been a single run. */
 export function joinLoads(loads: readonly Load[]): Load {
   const latenciesMs = loads.flatMap((load) => load.allLatenciesMs);
   const failed = loads.reduce((sum, load) => sum + (load.failed ?? 0), 0);

@@ -1,9 +1,9 @@
-// A process that competes for one lock. It sends these events to its parent:
+// A child process that competes for a lock. It sends the following events to its parent:
 //
-// - "ready" before it waits for the lock
-// - "holds" when it has the lock
-// - "acts" every 10 ms, until the lock's signal is aborted
-// - "lost" after that
+// - "ready" just before it starts waiting for the lock
+// - "holds" once it has acquired the lock
+// - "acts" every 10 ms until the lock's abort signal fires
+// - "lost" once the signal has fired
 //
 // Usage: `node lock-contender.ts SYSTEM TTL_MS POSITION PORT…`
 import { setTimeout as delay } from "node:timers/promises";
@@ -37,13 +37,13 @@ async function lead(caller: LocksCaller): Promise<void> {
   for await (const { signal } of locks(caller).lead("lock", { ttlMs })) await work(signal);
 }
 
-/** Competes as a client of the service. */
+/** Competes for the lock as a client of the counter service. */
 async function service(): Promise<void> {
   const endpoints = ports.map((port) => `tcp://127.0.0.1:${port}`);
   await lead(connect<typeof state>({ endpoints }));
 }
 
-/** Competes as a member of a cluster that the contenders form themselves. */
+/** Competes for the lock as a node in a cluster made up of the contenders themselves. */
 async function member(): Promise<void> {
   const members = Object.fromEntries(ports.map((port, at) => [at, `127.0.0.1:${port}`]));
   const place = {
@@ -58,8 +58,8 @@ async function member(): Promise<void> {
 }
 
 /**
- * Competes with redlock. Polls at its default interval, and renews after a third of the TTL like
- * the other contenders.
+ * Competes for the lock using Redlock. Polls at Redlock's default interval and, like the other
+ * contenders, renews the lock after a third of its TTL.
  */
 async function redlock(): Promise<void> {
   const { Redis } = await import("ioredis");
@@ -77,18 +77,19 @@ async function redlock(): Promise<void> {
   });
   await client.ping();
   report("ready");
-  // Redlock's own retries would also repeat a failed renewal, and so delay the abort of its signal.
+  // Retry here rather than in Redlock, which would also retry failed renewals and so delay its
+  // abort signal.
   for (;;) await lock.using(["lock"], ttlMs, work).catch(() => delay(200));
 }
 
-/** Competes with the lock service of etcd, through its JSON gateway. */
+/** Competes for the lock using etcd's lock service, via the JSON gateway. */
 async function etcd(): Promise<void> {
   const post = async (path: string, body: object) => {
     const response = await fetch(`http://127.0.0.1:${ports[0]}/v3/${path}`, {
       method: "POST",
       body: JSON.stringify(body),
     });
-    // The fields are those of etcd's API.
+    // These response fields are defined by etcd's API.
     return (await response.json()) as { ID?: string; key?: string; result?: { TTL?: string } };
   };
   report("ready");

@@ -1,7 +1,7 @@
-// The program behind `pnpm bench`. It measures the working tree, or compares it with another
-// commit.
+// The entry point for `pnpm bench`, which benchmarks the working tree or compares it against
+// another commit.
 //
-// Exit codes: 0 on success, 1 after a failure, 2 for invalid arguments.
+// Exits with 0 on success, 1 on failure, or 2 if the arguments are invalid.
 import { writeFile } from "node:fs/promises";
 import { CannotCompare, compareAgainst } from "./against.ts";
 import { readArguments } from "./arguments.ts";
@@ -14,7 +14,8 @@ import { measure, type Series, summarise } from "./measure.ts";
 import { execute } from "./processes.ts";
 import { describeComparisons, describeResults, publishReport } from "./report.ts";
 
-// `process.exit` runs the handlers that stop servers and remove temporary folders.
+// Exit via `process.exit` so that the exit handlers stop the servers and remove temporary
+// directories.
 for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => process.exit(1));
 
 const options = await readArguments();
@@ -33,9 +34,9 @@ async function report(): Promise<void> {
     if (group !== undefined) {
       console.error(`measuring ${members.map(({ name }) => name).join(", ")}`);
     }
-    // After a failure, the other groups are still reported.
+    // If one group fails, carry on so that the other groups are still reported.
     await measure(members, options).then((measured) => series.push(...measured), fail);
-    // Saves after each group, so that an interrupted run keeps its results.
+    // Save after every group so that an interrupted run doesn't lose its results.
     if (group !== undefined) await save(summarise(series)).catch(fail);
   }
   console.log(describeResults(summarise(series)));

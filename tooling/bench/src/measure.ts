@@ -1,45 +1,52 @@
-// Runs benchmarks in turns, with one sample of each benchmark in a round. On a shared machine, a
-// slow moment then affects all of them. The ratios stay meaningful even if the absolute numbers do
-// not.
+// Runs benchmarks round-robin, taking one sample of each per round. That way, a temporary slowdown
+// on a shared host affects all of them, and the ratios stay meaningful even when the absolute
+// numbers aren't.
 import type { ProgramName } from "@quorate/testkit/programs";
 
-/** A program of another project, or the program that is compiled against hashicorp/raft. */
+/** The name of a third-party program, or of our own program that's built against hashicorp/raft. */
 export type ForeignName = ProgramName | "hashicorp/raft";
 
-/** The least length of the sample of a load, as a multiple of `--sample-ms`. */
+/** The minimum time that a workload runs for in each sample, as a multiple of `--sample-ms`. */
 export const SAMPLE_LENGTH = 5;
-/** Below this `--sample-ms`, a run is a trial: a load lasts under a second, and counts are cut. */
+/**
+ * The smallest `--sample-ms` whose results can be published. Anything lower is a trial run, in
+ * which workloads last less than a second and operation counts are reduced.
+ */
 export const MIN_PUBLISHED_MS: number = 1000 / SAMPLE_LENGTH;
 
 export interface Benchmark {
   readonly name: string;
   readonly unit: string;
   /**
-   * The name of the benchmark that this one is compared with. Both belong to the same group, so
-   * that they take turns.
+   * The name of the baseline benchmark to compare against. The baseline must be in the same group,
+   * so that the two benchmarks' samples are interleaved.
    */
   readonly comparedTo?: string | undefined;
   /**
-   * The benchmarks of a group take turns. Groups run one after the other, so that their servers do
-   * not compete.
+   * Benchmarks in the same group have their samples interleaved. Different groups run one after
+   * another, so that their servers don't compete for resources.
    */
   readonly group?: string;
   /**
-   * The programs of other projects that the benchmark starts. It is left out if a program is
+   * The third-party programs that this benchmark runs. The benchmark is skipped if any of them is
    * missing.
    */
   readonly needs?: readonly ForeignName[] | undefined;
-  /** If true, the benchmark takes minutes. It runs only if it is named in full, and only once. */
+  /**
+   * Marks a benchmark that takes minutes. It only runs when selected by its full name, and only
+   * takes one sample.
+   */
   readonly isLong?: boolean;
   /**
-   * Prepares what the samples share. `resources` is disposed after the last sample of the group.
+   * Sets up the state that all samples share. `resources` is disposed after the group's last
+   * sample.
    */
   readonly open: (resources: AsyncDisposableStack) => Sampler | Promise<Sampler>;
 }
 
 /**
- * Takes one sample, which lasts about `sampleMs` or a multiple of it. The first sample warms up and
- * does not count.
+ * Takes one sample, lasting roughly `sampleMs` or a multiple of it. The first sample is a warm-up,
+ * and its result is discarded.
  */
 export type Sampler = (
   sampleMs: number,
@@ -47,21 +54,23 @@ export type Sampler = (
 ) => number | Sample | Promise<number | Sample>;
 
 export interface Sample {
-  /** In the unit of the benchmark. */
+  /** The main result, in the benchmark's `unit`. */
   readonly value: number;
   /**
-   * Further values by name. The detail `p99` is reported as `<benchmark>-p99`. NaN means that this
-   * machine does not provide the value.
+   * Additional results, keyed by name. For example, the `p99` detail is reported as
+   * `<benchmark>-p99`. NaN means that the value isn't available on this host.
    */
   readonly details: Readonly<Record<string, readonly [value: number, unit: string]>>;
 }
 
-/** The samples of one line of the report. */
+/** All the samples for one row of the report. */
 export type Series = Pick<Benchmark, "name" | "unit" | "comparedTo"> & {
   readonly samples: readonly number[];
 };
 
-/** One line of the report. `--json` writes these fields, so their names must not change. */
+/**
+ * One row of the report. Don't rename these fields, because they're part of the `--json` output.
+ */
 export interface Result {
   readonly name: string;
   readonly unit: string;
@@ -70,15 +79,18 @@ export interface Result {
   readonly max: number;
   readonly runs: number;
   readonly ratio_to?: string;
-  /** The median of the rounds' ratios: this benchmark's sample divided by that of `ratio_to`. */
+  /**
+   * The median of the per-round ratios, each of which is this benchmark's sample divided by the
+   * `ratio_to` benchmark's sample.
+   */
   readonly ratio?: number;
 }
 
 /**
- * Returns the named benchmarks, and the benchmarks that they are compared with.
+ * Returns the named benchmarks along with their baselines.
  *
- * The name `port` also selects `port-put`. An empty list selects everything except the long
- * benchmarks. Throws if a name selects nothing.
+ * Names also match as prefixes, so `port` selects `port-put`. An empty list selects everything
+ * except the long benchmarks. Throws if a name doesn't match any benchmark.
  */
 export function select(all: readonly Benchmark[], names: readonly string[]): readonly Benchmark[] {
   const named = (wanted: string) =>
@@ -89,7 +101,7 @@ export function select(all: readonly Benchmark[], names: readonly string[]): rea
   return all.filter(({ name, isLong }) => (names.length === 0 ? !isLong : needed.includes(name)));
 }
 
-/** Takes `runs` samples of each benchmark, after one more that warms up. */
+/** Takes one warm-up sample of each benchmark, followed by `runs` measured samples. */
 export async function measure(
   benchmarks: readonly Benchmark[],
   { runs, sampleMs }: { readonly runs: number; readonly sampleMs: number },
@@ -110,7 +122,8 @@ export async function measure(
   for (const benchmark of benchmarks) samplers.set(benchmark, await benchmark.open(resources));
   for (const sampler of samplers.values()) await sampler(sampleMs, true);
   for (let run = 1; run <= runs; run += 1) {
-    // A sample may leave work behind that slows the next sample, so the order alternates.
+    // Reverse the order every other round, because a sample can leave background work behind that
+    // slows down the next one.
     const turns = run % 2 === 1 ? [...samplers] : [...samplers].toReversed();
     for (const [benchmark, sampler] of turns) {
       if (benchmark.isLong && run > 1) continue;
@@ -136,8 +149,9 @@ export function summarise(all: readonly Series[]): readonly Result[] {
 }
 
 /**
- * Returns the median of the rounds' ratios, in which a drift of the machine's speed cancels out.
- * If a round has no ratio, because a sample is missing or 0, returns the ratio of the medians.
+ * Returns the median of the per-round ratios, which cancels out any drift in the host's
+ * performance. Falls back to the ratio of the medians if a sample is missing or a baseline sample
+ * is 0.
  */
 export function medianRatio({
   ours,
@@ -162,7 +176,10 @@ export function median(samples: readonly number[]): number {
   return middle.reduce((sum, each) => sum + each, 0) / middle.length;
 }
 
-/** Rounds to four significant digits. No shared machine measures more precisely. */
+/**
+ * Rounds to four significant digits, since measurements on a shared host are never more precise
+ * than that.
+ */
 export function rounded(value: number): number {
   return Number(value.toPrecision(4));
 }

@@ -1,5 +1,5 @@
-// Generates load with programs that are written in C. They need little processor time, which leaves
-// more for the servers on the same machine.
+// Wraps load generators that are written in C. They use very little CPU, which leaves more for the
+// servers running on the same host.
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { temporaryFolder } from "@quorate/testkit/clean-up";
@@ -10,7 +10,7 @@ import type { Member } from "./systems/system.ts";
 
 export interface Plan {
   /**
-   * The number of requests in flight on all connections together. It is a multiple of
+   * The total number of in-flight requests across all connections. Must be a multiple of
    * `connections`.
    */
   readonly inFlight: number;
@@ -18,21 +18,24 @@ export interface Plan {
   readonly forMs: number;
 }
 
-/** Keeps requests to one server in flight. */
+/** Generates load against a single server according to `plan`. */
 export type NativeClient = (member: Member, plan: Plan) => Promise<Load>;
 
 export interface HttpRequest {
   readonly url: string;
-  /** Further arguments of h2load, such as headers. */
+  /** Extra arguments to pass to h2load, such as headers. */
   readonly flags: readonly string[];
   readonly body: string | Uint8Array;
 }
 
 const MIN_H2LOAD_MS = 200;
-/** Only a server that hangs is silent for this long. */
+/** A server that hasn't responded within this time is assumed to have hung. */
 const DEADLINE_MS = 300_000;
 
-/** Repeats one request. `bodyBytes` is the size of the bodies of all responses. */
+/**
+ * Sends the same request repeatedly with h2load. `bodyBytes` is the total size of all response
+ * bodies.
+ */
 export async function h2load(
   request: HttpRequest,
   plan: Plan,
@@ -44,13 +47,14 @@ export async function h2load(
     `--max-concurrent-streams=${inFlight / connections}`,
     `--duration=${forMs}ms`,
   ];
-  // h2load never exits if one of its connections opens after the end of the duration.
+  // Set a deadline, because h2load never exits if a connection opens after the duration has
+  // elapsed.
   const { latenciesMs, failed, output } = await runH2load(request, flags, forMs + 3000);
   if (latenciesMs.length === 0) {
     if (forMs > DEADLINE_MS) throw new Error(`no response from ${request.url}:\n${output}`);
-    // On a busy machine, the sample may have been shorter than the first request. Its abandoned
-    // connections are still in the server's queue, and would starve the next attempt too. One
-    // request behind them ends when they are gone.
+    // On a busy host, the sample can end before the first request completes. The abandoned
+    // connections are still queued at the server and would starve the retry too, so send one
+    // request after them and wait for its response to know that the queue has drained.
     await h2loadOneByOne(request, { count: 1 });
     return h2load(request, { ...plan, forMs: 2 * forMs });
   }
@@ -58,7 +62,7 @@ export async function h2load(
   return { ...loadOf(latenciesMs, forMs), failed, bodyBytes };
 }
 
-/** Repeats one request, with one in flight. Rejects if any request fails. */
+/** Sends the same request repeatedly, one at a time. Rejects if any request fails. */
 export async function h2loadOneByOne(
   request: HttpRequest,
   { count, everyMs }: Sequence,
@@ -80,7 +84,8 @@ async function runH2load(request: HttpRequest, flags: readonly string[], deadlin
   const args = [...flags, "--data=body", "--log-file=log", ...request.flags, request.url];
   const place = { cwd: folder.path, env, deadlineMs };
   const { exitCode, output } = await start([path, ...args], place).ended;
-  // A line has the start time, the HTTP status (-1 without a response), and the latency in µs.
+  // Each log line contains the start time, the HTTP status (-1 if there was no response) and the
+  // latency in µs.
   const log = exitCode === 0 ? readFileSync(join(folder.path, "log"), "utf8") : "";
   const lines = log.split("\n").slice(0, -1);
   const columns = lines.map((line) => line.split("\t"));
@@ -91,10 +96,10 @@ async function runH2load(request: HttpRequest, flags: readonly string[], deadlin
   };
 }
 
-/** Returns a client that repeats a command of Redis. It rejects at the first error. */
+/** Returns a client that sends the same Redis command repeatedly and rejects on the first error. */
 export function redisBenchmark(command: readonly string[]): NativeClient {
-  // redis-benchmark takes a number of requests, not a duration. The rate of the previous sample
-  // converts the duration to that number.
+  // redis-benchmark takes a request count rather than a duration, so estimate the count from the
+  // previous sample's throughput.
   let perSecond = 20_000;
   return async ({ client }, { inFlight, connections, forMs }) => {
     const completed = inFlight * Math.ceil((perSecond * forMs) / 1000 / inFlight);
@@ -107,7 +112,8 @@ export function redisBenchmark(command: readonly string[]): NativeClient {
     };
     const args = Object.entries(options).flat().map(String);
     const output = await run([path, "--csv", ...args, ...command], { env });
-    // The columns: command, requests per second, and the mean, min, p50, p95, p99 and max in ms.
+    // The columns are the command, requests per second, and then the mean, min, p50, p95, p99 and
+    // max latency in ms.
     const columns = output.trimEnd().split("\n").at(-1)?.split('","') ?? [];
     const rate = Number(columns[1]);
     if (!Number.isFinite(rate)) throw new Error(`redis-benchmark reports no rate:\n${output}`);

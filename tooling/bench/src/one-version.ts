@@ -1,16 +1,17 @@
-// The program that `--against` runs in the workspace of each version. It measures the selected
-// benchmarks, and writes their results to the file of `--json`.
+// The entry point that `--against` runs in each version's workspace. It runs the selected
+// benchmarks and writes the results to the `--json` file.
 //
-// Another commit may lack any package or export of the working tree. So this file and its static
-// imports use no package. Only the files in `benchmarks/` do, and each of them is loaded
-// separately.
+// The other commit may be missing any of the working tree's packages or exports, so neither this
+// file nor its static imports can depend on a package. Only the files in `benchmarks/` can, because
+// each of those is loaded separately.
 import assert from "node:assert";
 import { writeFileSync } from "node:fs";
 import { readArguments } from "./arguments.ts";
 import { withoutMissingPrograms } from "./foreign-programs.ts";
 import { measure, type Series, summarise } from "./measure.ts";
 
-// `process.exit` runs the handlers that stop servers and remove temporary folders.
+// Exit via `process.exit` so that the exit handlers stop the servers and remove temporary
+// directories.
 for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => process.exit(1));
 
 const options = await readArguments();

@@ -1,4 +1,4 @@
-// The table of the benchmark `sqlite-large`.
+// The `orders` table used by the `sqlite-large` benchmark.
 
 const CUSTOMERS = 1_000_000;
 
@@ -10,7 +10,10 @@ export const orders = {
   createIndex: "create index orders_by_customer on orders (customer)",
 } as const;
 
-/** Returns a statement that adds rows whose items are random strings of `itemBytes`. */
+/**
+ * Returns a statement that inserts `rows` orders, each with a random item string that's `itemBytes`
+ * long.
+ */
 export function fillOrders(rows: number, itemBytes: number): string {
   return `
     with recursive numbers (n) as (select 1 union all select n + 1 from numbers where n < ${rows})

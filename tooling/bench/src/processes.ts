@@ -1,5 +1,5 @@
-// Runs a program to its end and keeps its output. Reads the memory and the processor time of
-// processes from `/proc`, which only Linux has.
+// Helpers for running a program to completion and capturing its output, and for reading a process's
+// memory and CPU usage. The usage figures come from `/proc`, so they're only available on Linux.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, globSync, readdirSync, readFileSync } from "node:fs";
@@ -13,13 +13,13 @@ export type Command = {
 };
 
 export interface Ended {
-  /** `undefined` if the program could not be started, or was killed. */
+  /** The exit code, or `undefined` if the program was killed or failed to start. */
   readonly exitCode: number | undefined;
   readonly stdout: string;
   readonly stderr: string;
   /**
-   * The peak memory of the program's descendants, or of the program itself if it started no
-   * process. `undefined` if it is unknown.
+   * The peak memory of the program's descendants, or of the program itself if it didn't spawn any.
+   * This is `undefined` if the memory usage couldn't be read.
    */
   readonly memoryBytes: number | undefined;
 }
@@ -56,8 +56,8 @@ export async function execute({ program, args, cwd }: Command): Promise<Ended> {
 }
 
 /**
- * Returns the peak resident memory of a process, and the sum of the peaks of its running
- * descendants. An unknown value is 0.
+ * Returns a process's peak resident memory, and the sum of the peaks of its running descendants.
+ * Values that can't be read are reported as 0.
  */
 export function peakMemory(pid: number | undefined): {
   readonly ownBytes: number;
@@ -71,20 +71,23 @@ export function peakMemory(pid: number | undefined): {
   return { ownBytes: all.find((one) => one.pid === pid)?.bytes ?? 0, startedBytes: sumBelow(pid) };
 }
 
-/** Returns these processes and their running children. */
+/** Returns the given process IDs plus those of their running children. */
 export function withChildren(pids: readonly number[]): readonly number[] {
   const children = allProcesses().filter(({ parent }) => pids.includes(parent));
   return [...pids, ...children.map(({ pid }) => pid)];
 }
 
-/** The highest peak of resident memory among these processes, in MiB; NaN if it is unknown. */
+/**
+ * Returns the highest peak resident memory of the given processes in MiB, or NaN if it can't be
+ * read.
+ */
 export function highestPeakMiB(pids: readonly number[]): number {
   return Math.max(...pids.map((pid) => statusOf(pid)?.bytes ?? Number.NaN)) / 2 ** 20;
 }
 
 /**
- * Returns the processor time that the current threads of these processes have used, in ms. Returns
- * NaN if it is unknown.
+ * Returns the total CPU time used by the given processes' live threads in ms, or NaN if it can't be
+ * read.
  */
 export function cpuMs(pids: readonly number[]): number {
   try {
@@ -101,10 +104,14 @@ export function cpuMs(pids: readonly number[]): number {
   }
 }
 
-/** The processor time of this process and of its ended children, in ms; NaN if it is unknown. */
+/**
+ * Returns the CPU time used by this process and its exited children in ms, or NaN if it can't be
+ * read.
+ */
 export function ownCpuMs(): number {
   if (!existsSync("/proc/self/stat")) return Number.NaN;
-  // proc(5): fields 14 to 17, in ticks of 10 ms. Field 2 may contain spaces, and ends with ")".
+  // The CPU times are in fields 14 to 17, in 10 ms ticks (see proc(5)). Field 2 can contain spaces,
+  // so start splitting after its closing ")".
   const stat = readFileSync("/proc/self/stat", "utf8");
   const fieldsFromThird = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
   return fieldsFromThird.slice(11, 15).reduce((sum, ticks) => sum + 10 * Number(ticks), 0);
@@ -115,8 +122,8 @@ function allProcesses() {
 }
 
 /**
- * Returns the parent and the peak memory of a process. Returns `undefined` for a process that has
- * ended, and for a kernel thread.
+ * Returns a process's parent ID and peak memory, or `undefined` if the process has exited or is a
+ * kernel thread.
  */
 function statusOf(
   pid: number,

@@ -1,5 +1,5 @@
-// Reads a whole log in ranges, and prints the highest growth of this process's memory in MiB. The
-// growth counts from the moment when the log is open.
+// Reads an entire log one range at a time, and prints this process's peak memory growth in MiB,
+// relative to its usage just after opening the log.
 //
 // Usage: `node read-log.ts DIRECTORY`
 import { fileLogStorage } from "@quorate/storage-file";

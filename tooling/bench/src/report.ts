@@ -1,5 +1,5 @@
-// Formats results as tables, and writes the report: its tables, its picture, and their copies in
-// the documents.
+// Formats results as tables, writes the report's tables and chart, and copies them into the
+// documentation.
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism, cpus } from "node:os";
 import { join } from "node:path";
@@ -8,7 +8,10 @@ import type { Comparison } from "./against.ts";
 import { type Figure, figuresOf, sections } from "./figures.ts";
 import { type Result, SAMPLE_LENGTH, type Series } from "./measure.ts";
 
-/** The figures of one command, with a description of its date, machine and programs. */
+/**
+ * The results of one benchmark run, along with a description of its date, hardware and software
+ * versions.
+ */
 export interface Run {
   readonly conditions: string;
   readonly figures: readonly Figure[];
@@ -20,7 +23,10 @@ interface Setting {
   readonly versions: readonly string[];
 }
 
-/** The runs that the documents show. With them, a short run can replace a few rows. */
+/**
+ * Records the runs shown in the documentation, so that a partial run can update a few rows and keep
+ * the rest.
+ */
 const publishedFile = join(root, "tooling/bench/published.json");
 const betweenMarks = /(?<=<!-- bench:start -->)[^]*(?=<!-- bench:end -->)/;
 const altText =
@@ -38,7 +44,7 @@ export function describeResults(results: readonly Result[]): string {
   return table(3, [["benchmark", "median", "min", "max", "unit", "ratio"], ...rows]);
 }
 
-/** Formats the comparison of the working tree with `commit` as a table. */
+/** Formats a table that compares the working tree against `commit`. */
 export function describeComparisons(comparisons: readonly Comparison[], commit: string): string {
   const rows = comparisons.map(({ name, unit, ratio: { median, min, max }, here, there }) => {
     return [
@@ -52,7 +58,10 @@ export function describeComparisons(comparisons: readonly Comparison[], commit: 
   return table(5, [["benchmark", "ratio", "min", "max", "here", commit, "unit"], ...rows]);
 }
 
-/** Prints the report and writes it to `reports/`. Does nothing if no figure was measured. */
+/**
+ * Prints the report and writes it to `reports/`. Does nothing if none of the report's rows were
+ * measured.
+ */
 export function publishReport(
   series: readonly Series[],
   { toDocuments, ...setting }: Setting & { readonly toDocuments: boolean },
@@ -72,7 +81,7 @@ export function publishReport(
   }
 }
 
-/** Adds a run, and removes the figures that it has measured again from the earlier runs. */
+/** Appends a run, and removes any figures that it supersedes from the earlier runs. */
 export function withRun(earlier: readonly Run[], run: Run): readonly Run[] {
   const replaced = new Set(run.figures.map(({ title }) => title));
   const remaining = earlier.map(({ conditions, figures }) => ({
@@ -82,7 +91,10 @@ export function withRun(earlier: readonly Run[], run: Run): readonly Run[] {
   return [...remaining.filter(({ figures }) => figures.length > 0), run];
 }
 
-/** Returns the tables in Markdown. Each row refers to its run in a numbered list below them. */
+/**
+ * Formats the results as Markdown tables, followed by a numbered list of the runs that the rows
+ * came from.
+ */
 export function describeRuns(runs: readonly Run[]): string {
   const tables = tablesOf(runs).map(({ heading, figures }) => {
     const rows = figures.map((figure) => [...cellsOf(figure), `${figure.runNumber}`]);
@@ -95,7 +107,7 @@ export function describeRuns(runs: readonly Run[]): string {
   return [...tables, legend, list.join("\n")].join("\n\n");
 }
 
-/** Sorts the figures of all runs into the sections of the report. */
+/** Groups the figures from all runs by report section. */
 function tablesOf(runs: readonly Run[]) {
   const all = runs.flatMap(({ figures }, at) =>
     figures.map((figure) => ({ ...figure, runNumber: at + 1 })),
@@ -114,7 +126,7 @@ function writeDocuments(runs: readonly Run[]): void {
   replaceFigures(join(root, "docs/explanation/scaling.md"), describeRuns(runs));
 }
 
-/** Replaces the text between the two marks of a document. */
+/** Replaces the text between a document's `bench:start` and `bench:end` markers. */
 export function replaceFigures(file: string, figures: string): void {
   const text = readFileSync(file, "utf8");
   if (!betweenMarks.test(text)) {
@@ -124,7 +136,10 @@ export function replaceFigures(file: string, figures: string): void {
   writeFileSync(file, replaced);
 }
 
-/** Returns an SVG of the comparisons with other systems: rates on the left, costs on the right. */
+/**
+ * Returns an SVG chart that compares Quorate with other systems, with throughput on the left and
+ * costs on the right.
+ */
 export function pictureOf(figures: readonly Figure[]): string {
   const otherSystem = /^(hashicorp|etcd|Redis|PostgreSQL)/;
   const shown = figures.filter(({ other }) => otherSystem.test(other?.label ?? ""));
@@ -169,7 +184,10 @@ function cellsOf({ title, unit, value, other, ratio }: Figure): readonly string[
   ];
 }
 
-/** Aligns the columns. The `numberColumns` columns after the first are aligned to the right. */
+/**
+ * Formats rows as an aligned table. The `numberColumns` columns that follow the first one are
+ * right-aligned.
+ */
 function table(numberColumns: number, rows: readonly (readonly string[])[]): string {
   const aligned = (cell: string, column: number): string => {
     const width = Math.max(...rows.map((row) => row[column]?.length ?? 0));

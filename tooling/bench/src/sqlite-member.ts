@@ -1,4 +1,6 @@
-// The application of `sqlite-large` and `archive`: `sqlite-member SETTINGS_AS_JSON`.
+// The application that the `sqlite-large` and `archive` benchmarks run.
+//
+// Usage: `sqlite-member SETTINGS_AS_JSON`
 import assert from "node:assert";
 import { readFileSync, writeFileSync } from "node:fs";
 import { type Database, openDatabase } from "@quorate/sqlite";
@@ -16,7 +18,7 @@ export interface Settings {
 
 export interface Plan {
   readonly inFlight: number;
-  /** The updates choose among the rows with ids up to this number. */
+  /** Each update picks a random row ID between 1 and this number. */
   readonly rows: number;
   readonly forMs: number;
 }
@@ -24,7 +26,7 @@ export interface Plan {
 export type Actions = typeof actions;
 
 const settings: Settings = JSON.parse(process.argv[2] ?? "");
-// Loading the modules does not count as a part of the start.
+// Start the clock here so that startup time doesn't include loading modules.
 const startedAtMs = performance.now();
 const cpuAtStart = process.cpuUsage();
 const started = Promise.withResolvers<Database["node"]>();
@@ -33,9 +35,10 @@ const opening = openDatabase({
   members: settings.members,
   data: settings.id,
   from: settings.from,
-  // With --against, an older version would reject the name of this option.
+  // Omit the option unless it's set, because with `--against` an older version would reject it as
+  // unknown.
   ...(settings.archive !== undefined && { archive: settings.archive }),
-  // A large transaction or an election must not fail a call.
+  // Use a long timeout so that calls survive large transactions and elections.
   timeoutMs: 240_000,
 }).then(async (db) => {
   started.resolve(db.node);
@@ -59,7 +62,7 @@ const actions = {
     };
   },
 
-  /** Waits for `openDatabase`. Returns the time and the CPU time that it took. */
+  /** Waits for `openDatabase` to finish, and returns the wall-clock and CPU time that it took. */
   async opened() {
     const { elapsedMs, cpuMs } = await opening;
     return { elapsedMs, cpuMs };
@@ -86,7 +89,7 @@ const actions = {
     return background.load;
   },
 
-  /** Returns the peak of the resident memory since the previous call. See proc(5). */
+  /** Returns the peak resident memory since the last call, and resets it. See proc(5). */
   takePeakMiB() {
     const status = readFileSync("/proc/self/status", "utf8");
     writeFileSync("/proc/self/clear_refs", "5");

@@ -1,7 +1,7 @@
-// Measures the longest time for which this thread's event loop ran no timer. It counts the
-// processor time of the thread, so other programs on the machine do not make a stall longer.
+// Measures the longest time that this thread's event loop went without running a timer. Stalls are
+// measured in thread CPU time, so that other processes on the host can't inflate them.
 
-/** A stall may be reported as this much longer than it was. */
+/** The timer interval. Stalls can be overestimated by up to this much. */
 const TICK_MS = 2;
 
 export class StallMeter {
@@ -18,7 +18,9 @@ export class StallMeter {
     setInterval(() => this.#tick(), TICK_MS).unref();
   }
 
-  /** Returns the longest stall since the previous call, including one that is in progress. */
+  /**
+   * Returns the longest stall since the last call, including any stall that's still in progress.
+   */
   takeLongestMs(): number {
     this.#tick();
     const longestMs = this.#longestMs;

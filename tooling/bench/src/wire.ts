@@ -1,9 +1,9 @@
-// Sends requests over plain sockets. Client libraries would take much of the processor time that
-// the load shares with the servers.
+// Sends requests over raw sockets. The load generator shares its CPU with the servers, and a full
+// client library would use too much of it.
 import { once } from "node:events";
 import { connect, type Socket } from "node:net";
 
-/** One connection with at most one request in flight. */
+/** A connection that has at most one request in flight at a time. */
 export class Wire {
   readonly #socket: Socket;
   #received = "";
@@ -22,8 +22,8 @@ export class Wire {
   }
 
   /**
-   * Connects to a port of this machine. `isComplete` returns true if the received characters are a
-   * whole response.
+   * Connects to a port on localhost. `isComplete` should return true once the data received so far
+   * forms a complete response.
    */
   static async open(port: number, isComplete: (response: string) => boolean): Promise<Wire> {
     const socket = connect({ port, host: "127.0.0.1", noDelay: true });
@@ -46,11 +46,11 @@ export class Wire {
 }
 
 export interface HttpCallers extends Disposable {
-  /** Follows redirects, and rejects unless the status is 2xx. */
+  /** Sends a request, following any redirects. Rejects unless the final status is 2xx. */
   readonly send: (caller: number, request: string | Buffer) => Promise<void>;
 }
 
-/** Opens a connection for each caller. */
+/** Opens one HTTP connection per caller. */
 export async function httpCallers(port: number, count: number): Promise<HttpCallers> {
   const wires = await Promise.all(
     Array.from({ length: count }, () => Wire.open(port, isHttpResponse)),
@@ -72,7 +72,7 @@ export async function httpCallers(port: number, count: number): Promise<HttpCall
   };
 }
 
-/** Returns a request such as `PUT /path` with a JSON body in ASCII. */
+/** Builds a raw HTTP request for a `target` such as `PUT /path`. The JSON body must be ASCII. */
 export function jsonRequest(target: string, body: string): string {
   return (
     `${target} HTTP/1.1\r\nhost: localhost\r\ncontent-type: application/json\r\n` +

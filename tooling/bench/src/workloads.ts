@@ -1,4 +1,4 @@
-// Puts load on running servers, and measures its rate, its latencies and its cost.
+// Runs workloads against live servers and measures their throughput, latency and resource usage.
 import { setTimeout as delay } from "node:timers/promises";
 import { acrossSnapshot, PATIENCE } from "./across-snapshot.ts";
 import { closedLoop, type Load, openLoop, sampleOf, type Sequence } from "./load.ts";
@@ -7,56 +7,69 @@ import type { NativeClient, Plan } from "./native-load.ts";
 import { highestPeakMiB, ownCpuMs } from "./processes.ts";
 import type { Deployment, Member, Store } from "./systems/system.ts";
 
-/** The length of the warm-up, as a multiple of `--sample-ms`. */
+/** How long the warm-up runs, as a multiple of `--sample-ms`. */
 const WARM_UP_LENGTH = 10;
 
 /**
- * V8 optimises the code that runs once for each log entry only after thousands of entries.
- * Concurrent writes share their entries, so only single writes warm that code up.
+ * Returns the sequence of writes that warms up a cluster. V8 only optimizes code that runs once per
+ * log entry after thousands of entries. Concurrent writes are batched into shared entries, so it
+ * takes sequential writes to warm up that code.
  *
- * The count is lower only in trial runs, with `--sample-ms` below `MIN_PUBLISHED_MS`.
+ * The count is only reduced in trial runs, where `--sample-ms` is below `MIN_PUBLISHED_MS`.
  */
 export function warmUpWrites(sampleMs: number): Sequence {
   return { count: Math.min(6000, Math.ceil(30 * sampleMs)) };
 }
 
-/** The first writes of new processes. The count is lower only in trial runs. */
+/**
+ * Returns the sequence of writes to measure after a cold start. The count is only reduced in trial
+ * runs.
+ */
 export function coldWrites(sampleMs: number): Sequence {
   return { count: Math.min(500, Math.ceil(2.5 * sampleMs)) };
 }
 
-/** The rows of an import. The count is lower only in trial runs. */
+/** Returns how many rows each import inserts. The count is only reduced in trial runs. */
 export function importedRows(sampleMs: number): number {
   return Math.min(10_000, Math.ceil(50 * sampleMs));
 }
 
-/** The writes of a quiet application, whose processes fall asleep between two writes. */
+/**
+ * Returns the sequence of writes for a lightly loaded application, whose processes go idle between
+ * writes.
+ */
 export function pacedWrites(sampleMs: number): Sequence {
   const everyMs = 10;
   return { count: Math.ceil((SAMPLE_LENGTH * sampleMs) / everyMs), everyMs };
 }
 
-/** Systems that are compared get the same shape. */
+/** A workload's concurrency and duration. The systems in a comparison all use the same shape. */
 export interface Shape extends Pick<Plan, "inFlight" | "connections"> {
-  /** The least length of a sample, as a multiple of `--sample-ms`. Default: `SAMPLE_LENGTH`. */
+  /** The minimum sample duration, as a multiple of `--sample-ms`. Defaults to `SAMPLE_LENGTH`. */
   readonly length?: number;
 }
 
 export interface Workload<S> extends Shape {
   readonly operation: (store: S, caller: number) => Promise<unknown>;
-  /** If set, operations begin at this rate, without waiting for earlier operations. */
+  /**
+   * If set, runs an open loop that starts operations at this rate without waiting for earlier ones
+   * to finish.
+   */
   readonly perSecond?: number;
-  /** The number of calls in one operation. Default: 1. */
+  /** How many calls each operation makes. Defaults to 1. */
   readonly callsEach?: number;
-  /** If true, a sample does not wait for a snapshot. */
+  /** Set this for read-only workloads, so that samples don't wait for a snapshot. */
   readonly onlyReads?: boolean;
-  /** The longest wait for a snapshot, as a multiple of `--sample-ms`. Default: `PATIENCE`. */
+  /**
+   * How long to wait for an automatic snapshot before forcing one, as a multiple of `--sample-ms`.
+   * Defaults to `PATIENCE`.
+   */
   readonly patience?: number;
-  /** Runs before the warm-up. */
+  /** Prepares the store before the warm-up begins. */
   readonly fill?: (store: S, sampleMs: number) => Promise<unknown>;
 }
 
-/** Measures a workload that this process generates. */
+/** Measures a workload that's generated from this process. */
 export function loaded<S extends Store = Store>(
   workload: Workload<S>,
 ): (cluster: Deployment<S>) => Sampler {
@@ -64,7 +77,7 @@ export function loaded<S extends Store = Store>(
   const { length = SAMPLE_LENGTH, patience = PATIENCE } = workload;
   return (cluster) => async (sampleMs, isWarmUp) => {
     const { leader } = await cluster.roles();
-    // New connections for each sample, because servers close idle ones.
+    // Reconnect for each sample, because the servers close idle connections.
     using store = await cluster.connect(connections, leader);
     if (isWarmUp) await fill?.(store, sampleMs);
     const open = (_: unknown, caller: number) =>
@@ -79,7 +92,7 @@ export function loaded<S extends Store = Store>(
   };
 }
 
-/** Measures the load of a client in C. */
+/** Measures a workload that's generated by a native client such as h2load. */
 export function loadedBy(client: NativeClient, shape: Shape): (cluster: Deployment) => Sampler {
   const { length = SAMPLE_LENGTH } = shape;
   return (cluster) => async (sampleMs, isWarmUp) => {
@@ -95,14 +108,16 @@ export function loadedBy(client: NativeClient, shape: Shape): (cluster: Deployme
 interface Accounting {
   readonly leader: Member;
   /**
-   * The member that makes the calls. Its processor time is reported as `client-cpu`, and is left
-   * out of `follower-cpu`.
+   * The node that makes the calls. Its CPU time is reported as `client-cpu` and excluded from
+   * `follower-cpu`.
    */
   readonly caller?: Member;
   readonly callsEach?: number;
 }
 
-/** Runs a load. Returns the rate of its successful calls, and the processor time for each call. */
+/**
+ * Runs a workload, and returns the throughput of successful calls along with the CPU time per call.
+ */
 export async function withCosts(
   cluster: Deployment,
   { leader, caller, callsEach = 1 }: Accounting,
@@ -139,7 +154,8 @@ export async function withCosts(
 async function generate<S>(workload: Workload<S>, store: S, forMs: number): Promise<Load> {
   const { inFlight, perSecond } = workload;
   let failed = 0;
-  // An election on a busy machine fails some operations. They do not count as work.
+  // An election on a busy host can make some operations fail. Count those so that they can be
+  // excluded from the throughput.
   const operation = (caller: number) =>
     workload.operation(store, caller).catch(() => {
       failed += 1;

@@ -1,4 +1,4 @@
-// A test for Jest in CommonJS, as NestJS projects have them.
+// Runs the smoke test under Jest as CommonJS, which is how NestJS projects run their tests.
 const { mkdtempSync } = require("node:fs");
 const { tryQuorate } = require("./trial.mjs");
 

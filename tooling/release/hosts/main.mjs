@@ -1,4 +1,5 @@
-// The entry point of the bundles. CommonJS has no top-level await.
+// Entry point for the server-side bundles. It avoids top-level await so that it can also be bundled
+// as CommonJS.
 import { mkdtempSync } from "node:fs";
 import { tryQuorate } from "./trial.mjs";
 

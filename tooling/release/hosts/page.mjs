@@ -1,4 +1,4 @@
-// The entry point of a bundle for browsers.
+// Entry point for the browser bundle.
 import { connect } from "quorate/client";
 
 globalThis.client = connect({ endpoints: [globalThis.location.origin] });

@@ -1,5 +1,5 @@
-// Uses a node, a lock, the HTTP server and a client. Each host (a bundler, Jest or Next.js) runs
-// this module.
+// A smoke test that exercises a node, a lock, the HTTP server and a client. The release check runs
+// it under several bundlers, Jest and Next.js.
 import { reactive } from "@vue/reactivity";
 import { connect, defineState, locks, start, table } from "quorate";
 import { serve } from "quorate/server";

@@ -1,5 +1,5 @@
-// Uses the client against the servers of `cluster.ts`, on any platform, and returns the results as
-// one string.
+// Exercises the client against the servers started by `cluster.ts` and returns the results as a
+// single string. This module can run on any JavaScript runtime.
 import { connect } from "@quorate/client";
 import { rejectionOf } from "@quorate/state";
 import type { state } from "./cluster.ts";
@@ -10,7 +10,8 @@ export async function useClient(endpoints: readonly string[]): Promise<string> {
   const addTen = () => Promise.all(Array.from({ length: 10 }, () => add(1)));
   const rejected = await add(-1).catch((error: unknown) => rejectionOf<typeof state>(error)?.code);
   const aborted = await add(1000, { signal: AbortSignal.abort() }).catch(() => "aborted");
-  // The leader stops during this watch.
+  // The leader's server is shut down while this watch is running, which forces the client to fail
+  // over.
   for await (const sum of client.watch.counter.get("sum")) {
     if (sum === 0) await addTen();
     if (sum >= 110) break;

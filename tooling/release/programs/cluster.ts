@@ -1,5 +1,5 @@
-// Serves a counter for `client.ts`. The argument lists the members as JSON. The leader stops when
-// the counter reaches 10.
+// Serves a replicated counter for `client.ts` to test against. Takes the cluster members as a JSON
+// argument, and shuts down the leader's server once the counter reaches 10.
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { startNode } from "@quorate/node";
 import { serve } from "@quorate/server";
@@ -41,5 +41,5 @@ for await (const sum of running[0]?.node.watch.counter.get("sum") ?? []) if (sum
 const leader =
   running.find(({ node }) => node.raft.currentStatus().role === "leader") ?? running[0];
 await leader?.service.close();
-// The client waits for this write.
+// The client keeps watching the counter until it sees this write.
 await running.find((each) => each !== leader)?.node.call.counter.add(100, { timeoutMs: 60_000 });

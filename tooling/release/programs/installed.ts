@@ -1,9 +1,10 @@
-// Prints `name@version` for every copy of a Quorate package that this project loads, directly or
-// through other packages.
+// Prints `name@version` for every copy of a Quorate package that this project depends on, directly
+// or transitively.
 import { createRequire } from "node:module";
 import { resolve } from "node:path";
 
-// The loop also visits the paths that it adds.
+// Iterating over a Set also visits items added along the way, so this walks the whole dependency
+// graph.
 const manifests = new Set([resolve("package.json")]);
 for (const path of manifests) {
   const require = createRequire(path);

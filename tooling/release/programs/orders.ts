@@ -1,5 +1,6 @@
-// Adds an order to the database in `QUORATE_DATA`, and prints the number of orders. It leaves a
-// snapshot and the file `orders.db`, and runs any command in its arguments while the node serves.
+// Adds an order to the database in `QUORATE_DATA` and prints the number of orders, leaving behind a
+// snapshot and an `orders.db` backup file. If a command is passed as arguments, it's run while the
+// node is still up.
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { openDatabase } from "@quorate/sqlite";

@@ -1,4 +1,5 @@
-// The installed codec shares no extension and no buffer with the application's msgpackr.
+// Checks that the installed codec doesn't share extensions or buffers with the application's own
+// copy of msgpackr.
 import assert from "node:assert/strict";
 import { createRequire } from "node:module";
 import { msgpackCodec } from "@quorate/codec-msgpack";

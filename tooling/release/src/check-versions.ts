@@ -1,13 +1,15 @@
-// Compares the versions of a release with the registry. `changeset version` keeps these rules, but
-// its option `--ignore` or an edit of a manifest can break them.
+// Validates the versions in a release against the registry. `changeset version` normally picks
+// valid versions, but its `--ignore` flag or a manual edit to a manifest can produce invalid ones.
 import type { Manifest } from "@quorate/repo/workspace";
 import { minVersion, rcompare, satisfies } from "semver";
 
 /**
- * Throws if a package keeps its version although a dependency has left its range, or if it gets a
- * compatible version although a dependency got an incompatible one.
+ * Throws if a package's version is unchanged even though one of its dependencies has moved outside
+ * the published range, or if a package gets a compatible version bump when a dependency got a
+ * breaking one.
  *
- * `current` are the manifests of the workspace, and `published` all their versions in the registry.
+ * `current` holds the workspace's manifests, and `published` holds every version of them in the
+ * registry.
  */
 export function checkVersions(current: readonly Manifest[], published: readonly Manifest[]): void {
   const problems = current.flatMap((manifest) => {
@@ -22,7 +24,7 @@ export function checkVersions(current: readonly Manifest[], published: readonly 
   );
 }
 
-/** Returns the latest published version whose users receive `manifest` through a `^` range. */
+/** Returns the latest published version whose `^` range includes the version in `manifest`. */
 function latestCompatible(
   manifest: Manifest,
   published: readonly Manifest[],

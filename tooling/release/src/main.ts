@@ -1,7 +1,8 @@
-// The program behind `pnpm release`. It publishes every version that is not in the registry yet,
-// dependencies first. After a failure, a second run continues with the missing packages.
+// Implements `pnpm release`, which publishes every package version that isn't in the registry yet,
+// in dependency order. If it fails partway through, running it again publishes the remaining
+// packages.
 //
-// The registry, the credentials and provenance come from npm's configuration.
+// The registry, credentials and provenance settings come from the npm configuration.
 import { execFileSync } from "node:child_process";
 import {
   existsSync,
@@ -52,15 +53,17 @@ async function release(): Promise<void> {
   );
 
   if (due.length > 0) {
-    // The compiler does not delete the output of deleted sources.
+    // Start from a clean build, because the compiler leaves stale output behind when a source file
+    // is deleted.
     for (const { folder } of packages) {
       rmSync(join(root, folder, "dist"), { recursive: true, force: true });
     }
-    // The site has its own workflow.
+    // Skip the documentation site, which is deployed by a separate workflow.
     run("pnpm", ["run", "build", "--filter=!@quorate/docs", "--output-logs=errors-only"]);
   }
   using temporary = mkdtempDisposableSync(join(tmpdir(), "quorate-publish-"));
-  // Packs everything first, so that a package that cannot be packed causes no partial release.
+  // Pack everything before publishing anything, so that a packing error can't leave a partial
+  // release.
   const folders = due.map((each) => prepare(each, source, join(temporary.path, each.folder)));
   const registryFlags = [`--registry=${registry}`, `--@quorate:registry=${registry}`];
   for (const folder of folders) {
@@ -103,12 +106,12 @@ function checkReady(packages: readonly WorkspacePackage[]): void {
   }
 }
 
-/** Resolves with the manifest of each published version. A new package has none. */
+/** Fetches the manifest of every published version. Returns an empty list for a new package. */
 async function publishedVersions(registry: string, name: string): Promise<readonly Manifest[]> {
   const url = `${registry}${name.replace("/", "%2f")}`;
   const response = await fetch(url, { signal: AbortSignal.timeout(60_000) }).catch(() => undefined);
   if (response?.status === 200) {
-    // A package has no `versions` after all of them were unpublished.
+    // The registry omits `versions` if every version has been unpublished.
     const { versions = {} } = JSON.parse(await response.text());
     return Object.values(versions);
   }
@@ -121,15 +124,16 @@ async function publishedVersions(registry: string, name: string): Promise<readon
 }
 
 /**
- * Returns a folder with the files to publish. `pnpm pack` replaces the `workspace:` ranges. This
- * function then adds the links to the repository.
+ * Returns a directory containing the files to publish. `pnpm pack` resolves the `workspace:`
+ * ranges, and then we add links to the repository.
  */
 function prepare({ folder }: WorkspacePackage, source: Source, into: string): string {
   mkdirSync(into, { recursive: true });
   outputOf("pnpm", ["--dir", folder, "pack", "--out", join(into, "packed.tgz")]);
   run("tar", ["-xzf", "packed.tgz"], into);
   const cwd = join(into, "package");
-  // Every README is packed, whatever `files` lists, and npm could show a translation as the page.
+  // All READMEs are packed regardless of the `files` field. Remove the translations so that npm
+  // doesn't pick one for the package page.
   for (const translation of globSync("README.*.md", { cwd })) rmSync(join(cwd, translation));
   const edit = (file: string, change: (text: string) => string): void =>
     writeFileSync(join(cwd, file), change(readFileSync(join(cwd, file), "utf8")));

@@ -1,4 +1,5 @@
-// The program behind `pnpm pin-service`: writes the service's version into the deployment files.
+// Implements `pnpm pin-service`, which updates the deployment files to the counter service's
+// current version.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "@quorate/repo/workspace";

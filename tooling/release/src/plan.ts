@@ -1,4 +1,4 @@
-// The changes that wait for a release, and the order in which packages are published.
+// Finds unreleased changesets and works out the order in which to publish packages.
 import { globSync } from "node:fs";
 import type { WorkspacePackage } from "@quorate/repo/workspace";
 
@@ -7,8 +7,9 @@ export function waitingChangesets(workspace: string): readonly string[] {
 }
 
 /**
- * Sorts packages so that each can be installed as soon as it is published. Development dependencies
- * count too, because the templates use them. Throws if the dependencies form a cycle.
+ * Sorts packages topologically, so that each one is installable as soon as it's published. Dev
+ * dependencies are included because the project templates use them. Throws if there's a dependency
+ * cycle.
  */
 export function dependenciesFirst(
   packages: readonly WorkspacePackage[],

@@ -1,12 +1,15 @@
-// Derives the links of published manifests and documents from one setting: `"repository"` in the
-// root's package.json.
+// Generates the links in published manifests and documents from the `repository` field in the root
+// package.json.
 import { dirname, join } from "node:path/posix";
 import { codeOrTarget } from "@quorate/repo/markdown-links";
 
-/** The web address of the repository, and the commit that is published. */
+/** The repository's URL and the commit being published. */
 export type Source = { readonly repository: string; readonly commit: string };
 
-/** Returns the web address. Throws if the setting is missing or has another form. */
+/**
+ * Returns the repository's URL. Throws if the field is missing or isn't of the form
+ * `https://HOST/OWNER/NAME`.
+ */
 export function repositoryOf({ repository }: { readonly repository?: unknown }): string {
   const address = typeof repository === "string" ? repository.replace(/(\.git)?\/?$/, "") : "";
   if (/^https:\/\/[\w.-]+\/[\w.-]+\/[\w.-]+$/.test(address)) return address;
@@ -26,8 +29,9 @@ export function manifestLinks({ repository, commit }: Source, folder: string): o
 }
 
 /**
- * Makes the relative links of the document at `path` absolute, so that they work on the registry's
- * pages. Each link names the commit, so it survives a later move of its target.
+ * Rewrites relative links in the document at `path` as absolute URLs, so that they work on the
+ * registry's website. Links are pinned to the commit so that they don't break if the target is
+ * moved later.
  */
 export function absoluteLinks(
   markdown: string,
@@ -36,7 +40,7 @@ export function absoluteLinks(
 ): string {
   return markdown.replaceAll(codeOrTarget, (found) => {
     if (/^(`|#|[a-z]+:)/.test(found)) return found;
-    // The host redirects "blob" to "tree" for folders.
+    // "blob" works for directories too, because the Git host redirects it to "tree".
     const view = isPicture(found) ? "raw" : "blob";
     return `${repository}/${view}/${commit}/${join(dirname(path), found)}`;
   });

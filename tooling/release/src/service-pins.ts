@@ -1,13 +1,15 @@
-// Finds the version of the service in the files that operators copy, and in their guides. With an
-// old version there, a new deployment would lack every later repair.
+// Finds where the counter service's version is pinned in the deployment files and guides. Operators
+// copy these files, so a stale pin would leave new deployments without the latest bug fixes.
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
 const files = ["deploy/Dockerfile", "deploy/**/*.yaml", "docs/deploy/*.md"];
-/** The argument of the image's build, and the tags of the image. */
+/** Matches the version in the Docker build argument and in image tags. */
 const pin = /(?<=\bVERSION(=|: ")|\bquorate:|\bnewTag: ")\d+\.\d+\.\d+(-[\w.]+)?/g;
 
-/** Returns the corrected text of each file that names another version, by its relative path. */
+/**
+ * Returns the updated contents of each file that pins a different version, keyed by relative path.
+ */
 export function outdatedPins(workspace: string): ReadonlyMap<string, string> {
   const read = (path: string) => readFileSync(join(workspace, path), "utf8");
   const { version } = JSON.parse(read("apps/counter/package.json"));

@@ -1,4 +1,5 @@
-// Prints the last line of a CI run: the counts of the tests, plus one for each further command.
+// Prints the summary line at the end of a CI run. Each additional command counts as one test.
+//
 // Usage: node ci.ts TEST_EXIT_CODE NAME=EXIT_CODE...
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";

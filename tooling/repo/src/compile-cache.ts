@@ -1,9 +1,9 @@
-// Node's cache of compiled modules. The tests and the demo start processes and threads from
-// TypeScript sources, and each would otherwise spend most of its start on stripping the types.
+// Enables the Node.js compile cache. The tests and the demo start processes and threads from
+// TypeScript source, and without the cache most of their startup time would go on stripping types.
 import { join } from "node:path";
 import { root } from "./workspace.ts";
 
-/** Enables the cache for the processes that this process starts. */
+/** Enables the compile cache for child processes. */
 export function shareCompileCache(): void {
   process.env["NODE_COMPILE_CACHE"] ??= join(root, "node_modules/.cache/quorate/compiled");
 }

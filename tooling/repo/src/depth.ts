@@ -1,15 +1,15 @@
-// The size of searches. QUORATE_DEPTH selects it for all of them: "normal", "deep" or "deepest".
+// Scales the search tests according to QUORATE_DEPTH, which can be "normal", "deep" or "deepest".
 
 type Sizes<Size> = {
-  /** For `test:search`, which every change must pass. */
+  /** The size for `test:search`, which every change has to pass. */
   readonly normal: Size;
-  /** For `test:deep`. Default: `normal`. */
+  /** The size for `test:deep`. Defaults to `normal`. */
   readonly deep?: Size;
-  /** For runs of several hours. Default: `deep`. */
+  /** The size for runs that last several hours. Defaults to `deep`. */
   readonly deepest?: Size;
 };
 
-/** Returns the size for the depth of this run. Throws if QUORATE_DEPTH names no depth. */
+/** Returns the size for the current depth. Throws if QUORATE_DEPTH is invalid. */
 export function byDepth<Size>({ normal, deep = normal, deepest = deep }: Sizes<Size>): Size {
   const depth = process.env["QUORATE_DEPTH"] || "normal";
   if (depth === "normal") return normal;

@@ -1,12 +1,15 @@
-// The program behind `pnpm format [PATH…]`.
+// Implements `pnpm format [PATH…]`.
 //
-// Biome moves the body of a long `if` to its own line, where lint requires braces. Biome's own rule
-// would add braces to every body, so oxlint adds them.
+// Biome moves the body of a long `if` onto its own line, and our lint rules then require braces
+// around it. We use oxlint to add them, because Biome's own rule would add braces to every `if`.
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { root } from "./workspace.ts";
 
-/** New braces indent their content, which can break more lines. So each pass handles one level. */
+/**
+ * Adding braces indents the body, which can make more lines wrap, so each level of nesting may need
+ * another pass.
+ */
 const MAX_PASSES = 10;
 
 const paths = process.argv.slice(2);
@@ -21,7 +24,7 @@ function format(): boolean {
     if (succeeds("oxlint", braces, "ignore")) return true;
     succeeds("oxlint", ["--fix", ...braces], "ignore");
   }
-  // Prints the problems that oxlint could not correct.
+  // Run oxlint once more to print the problems that it couldn't fix.
   return succeeds("oxlint", braces, "inherit");
 }
 

@@ -1,9 +1,14 @@
-// Fails a process in which a library has changed its host. Load it with `node --import`.
+// Makes the process exit with an error if a library modifies global state. Load it with `node
+// --import`.
 //
-// A library that replaces a global or handles a signal changes the behaviour of code that never
-// imported it. The one exception is the preload of better-sqlite3, whose program cannot be changed.
+// A library that replaces a global or installs a signal handler affects code that never imported
+// it. The only exception we allow is the better-sqlite3 preload script, which exists for
+// applications that can't be modified.
 
-/** Reading them prints a warning unless Node was started with a file for them. */
+/**
+ * Skip these globals, because reading them prints a warning unless Node.js was started with a
+ * storage file.
+ */
 const unread = new Set<PropertyKey>(["localStorage", "sessionStorage"]);
 
 const before = hostProperties();
@@ -25,7 +30,7 @@ process.on("newListener", (event: string | symbol) => {
   if (/^SIG|^uncaught|^unhandled/.test(name)) changes.push(`a listener for ${name} was added`);
 });
 
-/** Returns the globals, their properties, those of their prototypes, and the environment. */
+/** Captures the globals, their own and prototype properties, and the environment variables. */
 function hostProperties(): ReadonlyMap<string, unknown> {
   const found = new Map<string, unknown>();
   const addProperties = (path: string, owner: unknown): void => {
@@ -36,12 +41,13 @@ function hostProperties(): ReadonlyMap<string, unknown> {
       found.set(`${path}.${String(key)}`, property?.get ?? property?.value);
     }
   };
-  // Node loads some globals when they are first read, and that defines further ones.
+  // Node.js loads some globals lazily, and loading them can define others, so read them all once
+  // first.
   for (const key of globalKeys()) Reflect.get(globalThis, key);
   for (const key of globalKeys()) {
     const value: unknown = Reflect.get(globalThis, key);
     found.set(String(key), value);
-    // Node itself changes `process` while it runs, and the hidden globals.
+    // Skip `process` and the symbol-keyed globals, which Node.js itself modifies at run time.
     if (typeof key === "symbol" || value === process || value === globalThis) continue;
     addProperties(key, value);
     if (typeof value === "function") addProperties(`${key}.prototype`, value.prototype);

@@ -1,8 +1,8 @@
-// Finds the links in Markdown.
+// Extracts links from Markdown.
 
 /**
- * Matches the target of a link or picture. Also matches code, so that text in code is never taken
- * for a link.
+ * Matches link and image targets. It also matches code spans and blocks, so that nothing inside
+ * them is mistaken for a link.
  */
 export const codeOrTarget =
   /^```[^]*?^```|`[^`\n]*`|(?<=\]\(|^\[[^\]\n]+\]: |\b(?:src|srcset|href)=")[^\s)"]+/gm;

@@ -1,22 +1,22 @@
-// Sums up a run of turbo from the JSON reports of vitest, and the commands of a CI run.
+// Summarizes a Turbo run from Vitest's JSON reports, along with any other commands in a CI run.
 //
-// A task without tests, without a report or with an error outside its tests counts as failed, so
-// that an empty run is not green.
+// A task counts as failed if it runs no tests, doesn't write a report, or has an error outside a
+// test. This stops a run that tested nothing from passing.
 import { reportPath, tierOfTask } from "./tiers.ts";
 
 export interface Result {
   readonly passed: number;
   readonly failed: number;
-  /** One line for each failure. */
+  /** A one-line description of each failure. */
   readonly problems: readonly string[];
-  /** The titles of the tests that should have run, but were skipped. */
+  /** The titles of tests that were selected but skipped. */
   readonly skips: readonly string[];
 }
 
-/** Matches the title of a test that the machine cannot run, for example without root. */
+/** Matches the title of a test that can't run on this host, for example because it needs root. */
 const skippedWithReason = /\(skipped: (.+)\)/;
 
-/** A task in the summary that turbo writes. */
+/** A task in Turbo's run summary. */
 interface TurboTask {
   readonly taskId: string;
   readonly task: string;
@@ -27,11 +27,17 @@ interface TurboTask {
 export interface TurboRun {
   readonly exitCode: number;
   readonly tasks: readonly TurboTask[];
-  /** The number of tasks that a signal interrupted. Turbo then still ends with exit code 0. */
+  /**
+   * The number of tasks that were interrupted by a signal. Turbo still exits with code 0 in that
+   * case.
+   */
   readonly unfinished: number;
-  /** True if the run selects tasks by changed files, and so may find nothing to test. */
+  /**
+   * True if only tasks affected by changed files were selected, in which case there may be nothing
+   * to test.
+   */
   readonly mayBeEmpty: boolean;
-  /** Returns the contents of a file in the workspace, or undefined if it does not exist. */
+  /** Reads a file in the workspace, returning undefined if it doesn't exist. */
   readonly read: (path: string) => string | undefined;
   readonly isCi: boolean;
 }
@@ -39,7 +45,7 @@ export interface TurboRun {
 interface Assertion {
   readonly status: string;
   readonly fullName: string;
-  /** Vitest's report lacks the reason that a running test passes to `skip`. */
+  /** Vitest's report doesn't otherwise include the reason that a running test passes to `skip`. */
   readonly meta?: { readonly skipReason?: string };
 }
 
@@ -51,17 +57,20 @@ interface TestFile {
 }
 
 export interface CiRun {
-  /** The exit code of the test command, as a string from the command line. */
+  /** The test command's exit code, as passed on the command line. */
   readonly testCode: string | undefined;
-  /** The contents of reports/summary.json, if the test command wrote that file. */
+  /** The contents of reports/summary.json, if the test command wrote it. */
   readonly summary: string | undefined;
-  /** `NAME=EXIT_CODE` of each further command. */
+  /** A `NAME=EXIT_CODE` pair for each additional command. */
   readonly checks: readonly string[];
 }
 
 export const nothing: Result = { passed: 0, failed: 0, problems: [], skips: [] };
 
-/** Adds up all tasks. In CI, a skipped test counts as failed unless its title has a reason. */
+/**
+ * Totals the results of all tasks. In CI, a skipped test counts as a failure unless its title gives
+ * a reason.
+ */
 export function countRun(run: TurboRun): Result {
   const total = addResults(run.tasks.map((task) => countTask(task, run.read)));
   const problem = total.failed === 0 ? problemOfRun(run, total) : undefined;
@@ -72,7 +81,7 @@ export function countRun(run: TurboRun): Result {
   return addResults([{ ...total, skips }, ...others.map((title) => failure(`skipped: ${title}`))]);
 }
 
-/** Returns why a run has failed although none of its tasks has. */
+/** Returns a reason to fail the run even though no individual task failed, if there is one. */
 function problemOfRun(run: TurboRun, total: Result): string | undefined {
   if (run.unfinished > 0) return "the run was interrupted";
   if (run.exitCode !== 0) return `turbo ended with exit code ${run.exitCode}`;
@@ -86,13 +95,14 @@ function countTask(turboTask: TurboTask, read: TurboRun["read"]): Result {
   const tier = tierOfTask(task);
   if (tier === undefined) return ending;
   const report = read(`${directory}/${reportPath(tier)}`);
-  // The report of an earlier run would hide a run that crashed before it wrote its own.
+  // Ignore a report left by an earlier run, or it would hide that this run crashed before writing
+  // its own.
   const isStale = Number(fieldsOf(report ?? "")["startTime"]) < execution.startTime;
   const tests = countReport(taskId, isStale ? undefined : report);
   return tests.failed > 0 ? tests : addResults([tests, ending]);
 }
 
-/** Counts the tests in a report. `text` is undefined if the run left no report. */
+/** Counts the tests in a Vitest report. `text` is undefined if the task didn't write one. */
 export function countReport(taskId: string, text: string | undefined): Result {
   if (text === undefined) return failure(`${taskId}: left no report`);
   const { success, testResults, unhandledErrors } = fieldsOf(text);
@@ -123,7 +133,10 @@ export function countReport(taskId: string, text: string | undefined): Result {
   };
 }
 
-/** Adds up a CI run. The run is green only if both the summary and all exit codes are. */
+/**
+ * Totals a CI run, which only passes if the test summary has no failures and every command exited
+ * with code 0.
+ */
 export function combine({ testCode, summary = "", checks }: CiRun): Result {
   const others = checks.map((check) => {
     const [name, code] = check.split("=");
@@ -137,7 +150,8 @@ export function combine({ testCode, summary = "", checks }: CiRun): Result {
   if (!isCount(passed) || !isCount(failed)) {
     return addResults([failure("the tests left no summary"), ...others]);
   }
-  // The tests have printed these lines too, but long before the end of the log.
+  // The test command has already printed these problems, but repeat them so that they're at the end
+  // of the log.
   const problems = stringsOf(fields["problems"]);
   if (failed > 0 && problems.length === 0) problems.push(`tests: ${failed} failed`);
   if (failed === 0 && testCode !== "0") {
@@ -150,7 +164,7 @@ export function combine({ testCode, summary = "", checks }: CiRun): Result {
   ]);
 }
 
-/** Prints the end of a run, with the counts as its last line, and sets the exit code. */
+/** Prints the skipped tests, the failures and finally the totals, and sets the exit code. */
 export function finish(total: Result): void {
   console.log("");
   for (const line of describeSkips(total.skips)) console.log(line);
@@ -159,7 +173,9 @@ export function finish(total: Result): void {
   process.exitCode = total.failed === 0 ? 0 : 1;
 }
 
-/** Returns one line for each reason. reports/summary.json has the titles. */
+/**
+ * Groups skipped tests into one line per reason. The individual titles are in reports/summary.json.
+ */
 export function describeSkips(skips: readonly string[]): string[] {
   const byReason = Map.groupBy(skips, (title) => skippedWithReason.exec(title)?.[1] ?? title);
   return [...byReason].map(([reason, titles]) => `– ${titles.length} skipped: ${reason}`);
@@ -202,7 +218,7 @@ function stringsOf(list: unknown): string[] {
   return Array.isArray(list) ? list.map(String) : [];
 }
 
-/** Returns no fields if the text is not JSON. */
+/** Returns an empty object if the text isn't valid JSON. */
 function fieldsOf(text: string): Readonly<Record<string, unknown>> {
   try {
     return Object(JSON.parse(text));

@@ -1,5 +1,5 @@
-// Writes vitest's JSON report, together with the errors outside of any test. Vitest omits those, so
-// the end of a long run could only say that a task has failed, and not why.
+// Extends Vitest's JSON report with errors that occur outside any test. Vitest leaves those out, so
+// the summary at the end of a long run could otherwise say that a task failed, but not why.
 import { readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { JsonReporter, type TestModule } from "vitest/node";

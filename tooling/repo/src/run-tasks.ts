@@ -1,4 +1,4 @@
-// Runs `turbo run` with the given arguments, and ends with one line that sums up all tasks.
+// Passes its arguments to `turbo run`, then prints a one-line summary of all the tasks.
 import { existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { shareCompileCache } from "./compile-cache.ts";
@@ -8,14 +8,14 @@ import { root } from "./workspace.ts";
 
 const turboSummaries = () => globSync(".turbo/runs/*.json", { cwd: root });
 
-// Without the cache, Node would compile vitest itself again for each package.
+// Without the compile cache, Node.js would recompile Vitest for every package.
 shareCompileCache();
 
 const earlier = turboSummaries();
 const args = ["run", "--continue=always", "--log-order=grouped", "--summarize=true"];
 const exitCode = await run({ program: "turbo", args: [...args, ...process.argv.slice(2)] });
 const path = turboSummaries().find((each) => !earlier.includes(each));
-// With `--dry-run` or `--help`, no task has run.
+// There's nothing to summarize after `--dry-run` or `--help`.
 if (path === undefined && exitCode === 0) process.exit(0);
 
 const total = countRun({
@@ -26,12 +26,15 @@ const total = countRun({
   mayBeEmpty: process.argv.includes("--affected"),
 });
 
-// The CI script adds these counts to its own.
+// Save the totals so that the CI script can include them in its own summary.
 mkdirSync(join(root, "reports"), { recursive: true });
 writeFileSync(join(root, "reports/summary.json"), JSON.stringify(total));
 finish(total);
 
-/** Deletes the summary, which lists every input of every task and so has megabytes. */
+/**
+ * Reads and then deletes Turbo's summary, which can run to megabytes because it lists every input
+ * of every task.
+ */
 function takeSummary(summaryPath: string): Pick<TurboRun, "tasks" | "unfinished"> {
   const { tasks, execution } = JSON.parse(readFileSync(summaryPath, "utf8"));
   rmSync(summaryPath);

@@ -1,4 +1,4 @@
-// Runs a command in the root of the workspace.
+// Runs a command from the workspace root.
 import { spawn, type StdioOptions } from "node:child_process";
 import { once } from "node:events";
 import { root } from "./workspace.ts";
@@ -7,22 +7,23 @@ export interface Command {
   readonly program: string;
   readonly args: readonly string[];
   /**
-   * Where the program's output goes. Default: `"inherit"`.
+   * Where to send the program's output. Defaults to `"inherit"`.
    *
-   * - `"inherit"`: to the streams of this process.
-   * - `"onFailure"`: to standard error, and only if the program fails.
+   * - `"inherit"`: use this process's standard streams.
+   * - `"onFailure"`: buffer the output, and write it to stderr only if the program fails.
    */
   readonly output?: "inherit" | "onFailure";
 }
 
-/** Resolves with the exit code. That is 1 if the program cannot start, or a signal ends it. */
+/** Resolves to the program's exit code, or 1 if it fails to start or is killed by a signal. */
 export async function run({ program, args, output = "inherit" }: Command): Promise<number> {
   const child = spawn(program, args, { cwd: root, stdio: streamsFor(output) });
   const chunks: Buffer[] = [];
   child.stdout?.on("data", (chunk: Buffer) => chunks.push(chunk));
   child.stderr?.on("data", (chunk: Buffer) => chunks.push(chunk));
 
-  // This process outlives the program, so that it can report. Ctrl-C reaches the program directly.
+  // Stay alive until the child exits so that we can report the result. There's no need to forward
+  // SIGINT, because the terminal sends Ctrl-C to the child as well.
   const ignore = () => {};
   const terminate = () => child.kill("SIGTERM");
   process.on("SIGINT", ignore).on("SIGTERM", terminate);

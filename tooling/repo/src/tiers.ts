@@ -1,4 +1,4 @@
-// The tiers of tests. A tier is a suffix of test files, a project of vitest, and a task of turbo.
+// Defines the test tiers. Each tier has its own file suffix, Vitest project and Turbo task.
 
 export const tiers = [
   { name: "fast", suffix: ".test.ts", task: "test" },
@@ -11,17 +11,17 @@ export const tiers = [
 
 export type Tier = (typeof tiers)[number];
 
-/** Returns undefined for a file that is no test. */
+/** Returns undefined if the file isn't a test. */
 export function tierOfFile(path: string): Tier | undefined {
   return tiers.findLast(({ suffix }) => path.endsWith(suffix));
 }
 
-/** Returns undefined for a task that runs no tier, such as `build`. */
+/** Returns undefined for tasks that don't run tests, such as `build`. */
 export function tierOfTask(name: string | undefined): Tier | undefined {
   return tiers.find(({ task }) => task === name);
 }
 
-/** Returns the path of vitest's report within a package. */
+/** Returns the path of a tier's Vitest report, relative to the package. */
 export function reportPath({ name }: Tier): string {
   return `reports/${name}.json`;
 }

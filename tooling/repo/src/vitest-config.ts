@@ -1,5 +1,5 @@
-// The settings of vitest that all packages share. Each tier is a project. Packages import each
-// other's sources, so the tests of one package need no build.
+// The Vitest configuration shared by all packages, with one project per test tier. Packages import
+// each other's source directly, so you don't need to build before running tests.
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { TestUserConfig, ViteUserConfig } from "vitest/config";
@@ -7,62 +7,79 @@ import { shareCompileCache } from "./compile-cache.ts";
 import { ReporterWithErrors } from "./reporter.ts";
 import { reportPath, type Tier, tierOfTask, tiers } from "./tiers.ts";
 
-/** Settings for the `test` section of all tiers. Those under a tier's name apply only to it. */
+/**
+ * Overrides for Vitest's `test` settings. They apply to every tier, unless they're nested under a
+ * tier's name.
+ */
 type Overrides = TestUserConfig & {
   readonly e2e?: TestUserConfig;
   readonly deploy?: TestUserConfig;
 };
 
-/** The tier that this run is for, if turbo has started it. */
+/** The tier being run, if Vitest was started by Turbo. */
 const turboTier =
   "TURBO_HASH" in process.env ? tierOfTask(process.env["npm_lifecycle_event"]) : undefined;
 
-// Turbo builds before this tier, so its tests can use the built service and the built site.
+// Turbo runs the build before the e2e tier, so these tests can use the built service and site.
 if (turboTier?.name === "e2e") process.env["QUORATE_BUILT"] = "true";
 
 shareCompileCache();
 
-// The same commit gives the same result. Another seed tries other random inputs.
+// Use a fixed seed so that a given commit always gets the same result. Set QUORATE_SEED to try
+// other random inputs.
 process.env["QUORATE_SEED"] ??= "1";
 const setupFiles = [resolve(import.meta.dirname, "compare-bytes.ts")];
 if (existsSync("node_modules/fast-check")) {
   setupFiles.push(resolve(import.meta.dirname, "seed-properties.ts"));
 }
 
-// Without "module": it selects files that only bundlers can load, for example in the AWS SDK.
+// Leave out the "module" condition, because some packages (such as the AWS SDK) use it for files
+// that only bundlers can load.
 const conditions = ["quorate-source", "node", "development|production"];
 const execArgv = ["--conditions=quorate-source"];
 
-/** Ends a test that hangs. A condition that a test awaits has a shorter deadline. */
+/** A last-resort timeout for tests that hang. Waits for a specific condition time out sooner. */
 const hangMs = 600_000;
-/** The deadline of `expect.poll`. It is long, because a busy machine is many times slower. */
+/**
+ * The timeout for `expect.poll`. It's generous because tests can run many times slower on a busy
+ * host.
+ */
 const conditionMs = 60_000;
 
-/** Overrides for tests whose modules Vite must load: for JSX, or for a second copy of a module. */
+/**
+ * Overrides for tests that have to be loaded by Vite, because they use JSX or need a second copy of
+ * a module.
+ */
 export const loadedByVite: TestUserConfig = { experimental: { viteModuleRunner: true } };
 
 /**
- * Overrides for tests that call `gc()` and expect that a particular object is collected.
+ * Overrides for tests that call `gc()` and expect a particular object to be collected.
  *
- * V8 normally optimises functions on background threads. Such a job keeps a closure alive, with
- * everything that the closure refers to, until a thread has finished the job. On a busy machine, a
- * dropped object would survive several collections. V8 reads this flag only when it starts.
+ * V8 normally optimizes functions on background threads, and a pending job keeps the closure and
+ * everything it references alive. On a busy host, that can make an unreachable object survive
+ * several collections. The flag has to be passed on the command line because V8 only reads it at
+ * startup.
  */
 export const exactGarbageCollection: TestUserConfig = {
   execArgv: [...execArgv, "--expose-gc", "--no-concurrent-recompilation"],
 };
 
-/** Overrides for tests that only compute. Without a time limit, no slow machine can fail them. */
+/**
+ * Overrides for CPU-bound tests. Timeouts are disabled so that these tests can't fail just because
+ * the host is slow.
+ */
 export const onlyComputing: TestUserConfig = { testTimeout: 0, hookTimeout: 0 };
 
 const settingsOfTier: Readonly<Record<Tier["name"], TestUserConfig>> = {
   fast: {},
   lint: onlyComputing,
-  // These files may change their process, and each starts enough processes to occupy the machine.
+  // End-to-end tests can modify their own process, and a single file starts enough child processes
+  // to saturate the host.
   e2e: { isolate: true, fileParallelism: false },
   search: onlyComputing,
   deep: onlyComputing,
-  // A test builds images, and each look at a condition may start a container.
+  // Deployment tests need longer timeouts, because they build images and may start a container on
+  // every poll.
   deploy: {
     fileParallelism: false,
     testTimeout: 2 * hangMs,
@@ -70,7 +87,7 @@ const settingsOfTier: Readonly<Record<Tier["name"], TestUserConfig>> = {
   },
 };
 
-/** Returns the configuration of a package. */
+/** Returns the Vitest configuration for a package. */
 export function packageTests(given: Overrides = {}): ViteUserConfig {
   const { e2e, deploy, coverage = {}, ...overrides } = given;
   const ofTier: Readonly<Record<string, TestUserConfig | undefined>> = { e2e, deploy };
@@ -86,18 +103,19 @@ function projectOf(tier: Tier, overrides: TestUserConfig): ViteUserConfig {
   return {
     resolve: { conditions },
     ssr: { resolve: { conditions } },
-    // Set-up files run in a separate environment, which does not inherit the settings above.
+    // Setup files run in a separate environment that doesn't inherit the settings above.
     environments: { __vitest__: { resolve: { conditions } } },
     test: {
       name: tier.name,
       include: [`test/**/*${tier.suffix}`],
       exclude: otherTiers.map(({ suffix }) => `**/*${suffix}`),
       sequence: { groupOrder: tiers.indexOf(tier) },
-      // Node loads the sources directly, which is faster than transforming them for each test file.
+      // Let Node.js load the source directly, which is faster than having Vite transform it for
+      // every test file.
       experimental: { viteModuleRunner: false, nodeLoader: false },
-      // Loading the sources again would take longer than the tests of most files.
+      // For most test files, reloading the source would take longer than running the tests.
       isolate: false,
-      // Turbo tests several packages at once.
+      // Leave some cores free, because Turbo tests several packages in parallel.
       maxWorkers: "50%",
       execArgv,
       setupFiles,
@@ -111,7 +129,9 @@ function projectOf(tier: Tier, overrides: TestUserConfig): ViteUserConfig {
   };
 }
 
-/** Prints little more than the failures, and writes the report that the last line sums up. */
+/**
+ * Keeps console output to a minimum, and writes the JSON report that's used for the final summary.
+ */
 function reportingOf(tier: Tier): TestUserConfig {
   return { reporters: ["minimal", new ReporterWithErrors({ outputFile: reportPath(tier) })] };
 }

@@ -1,4 +1,4 @@
-// The folders and manifests of the workspace's packages.
+// Lists the workspace's packages and reads their manifests.
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 
@@ -17,12 +17,12 @@ export interface Manifest {
 }
 
 export interface WorkspacePackage {
-  /** Relative to the workspace's root, with forward slashes: `packages/core`. */
+  /** Relative to the workspace root and using forward slashes, for example `packages/core`. */
   readonly folder: string;
   readonly manifest: Manifest;
 }
 
-/** The scripts that run when a package is installed. */
+/** Lifecycle scripts that run when a package is installed. */
 export const installScripts: readonly string[] = [
   "preinstall",
   "install",
@@ -31,10 +31,10 @@ export const installScripts: readonly string[] = [
   "prepublish",
 ];
 
-/** Absolute path of the workspace's root. */
+/** The absolute path of the workspace root. */
 export const root: string = resolve(import.meta.dirname, "../../..");
 
-/** Every package of the workspace, sorted by folder. */
+/** Returns every package in the workspace, sorted by directory. */
 export function workspacePackages(at: string = root): readonly WorkspacePackage[] {
   return packagePatterns(readFileSync(join(at, "pnpm-workspace.yaml"), "utf8"))
     .flatMap((pattern) => globSync(pattern, { cwd: at }))
@@ -46,13 +46,14 @@ export function workspacePackages(at: string = root): readonly WorkspacePackage[
     }));
 }
 
-/** The packages that users install. */
+/** Returns the packages that are published to npm. */
 export function publishedPackages(at: string = root): readonly WorkspacePackage[] {
   return workspacePackages(at).filter(({ manifest }) => manifest.private !== true);
 }
 
 /**
- * Returns the list under `packages:`. Our own file has a flat list, so no YAML parser is needed.
+ * Returns the `packages:` list from pnpm-workspace.yaml. Ours is a simple flat list, so there's no
+ * need for a YAML parser.
  */
 export function packagePatterns(yaml: string): readonly string[] {
   const list = /^packages:\n((?: +- .+\n?)*)/m.exec(yaml)?.[1];

@@ -1,4 +1,5 @@
-// Loads one program, and lets the test call its functions: `POST /NAME`, with the argument as JSON.
+// Loads one of the programs and exposes its functions to the test over HTTP. To call a function,
+// send `POST /NAME` with the argument as a JSON body.
 import { createServer } from "node:http";
 import { json } from "node:stream/consumers";
 
@@ -16,6 +17,6 @@ async function call(request) {
 const server = createServer((request, response) => {
   void call(request).then((reply) => response.end(JSON.stringify(reply)));
 });
-// The server would otherwise close an idle connection just when the test sends its next request.
+// Never close idle connections, since that could race with the test's next request.
 server.keepAliveTimeout = 0;
 server.listen(Number(process.env.PORT), "127.0.0.1", () => console.log("listening"));

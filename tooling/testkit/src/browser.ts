@@ -1,4 +1,4 @@
-// Opens pages in the Chromium that `provide-chromium.ts` has found.
+// Helpers for browser tests, using the copy of Chromium found by `provide-chromium.ts`.
 import axe from "axe-core";
 import { type Browser, type BrowserContextOptions, chromium, type Page } from "playwright-core";
 import { afterAll, onTestFinished, test } from "vitest";
@@ -9,14 +9,15 @@ const missing = process.env["QUORATE_CHROMIUM_MISSING"];
 let browser: Promise<Browser> | undefined;
 
 /**
- * Declares a test that needs a browser. Without a browser, the test is skipped, and its title gives
- * the reason.
+ * Declares a test that needs a browser. If none is available, the test is skipped and the reason is
+ * added to its title.
  */
 export function browserTest(title: string, expectations: () => Promise<void>): void {
   const reason = missing === undefined ? "" : ` (skipped: ${missing})`;
   test.skipIf(missing !== undefined)(`${title}${reason}`, () => expectations());
-  // Files that share a process load this module once. A hook at its top would run only for the
-  // first file, and leave a closed browser to the next.
+  // Register the hook here rather than at the top level. Test files that share a process only load
+  // this module once, so a top-level hook would only run for the first file and leave the next one
+  // with a closed browser.
   afterAll(closeBrowser);
 }
 
@@ -27,8 +28,8 @@ async function closeBrowser(): Promise<void> {
 }
 
 /**
- * Opens a page that is closed at the end of the test. `complaints` collects the page's uncaught
- * errors and its calls of `console.error`.
+ * Opens a page, and closes it when the test finishes. The page's uncaught errors and
+ * `console.error` messages are collected in `complaints`.
  */
 export async function visit(
   address: string,
@@ -50,7 +51,7 @@ export async function visit(
   return { page, complaints };
 }
 
-/** Returns the accessibility violations that axe finds in a page. */
+/** Runs axe on a page and returns any accessibility violations. */
 export async function violationsIn(page: Page): Promise<readonly string[]> {
   await page.evaluate(axe.source);
   const { violations } = await page.evaluate<axe.AxeResults>(

@@ -1,4 +1,4 @@
-// Runs clean-up actions even if this process exits early, for example after Ctrl-C.
+// Makes sure that cleanup actions run even if the process exits early, for example after Ctrl-C.
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -6,15 +6,18 @@ import { join } from "node:path";
 const pending = new Set<() => unknown>();
 process.on("exit", cleanUpAll);
 
-/** Runs the actions whose results were not disposed. */
+/** Runs every cleanup action that hasn't run yet. */
 export function cleanUpAll(): void {
-  // The latest action runs first, so that a process ends before its folder is removed.
+  // Run the actions in reverse order, so that a process is stopped before its directory is deleted.
   const actions = [...pending].toReversed();
   pending.clear();
   for (const action of actions) action();
 }
 
-/** Runs `action` once: when the result is disposed, or else when this process exits. */
+/**
+ * Runs `action` exactly once, either when the returned handle is disposed or when the process
+ * exits.
+ */
 export function cleanUp(action: () => unknown): Disposable {
   pending.add(action);
   return {

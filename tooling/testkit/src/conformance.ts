@@ -1,10 +1,10 @@
-// A test framework for the conformance suites that declares only their cases with child processes.
-// The fast tests of an adapter run all other cases.
+// A test framework shim that only registers the conformance tests that use child processes. All the
+// other conformance tests run in an adapter's fast tier.
 import { test as declareTest } from "vitest";
 
 const GROUP = "in a child process";
 
-/** The titles of the groups around the case that a suite is declaring. */
+/** The titles of the enclosing `describe` blocks, outermost first. */
 const groups: string[] = [];
 
 export const onlyChildProcesses = {

@@ -1,5 +1,5 @@
-// Provides a program without installing it. If the program is not on the PATH, its Debian packages
-// are unpacked into a cache folder. That needs no root privileges.
+// Makes an external program available to tests without installing it. If the program isn't on the
+// PATH, its Debian packages are unpacked into a cache directory, which doesn't require root.
 
 import { execFile } from "node:child_process";
 import { constants, existsSync, globSync } from "node:fs";
@@ -11,33 +11,36 @@ import { root } from "@quorate/repo/workspace";
 export const execute = promisify(execFile);
 const downloadWithinMs = 120_000;
 
-/** A program, and the Debian packages that provide it. */
+/** A program and the Debian packages that provide it. */
 export type DebianProgram = {
-  /** The name of the executable file. */
+  /** The executable's file name. */
   readonly program: string;
-  /** The path inside the package, such as `usr/bin/strace`. A `*` stands for a version. */
+  /**
+   * The executable's path within the package, such as `usr/bin/strace`. Use `*` to match a version
+   * number.
+   */
   readonly path: string;
-  /** If true, Debian installs the program in a folder that is not on the PATH. */
+  /** Set this if Debian installs the program somewhere that isn't on the PATH. */
   readonly isOutsidePath?: boolean;
-  /** The packages to unpack. Their dependencies are added if the system lacks them. */
+  /** The packages to unpack. Any dependencies that aren't already installed are unpacked too. */
   readonly packages: readonly string[];
 };
 
 type DebianFile = Pick<DebianProgram, "path" | "packages">;
 
-/** A program that can be started. */
+/** A program that's ready to run. */
 export type ProvidedProgram = {
   readonly path: string;
   /**
-   * The `LD_LIBRARY_PATH` for the program, including the folders that this process uses. Empty for
-   * an installed program.
+   * The `LD_LIBRARY_PATH` to run the program with, including the directories inherited from this
+   * process. Empty if the program was already installed.
    */
   readonly libraries: string;
 };
 
 /**
- * Finds the program, or unpacks its packages into the cache. Rejects with the output of apt-get or
- * dpkg-deb.
+ * Finds an installed copy of the program, or unpacks its packages into the cache. If apt-get or
+ * dpkg-deb fails, the error includes their output.
  */
 export async function provideProgram(
   wanted: DebianProgram,
@@ -50,7 +53,7 @@ export async function provideProgram(
   return { path, libraries: await librariesIn(cache) };
 }
 
-/** Returns the path of a file in the cache. Unpacks its packages if the file is not there yet. */
+/** Returns the path of a file in the cache, unpacking its packages first if necessary. */
 export async function provideFile(wanted: DebianFile, cache: string): Promise<string> {
   if (pathIn(cache, wanted) === undefined) await unpackPackages(wanted, cache);
   const path = pathIn(cache, wanted);
@@ -58,13 +61,16 @@ export async function provideFile(wanted: DebianFile, cache: string): Promise<st
   return path;
 }
 
-/** Returns the path of the program's latest version in a tree of installed or unpacked packages. */
+/**
+ * Returns the path of the newest version of the program under `tree`, which is either the file
+ * system root or a cache directory.
+ */
 function pathIn(tree: string, { path }: DebianFile): string | undefined {
   const latest = globSync(path, { cwd: tree }).toSorted().at(-1);
   return latest === undefined ? undefined : join(tree, latest);
 }
 
-/** Returns the path of a program on the `PATH` or in the `sbin` folders. */
+/** Looks for a program on the `PATH` and in the `sbin` directories. */
 export async function findInstalled(program: string): Promise<string | undefined> {
   const folders = (process.env["PATH"] ?? "").split(delimiter).filter((folder) => folder !== "");
   for (const folder of [...folders, "/usr/sbin", "/usr/local/sbin"]) {
@@ -73,14 +79,14 @@ export async function findInstalled(program: string): Promise<string | undefined
   return undefined;
 }
 
-/** Returns the folder in which the download with this name is kept. */
+/** Returns the cache directory for the named download. */
 export function cacheFolder(name: string): string {
   return join(root, "node_modules/.cache/quorate", name);
 }
 
 /**
- * Unpacks the packages beside the cache, and then renames the result. Two processes can therefore
- * do this at the same time.
+ * Unpacks the packages into a temporary directory and then renames it into place, so that it's safe
+ * for two processes to do this concurrently.
  */
 async function unpackPackages(wanted: DebianFile, cache: string): Promise<void> {
   if ((await findInstalled("apt-get")) === undefined) {
@@ -89,7 +95,8 @@ async function unpackPackages(wanted: DebianFile, cache: string): Promise<void> 
   await mkdir(dirname(cache), { recursive: true });
   const work = await mkdtemp(`${cache}-`);
   try {
-    // If apt runs as root, it may download as another user, who needs access to this folder.
+    // When apt runs as root it may switch to another user for downloads, and that user needs access
+    // to this directory.
     await chmod(work, 0o755);
     await download(wanted.packages, work);
     const archives = (await readdir(work)).filter((name) => name.endsWith(".deb"));
@@ -108,14 +115,14 @@ async function unpackPackages(wanted: DebianFile, cache: string): Promise<void> 
 }
 
 /**
- * Downloads the packages into `work`. If that fails with the system's package lists, fetches
- * separate lists, which needs no root privileges.
+ * Downloads the packages into `work`. If that fails using the system's package lists, it retries
+ * with a private copy of the lists, which can be updated without root.
  */
 async function download(packages: readonly string[], work: string): Promise<void> {
   const commonArgs = ["-q", "-o", "APT::Sandbox::User=root", "-o", "Acquire::Retries=3"];
   const get = (...args: readonly string[]) =>
     execute("apt-get", [...commonArgs, ...args], { cwd: work, timeout: downloadWithinMs });
-  /** Returns the packages and their missing dependencies, by a simulated installation. */
+  /** Simulates an install to list the packages along with any dependencies that are missing. */
   const lacking = async (...args: readonly string[]): Promise<readonly string[]> => {
     const simulate = ["install", "--simulate", "--no-install-recommends"];
     const { stdout } = await get(...args, ...simulate, ...packages);
@@ -138,7 +145,6 @@ async function download(packages: readonly string[], work: string): Promise<void
   }
 }
 
-/** Returns true if the path is executable. */
 async function isProgram(path: string): Promise<boolean> {
   return access(path, constants.X_OK).then(
     () => true,
@@ -147,8 +153,8 @@ async function isProgram(path: string): Promise<boolean> {
 }
 
 /**
- * Returns the `LD_LIBRARY_PATH` for an unpacked tree. It includes the folders that this process
- * uses, because the program may start other programs that need them.
+ * Returns the `LD_LIBRARY_PATH` for a tree of unpacked packages. This process's own library path is
+ * included, because the program might start other programs that rely on it.
  */
 async function librariesIn(tree: string): Promise<string> {
   const roots = ["lib", "usr/lib"]

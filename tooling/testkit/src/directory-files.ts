@@ -1,9 +1,10 @@
-// The files of a store's directory, for the conformance suites that corrupt them.
+// Gives the conformance suites access to the files in a data directory, so that they can corrupt
+// them.
 import { copyFileSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { temporaryDirectory } from "./temporary-directory.ts";
 
-/** Leaves out the socket of a lock, which a killed process leaves behind. */
+/** Only lists regular files, which skips any lock socket left behind by a killed process. */
 function list(directory: string): string[] {
   const entries = readdirSync(directory, { withFileTypes: true });
   return entries.filter((entry) => entry.isFile()).map(({ name }) => name);

@@ -1,21 +1,22 @@
-// A DNS server on a free UDP port of 127.0.0.1, with records that a test changes while it runs.
+// A test DNS server that listens on a free loopback UDP port. Its records can be changed while it's
+// running.
 
 import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import { isIP } from "node:net";
 import { type Answer, decode, encode, type Question } from "dns-packet";
 
-/** An IP address for an A or AAAA record, or the contents of an SRV record. */
+/** Either an IP address (for an A or AAAA record) or the target and port of an SRV record. */
 export type DnsRecord = string | { readonly target: string; readonly port: number };
 
 export type DnsServer = {
-  /** `127.0.0.1:PORT`, for the option `dnsServers`. */
+  /** The server's address as `127.0.0.1:PORT`, ready to pass in the `dnsServers` option. */
   readonly address: string;
-  /** The records of each name. Other names do not exist. */
+  /** The records for each name. Queries for any other name get NXDOMAIN. */
   readonly records: Map<string, readonly DnsRecord[]>;
-  /** The names of all questions, in order of arrival. */
+  /** Every name that has been queried, in order. */
   readonly asked: readonly string[];
-  /** Decides how the server treats a question. `type` is "A", "AAAA" or "SRV". */
+  /** Decides whether to answer, fail or ignore a query. `type` is "A", "AAAA" or "SRV". */
   treat: (type: string, name: string) => "answer" | "fail" | "ignore";
   [Symbol.asyncDispose](): Promise<void>;
 };

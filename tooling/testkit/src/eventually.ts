@@ -1,15 +1,18 @@
-// Waits for a condition, so that tests need no fixed pauses.
+// Polls for a condition, so that tests don't have to sleep for a fixed time.
 import { setTimeout as pause } from "node:timers/promises";
 import { vi } from "vitest";
 
-/** It is long, because a busy machine is many times slower. */
+/** The timeout is generous because tests can run many times slower on a busy host. */
 const deadlineMs = 60_000;
 
 type Look<Value> = () => Value | Promise<Value>;
 
-/** Tries again until `expectation` does not throw. Rejects with its last error at the deadline. */
+/** Retries `expectation` until it stops throwing. On timeout, rejects with the last error. */
 export function eventually<Value>(expectation: Look<Value>): Promise<Value>;
-/** Resolves with the first result of `look` that is not undefined. Rejects if `look` throws. */
+/**
+ * Polls `look` until it returns something other than undefined, and resolves to that value. Rejects
+ * immediately if `look` throws.
+ */
 export function eventually<Value>(what: string, look: Look<Value | undefined>): Promise<Value>;
 export async function eventually(...args: [Look<unknown>] | [string, Look<unknown>]) {
   if (args.length === 1) return vi.waitFor(args[0], { timeout: deadlineMs, interval: 5 });

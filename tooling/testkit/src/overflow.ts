@@ -1,8 +1,12 @@
-// Imitates a caller at the edge of its stack. A real overflow would depend on the size of frames.
+// Simulates a caller that's about to run out of stack. A real overflow would be hard to reproduce,
+// because it depends on stack frame sizes.
 
 import { vi } from "vitest";
 
-/** Makes a call whose use of `method` overflows the stack. Its result does not matter. */
+/**
+ * Runs `call` with the clock's `method` rigged to throw a stack overflow error, and ignores the
+ * result.
+ */
 export function callWithOverflow(
   clock: Record<"defer" | "schedule", (...args: never[]) => unknown>,
   method: "defer" | "schedule",

@@ -1,23 +1,24 @@
-// Chooses free loopback ports. The demo is published, so it has a search of its own.
+// Finds free loopback ports for tests. The demo has its own implementation, because it's published
+// and can't depend on this package.
 import { once } from "node:events";
 import { createServer, type Server } from "node:net";
 
 /**
- * The ports lie below the range that operating systems use for outgoing connections. Otherwise a
- * connection could take the port of a node while that node restarts.
+ * Stay below the ephemeral port range. Otherwise an outgoing connection could take a node's port
+ * while the node is restarting.
  */
 const lowestPort = 15_000;
 const highestPort = 31_999;
 /**
- * The ports that were returned recently, oldest first. They are not returned again, because such a
- * port may be free only until its node has started.
+ * Recently returned ports, oldest first. We avoid handing these out again because they may only
+ * look free until their node starts listening.
  */
 let recentPorts: readonly number[] = [];
 const maxRecentPorts = 2000;
 
 /**
- * Returns distinct free ports of 127.0.0.1. The search listens on each port, and releases them all
- * before it resolves.
+ * Returns `count` distinct free ports on 127.0.0.1. Each port is tested by listening on it, and
+ * they're all released before the promise resolves.
  */
 export async function findFreePorts(count: number): Promise<readonly number[]> {
   const held = new Map<number, Server>();

@@ -1,35 +1,36 @@
-// Starts programs, keeps their output, and ends them at a deadline or when this process ends.
+// Runs child processes and captures their output. They're killed if they time out or this process
+// exits.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { cleanUp } from "./clean-up.ts";
 
-/** A program and its arguments. */
+/** A program name followed by its arguments. */
 export type Command = readonly [string, ...string[]];
 
 export type Place = {
   readonly cwd: string;
-  /** Variables that are added to the environment of this process. */
+  /** Environment variables to set in addition to the ones inherited from this process. */
   readonly env?: NodeJS.ProcessEnv;
-  /** The program is killed after this time. Default: ten minutes. */
+  /** How long to let the program run before killing it. Defaults to ten minutes. */
   readonly deadlineMs?: number;
 };
 
 export type Ended = {
-  /** `undefined` if the program was killed or could not start. */
+  /** `undefined` if the program was killed or failed to start. */
   readonly exitCode: number | undefined;
-  /** Standard output and standard error together. */
+  /** The combined stdout and stderr. */
   readonly output: string;
 };
 
 export interface Started extends AsyncDisposable {
   readonly ended: Promise<Ended>;
-  /** Resolves when the output contains `text`. Rejects if the program ends first. */
+  /** Resolves once the output contains `text`. Rejects if the program exits first. */
   printed(text: string): Promise<void>;
 }
 
 /**
- * Runs a program, and resolves with its output. Unless the exit code is 0, rejects with the last
- * lines of the output.
+ * Runs a program and resolves to its output. If the exit code isn't 0, rejects with an error that
+ * includes the end of the output.
  */
 export async function run(command: Command, place: Partial<Place> = {}): Promise<string> {
   const ended = await start(command, place).ended;
@@ -37,14 +38,16 @@ export async function run(command: Command, place: Partial<Place> = {}): Promise
   return ended.output;
 }
 
-/** Starts a program. Disposing of the result kills the program and its children. */
+/**
+ * Starts a program in the background. Disposing of the result kills the program and its children.
+ */
 export function start(
   command: Command,
   { cwd, env, deadlineMs = 600_000 }: Partial<Place> = {},
 ): Started {
   let output = "";
   let grown = Promise.withResolvers<undefined>();
-  // The program gets a process group of its own, so that one signal also ends its children.
+  // Give the program its own process group, so that a single signal kills its children too.
   const child = spawn(command[0], command.slice(1), {
     cwd,
     env: { ...process.env, NO_COLOR: "1", ...env },
@@ -55,7 +58,7 @@ export function start(
     try {
       if (child.pid !== undefined) process.kill(-child.pid, "SIGKILL");
     } catch {
-      // The group has ended already.
+      // The process group has already exited.
     }
   };
   const timer = setTimeout(() => {

@@ -1,20 +1,20 @@
-// The programs of other projects that tests and benchmarks need. If the system lacks a program, it
-// is taken from Debian's packages, or for rclone from conda-forge.
+// Provides the third-party programs used by tests and benchmarks. Anything that isn't installed is
+// downloaded from Debian, except for rclone, which comes from conda-forge.
 
 import { type DebianProgram, execute, provideProgram } from "./debian-package.ts";
 import { provideRclone } from "./s3/rclone.ts";
 
-/** A program that can be started. */
+/** A program that's ready to run. */
 export type Program = {
   readonly path: string;
   readonly env: NodeJS.ProcessEnv;
-  /** Such as `3.4.23`. */
+  /** For example, `3.4.23`. */
   readonly version: string | undefined;
 };
 
 export type ProgramName = keyof typeof programs | "rclone";
 
-/** Each program with the package that contains it. */
+/** The Debian packages that provide each program. */
 export const programs = {
   curl: { program: "curl", path: "usr/bin/curl", packages: ["curl"] },
   strace: { program: "strace", path: "usr/bin/strace", packages: ["strace"] },
@@ -45,14 +45,14 @@ export const programs = {
   },
 } as const satisfies Readonly<Record<string, DebianProgram>>;
 
-/** The default is `--version`. */
+/** Overrides for programs that don't support `--version`. */
 const versionFlags: Partial<Record<ProgramName, string>> = {
   "mkfs.ext4": "-V",
 };
 
 /**
- * Finds a program, or unpacks its Debian package. Rejects with the cause and the command that
- * installs the program.
+ * Finds a program, unpacking its Debian package if it isn't installed. If that fails, the error
+ * gives the cause and the command to install it manually.
  */
 export async function getProgram(name: ProgramName): Promise<Program> {
   const { path, libraries } = await provide(name);

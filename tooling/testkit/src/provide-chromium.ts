@@ -1,9 +1,10 @@
-// The global setup for tests in a real browser. It finds Chromium, or unpacks Debian's packages
-// into a cache folder. Tests read the result from the environment:
+// Global setup for browser tests. It looks for an installed Chromium, and falls back to unpacking
+// Debian's packages into a cache directory. The result is passed to the tests in environment
+// variables:
 //
-// - QUORATE_CHROMIUM is the path of the browser.
-// - QUORATE_CHROMIUM_ENV has the variables that the browser needs, as JSON.
-// - QUORATE_CHROMIUM_MISSING has the reason if there is no browser.
+// - QUORATE_CHROMIUM is the path to the browser.
+// - QUORATE_CHROMIUM_ENV is a JSON object of environment variables that the browser needs.
+// - QUORATE_CHROMIUM_MISSING explains why no browser is available, if that's the case.
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import {
@@ -14,28 +15,31 @@ import {
   provideProgram,
 } from "./debian-package.ts";
 
-/** Headless Chromium, and fonts for it. */
+/** Headless Chromium and a basic set of fonts. */
 const headlessShell = {
   program: "chromium-headless-shell",
   path: "usr/lib/chromium/chromium-headless-shell",
   packages: ["chromium-headless-shell", "fonts-dejavu-core"],
 };
-/** Without it, Chinese text is drawn as narrow boxes, which fit where the real text would not. */
+/**
+ * Without a Chinese font, characters render as narrow boxes, which would hide any overflow caused
+ * by the real text.
+ */
 const chineseFont = {
   path: "usr/share/fonts/truetype/wqy/wqy-microhei.ttc",
   packages: ["fonts-wqy-microhei"],
 };
-/** The names under which systems install a complete browser. */
+/** Common executable names for a full Chromium or Chrome installation. */
 const browsers = ["chromium", "chromium-browser", "google-chrome-stable", "google-chrome"];
 
-/** The path of a browser, and the additional environment variables that it needs. */
+/** A browser's path and any extra environment variables it needs. */
 type Chromium = { readonly path: string; readonly env: Readonly<Record<string, string>> };
 
 const STARTS_WITHIN_MS = 30_000;
 
 /**
- * Vitest calls this before the first test. The processes that run the tests inherit the variables
- * that it sets.
+ * Called by Vitest before any tests run. The test processes inherit the environment variables set
+ * here.
  */
 export async function setup(): Promise<void> {
   try {
@@ -52,8 +56,8 @@ export async function setup(): Promise<void> {
 }
 
 /**
- * Returns the browser that CHROMIUM names, or else an installed browser, or else Debian's. Rejects
- * if that browser does not start.
+ * Returns the browser specified by CHROMIUM, falling back to an installed browser and then to
+ * Debian's package. Rejects if the chosen browser doesn't start.
  */
 export async function findChromium(): Promise<Chromium> {
   const named = process.env["CHROMIUM"];
@@ -61,7 +65,8 @@ export async function findChromium(): Promise<Chromium> {
   for (const program of browsers) {
     const path = await findInstalled(program);
     if (path === undefined) continue;
-    // On some systems, a program with this name only prints how to install a browser.
+    // Check that it really starts, because some systems ship a stub that only prints installation
+    // instructions.
     const installed = await started({ path, env: {} }).catch(() => undefined);
     if (installed !== undefined) return installed;
   }
@@ -74,7 +79,9 @@ export async function findChromium(): Promise<Chromium> {
   });
 }
 
-/** Adds the font to those of the browser. A system without apt-get needs a font of its own. */
+/**
+ * Makes a Chinese font available to the browser. Systems without apt-get have to provide their own.
+ */
 async function withChineseFont({ path, env }: Chromium): Promise<Chromium> {
   if ((await findInstalled("apt-get")) === undefined) return { path, env };
   const cache = cacheFolder("chinese-font");
@@ -92,8 +99,8 @@ async function started(chromium: Chromium): Promise<Chromium> {
 }
 
 /**
- * Writes a configuration for fontconfig, and returns its path. A minimal system has neither fonts
- * nor such a configuration.
+ * Writes a fontconfig file and returns its path. Minimal systems don't come with fonts or a font
+ * configuration.
  */
 async function writeFontSettings(cache: string, earlier = ""): Promise<string> {
   const file = join(cache, "fonts.conf");

@@ -1,5 +1,5 @@
-// The setup for the tests and the demo that start a NATS broker. It sets NATS_SERVER to an
-// installed nats-server, or to a copy that it unpacks from Debian's package.
+// Setup for the tests and the demo that need a NATS broker. It points NATS_SERVER at an installed
+// nats-server, or at a copy unpacked from Debian's package.
 import type { TestContext } from "vitest";
 import { provideProgram } from "./debian-package.ts";
 import { programs } from "./programs.ts";
@@ -9,8 +9,8 @@ const missing =
   "macOS: brew install nats-server), or set NATS_SERVER to the path of its program";
 
 /**
- * Vitest calls this before the first test. Child processes inherit the variable. In CI, it rejects
- * if there is no broker.
+ * Called by Vitest before any tests run, so that the test processes inherit NATS_SERVER. In CI,
+ * rejects if no broker is available.
  */
 export async function setup(): Promise<void> {
   if (hasNatsServer()) return;
@@ -23,7 +23,10 @@ export async function setup(): Promise<void> {
   }
 }
 
-/** A hook for `beforeEach`. The summary of the run prints the reason. */
+/**
+ * A `beforeEach` hook that skips the test if there's no broker. The reason is shown in the run
+ * summary.
+ */
 export function skipWithoutNatsServer({ task, skip }: TestContext): void {
   if (hasNatsServer()) return;
   Object.assign(task.meta, { skipReason: missing });

@@ -1,9 +1,9 @@
-// Random numbers that are the same in every run of a test.
+// Seeded random number generators, for reproducible tests.
 
 const MULTIPLIER = 16_807;
 const MODULUS = 2_147_483_647;
 
-/** Returns a replacement for `Math.random`: the generator of Park and Miller. */
+/** Returns a seeded replacement for `Math.random`, using the Park-Miller generator. */
 export function seededRandom(seed: number): () => number {
   let state = seed;
   return () => {
@@ -12,7 +12,10 @@ export function seededRandom(seed: number): () => number {
   };
 }
 
-/** The generator Mulberry32, for searches: even neighbouring seeds give unrelated numbers. */
+/**
+ * Returns a Mulberry32 generator. This suits search tests because even consecutive seeds produce
+ * unrelated sequences.
+ */
 export function mulberry(seed: number): () => number {
   let state = seed;
   return () => {

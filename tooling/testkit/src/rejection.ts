@@ -1,8 +1,8 @@
-// Turns the rejection of a promise into a value that a test can examine.
+// Turns a promise rejection into a value that a test can inspect.
 
 /**
- * The error that a promise ends with. Attached at once, so that an early rejection is not called
- * unhandled.
+ * Resolves to the error that `promise` rejects with. The handler is attached immediately, so that
+ * an early rejection isn't reported as unhandled.
  */
 export function rejectionOf(promise: Promise<unknown>): Promise<unknown> {
   return promise.then(

@@ -1,4 +1,5 @@
-// The files for vitest's `globalSetup`. Each provides a program before the first test.
+// Paths for Vitest's `globalSetup` option. Each script makes an external program available before
+// the tests start.
 import { join } from "node:path";
 
 export const natsServerSetup: string = join(import.meta.dirname, "provide-nats-server.ts");

@@ -1,23 +1,25 @@
-// Directories that end with their test. Programs outside vitest use clean-up.ts.
+// Temporary directories that are deleted when a test finishes. Outside Vitest, use clean-up.ts
+// instead.
 import { chmodSync } from "node:fs";
 import { afterAll, onTestFinished, TestRunner } from "vitest";
 import { temporaryFolder } from "./clean-up.ts";
 
 /**
- * Returns a new, empty directory, which is removed after the running test. At the top level of a
- * test file, it is removed after that file. Do not call it in `beforeAll`, which can add no hook.
+ * Creates an empty directory that's deleted after the current test, or after the whole file if
+ * called at the top level. Don't call this from `beforeAll`, where hooks can't be registered.
  */
 export function temporaryDirectory(): string {
   const folder = temporaryFolder("test");
-  // Test files share their modules, so a hook of this module would run only for the first file.
+  // Register the hook on every call. Test files share a module cache, so a module-level hook would
+  // only run for the first file.
   const atEnd = TestRunner.getCurrentTest() === undefined ? afterAll : onTestFinished;
   atEnd(() => folder[Symbol.dispose]());
   return folder.path;
 }
 
-/** Returns a directory in which this user cannot create a file. */
+/** Returns a directory that the current user can't create files in. */
 export function readOnlyDirectory(): string {
-  // Permissions do not stop root.
+  // Root ignores file permissions, but even root can't create files in /sys.
   if (process.getuid?.() === 0) return "/sys";
   const directory = temporaryDirectory();
   chmodSync(directory, 0o500);

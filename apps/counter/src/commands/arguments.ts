@@ -1,4 +1,4 @@
-// Checks and parses the arguments that the commands for counters and registers share.
+// Parses and validates the arguments shared by the counter and register commands.
 
 import { type CommandContext, parseJsonOrString, wholeNumber } from "@quorate/cli";
 import type { JsonValue } from "@quorate/server/http";
@@ -8,7 +8,10 @@ import type { ServiceState } from "../state/service-state.ts";
 
 export type Context = CommandContext<ServiceState>;
 
-/** Returns the value of a register: JSON, or else a string. `--string` always gives a string. */
+/**
+ * Parses a register value as JSON, falling back to a plain string. With `--string`, the value is
+ * always treated as a string.
+ */
 export function parseValue(text: string, flags: { readonly string?: true }): JsonValue {
   if (flags.string) return text;
   return parseJsonOrString(text, "--string takes the whole value as a string.");

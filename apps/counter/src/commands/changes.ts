@@ -1,4 +1,4 @@
-// quorate-counter register changes: prints the change feed of the registers.
+// Implements `quorate-counter register changes`, which prints the registers' change feed.
 
 import { quoteName, wholeNumber } from "@quorate/cli";
 import type { Command } from "commander";
@@ -15,7 +15,10 @@ export function addChangesCommand(cli: Context, register: Command): void {
     .action((prefix = "", flags: Flags) => printChanges(cli, prefix, flags));
 }
 
-/** Prints each cursor after its writes, so a reader that has seen a cursor has all its writes. */
+/**
+ * Prints each cursor after the writes it covers, so that a reader that resumes from a cursor can't
+ * have missed any of them.
+ */
 async function printChanges(cli: Context, prefix: string, { after, limit }: Flags): Promise<void> {
   await using client = cli.connect();
   const feed = client.changes.registers.registers({ after, ...cli.watchOptions() });

@@ -1,4 +1,4 @@
-// quorate-counter counter get|ttl|add|delete|list|watch
+// Implements `quorate-counter counter get|ttl|add|delete|list|watch`.
 
 import { addReadOptions, checkName, type ReadFlags } from "@quorate/cli";
 import { QuorateError } from "@quorate/contracts";

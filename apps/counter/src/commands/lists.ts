@@ -1,4 +1,4 @@
-// The commands `list` and `watch`, which are the same for counters and registers.
+// Implements the `list` and `watch` commands, which work the same way for counters and registers.
 
 import { addReadOptions, quoteName, wholeNumber, type ReadFlags } from "@quorate/cli";
 import type { ClientReadOptions, ClientWatchOptions } from "@quorate/client";
@@ -9,7 +9,7 @@ import type { Register } from "../state/registers.ts";
 import type { Context } from "./arguments.ts";
 import type { Client } from "./reads.ts";
 
-/** How the commands read and print one table. */
+/** Describes how to read and print the entries in a table. */
 type Table<Value> = {
   readonly noun: "counters" | "registers";
   list(client: Client, request: PageRequest, options: ClientReadOptions): Promise<Page<Value>>;
@@ -18,7 +18,7 @@ type Table<Value> = {
     request: PageRequest,
     options: ClientWatchOptions,
   ): AsyncIterable<Page<Value>>;
-  /** `value` is undefined after a deletion. */
+  /** Converts an entry to its JSON output. `value` is undefined if the entry was deleted. */
   jsonOf(key: string, value: Value | undefined): Line;
 };
 
@@ -77,7 +77,10 @@ async function* allEntries<Value>(
   } while (after !== undefined);
 }
 
-/** Yields the entries of the first page, and then those in which a page differs from the last. */
+/**
+ * Yields every entry in the first page, and after that only the entries that have changed since the
+ * previous page.
+ */
 async function* changedEntries<Value extends number | Register>(
   pages: AsyncIterable<Page<Value>>,
   subject: string,
@@ -99,7 +102,10 @@ async function* changedEntries<Value extends number | Register>(
   }
 }
 
-/** The client reports every lost watch as unreachable, even if the nodes only lack a leader. */
+/**
+ * The client reports every lost watch as an unreachable cluster. If the nodes are reachable but
+ * don't have a leader, throw a more accurate error instead.
+ */
 function explainLostWatch(error: unknown): never {
   if (!(error instanceof QuorateError)) throw error;
   const cause = codeOf(error.cause);

@@ -1,4 +1,4 @@
-// Runs the query of a command that reads. docs/tables/reads.md explains the options.
+// Runs queries for the CLI's read commands. See docs/tables/reads.md for the options.
 
 import type { ReadFlags, ReadingClient } from "@quorate/cli";
 import type { ClientReadOptions } from "@quorate/client";
@@ -8,8 +8,8 @@ import type { Context } from "./arguments.ts";
 export type Client = ReadingClient<ServiceState>;
 
 /**
- * Runs one query. Resolves with its result, the position of the state in the log, and the level
- * that the node has used.
+ * Runs a query and resolves to its result, along with the log position it was read at and the
+ * consistency level that the node actually used.
  */
 export async function read<Result>(
   cli: Context,

@@ -1,4 +1,4 @@
-// quorate-counter register get|ttl|set|cas|delete|list|watch|changes
+// Implements `quorate-counter register get|ttl|set|cas|delete|list|watch|changes`.
 
 import {
   addReadOptions,
@@ -105,7 +105,7 @@ function addWriteCommands(cli: Context, register: Command): void {
       checkName(key);
       const input = { key, ...conditionOf(flags) };
       const result = await cli.write((call) => call.registers.delete(input));
-      // The result is undefined, so the JSON omits it.
+      // `result.result` is undefined for a delete, so it doesn't appear in the JSON output.
       cli.print({ key, ...result }, "");
     });
 }
@@ -122,7 +122,10 @@ async function readRegister(cli: Context, key: string, flags: ReadFlags) {
   });
 }
 
-/** Has the same form as the conditions of HTTP, so that both can retry a write with one key. */
+/**
+ * Builds the condition in the same form as the HTTP routes do, so that a write can be retried
+ * through either one with the same idempotency key.
+ */
 function conditionOf({ ifMatch, ifAbsent }: WriteFlags): { expected?: ExpectedRevision } {
   if (ifMatch !== undefined && ifAbsent) {
     throw new UsageError("--if-match and --if-absent cannot be combined", "Use one of them.");
@@ -131,7 +134,10 @@ function conditionOf({ ifMatch, ifAbsent }: WriteFlags): { expected?: ExpectedRe
   return ifMatch === undefined ? {} : { expected: { oneOf: [ifMatch] } };
 }
 
-/** `cas` takes EXPECTED and VALUE. With `--if-absent`, it takes only VALUE. */
+/**
+ * Parses the arguments to `cas`, which are normally EXPECTED and VALUE, or just VALUE if
+ * `--if-absent` is set.
+ */
 function parseComparison([first, second]: [string, string | undefined], flags: WriteFlags) {
   if (flags.ifAbsent) {
     if (second === undefined) return { expected: undefined, value: parseValue(first, flags) };

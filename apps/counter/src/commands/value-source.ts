@@ -1,4 +1,4 @@
-// Reads the value of `register set`: from its argument, a file or standard input.
+// Reads the value for `register set` from an argument, a file or standard input.
 
 import { createReadStream } from "node:fs";
 import { UsageError } from "@quorate/cli";
@@ -6,11 +6,16 @@ import { messageOf } from "@quorate/contracts";
 
 type Flags = { readonly file?: string; readonly string?: true };
 
-/** No node accepts a larger value, and a device or a pipe may never end. */
+/**
+ * Stop reading at this size, because nodes don't accept larger values and a device or pipe might
+ * never reach EOF.
+ */
 const MAX_BYTES = 1024 * 1024;
 const SOURCES = "Pass VALUE, or --file PATH, or --file - for standard input.";
 
-/** Resolves with the unparsed value. Rejects with `UsageError` unless it has exactly one source. */
+/**
+ * Resolves to the unparsed value. Rejects with a `UsageError` unless exactly one source was given.
+ */
 export async function readValue(argument: string | undefined, flags: Flags): Promise<string> {
   if (flags.file !== undefined) {
     if (argument !== undefined) {
@@ -19,7 +24,8 @@ export async function readValue(argument: string | undefined, flags: Flags): Pro
     return await readText(flags.file, flags);
   }
   if (argument === undefined) throw new UsageError("missing VALUE", SOURCES);
-  // Other tools read standard input here. Storing the dash would discard that input.
+  // Many tools treat `-` as standard input. If that's what the user meant, storing a literal dash
+  // would silently discard their input.
   if (argument === "-" && !flags.string) {
     const hint = "Use --file - to read standard input, or add --string to store a dash.";
     throw new UsageError("the value - is ambiguous", hint);
@@ -36,7 +42,8 @@ async function readText(file: string, flags: Flags): Promise<string> {
     const hint = "Split the value into several registers.";
     throw new UsageError(`${source} has more than ${MAX_BYTES} bytes`, hint);
   }
-  // A program that fails at the other end of a pipe must not erase the register.
+  // Reject empty input by default, so that a failed command earlier in a pipeline doesn't wipe the
+  // register.
   if (bytes.length === 0 && !flags.string) {
     throw new UsageError(`${source} is empty`, "Add --string to store an empty string.");
   }
@@ -47,7 +54,7 @@ async function readText(file: string, flags: Flags): Promise<string> {
   }
 }
 
-/** Resolves with undefined if there are too many bytes. */
+/** Resolves to undefined if the input is larger than `MAX_BYTES`. */
 async function readBytes(file: string): Promise<Uint8Array | undefined> {
   const stream: AsyncIterable<Uint8Array> = file === "-" ? process.stdin : createReadStream(file);
   const chunks: Uint8Array[] = [];

@@ -1,4 +1,5 @@
-// `POST /v1/batch`: many writes in one request. With `atomic`, all take effect or none.
+// `POST /v1/batch` applies several writes in one request. If `atomic` is set, either all of them
+// take effect or none do.
 
 import {
   type Call,
@@ -31,7 +32,10 @@ const name = v.string();
 const conditional = { key: name, ifMatch, ifAbsent };
 const value = optional(storableJson, "The register must have this value.");
 
-/** The command for each type of write, and its fields for the OpenAPI document. */
+/**
+ * Maps each write type to the command that implements it and the fields to list in the OpenAPI
+ * document.
+ */
 const types = {
   increment: { path: "counters.add", fields: { name, ...addFields } },
   put: { path: "registers.set", fields: { ...conditional, ...setFields } },
@@ -44,9 +48,11 @@ const described = Object.entries(types).map(([type, { fields }]) =>
   v.strictObject({ type: v.literal(type), ...fields }),
 );
 
-const typeNames = Object.keys(types) as (keyof typeof types)[]; // the keys of a literal
+const typeNames = Object.keys(types) as (keyof typeof types)[]; // a literal has no extra keys
 const typeRule = `must be an object with the type ${typeNames.join(", ")}`;
-/** Checks the fields that only this route has. The commands check the others. */
+/**
+ * Only validates the fields that are specific to this route, since the commands validate the rest.
+ */
 const write = v.pipe(
   v.looseObject({ type: v.picklist(typeNames, typeRule), ifMatch, ifAbsent }, typeRule),
   v.check(
@@ -67,7 +73,8 @@ export const batchRoutes: Hono = new Hono();
 
 batchRoutes.post(
   "/",
-  // This comes first, so that the OpenAPI document gets the complete `body` of `operation`.
+  // Register the validator before `operation`, so that the OpenAPI document uses the more complete
+  // `body` declared there.
   validateJson({ atomic, writes: listOf(write) }),
   operation({
     summary: "Make many writes in order. With atomic, all of them take effect or none.",
@@ -93,7 +100,10 @@ function listOf<Item extends v.GenericSchema>(item: Item) {
   return v.pipe(v.array(item, rule), v.minLength(1, rule), v.maxLength(maxWrites, rule));
 }
 
-/** A condition that its type does not have stays in the input, so that the command rejects it. */
+/**
+ * Converts a write to a command call. If the write has a condition that its type doesn't support,
+ * the condition is left in the input so that the command rejects it.
+ */
 function callOf({ type, ...body }: Write): Call {
   const { path } = types[type];
   switch (type) {

@@ -1,4 +1,4 @@
-// `GET /v1/changes/registers`: the feed of every write to a register.
+// `GET /v1/changes/registers` streams a change feed of every register write.
 
 import {
   changeFields,
@@ -23,7 +23,7 @@ changeRoutes.get(
   }),
   validateQuery(changesQuery),
   (c) => {
-    const membersOf = (value: unknown) => value as Register; // the type of this table's values
+    const membersOf = (value: unknown) => value as Register; // this table only stores registers
     return streamChanges(c, "registers.registers", { ...c.req.valid("query"), membersOf });
   },
 );

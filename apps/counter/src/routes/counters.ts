@@ -1,4 +1,4 @@
-// The routes below `/v1/counters`.
+// Routes under `/v1/counters`.
 
 import { QuorateError } from "@quorate/contracts";
 import {
@@ -25,7 +25,7 @@ const page = { counters: v.array(v.object(counter)), next: v.nullable(v.string()
 const remainingMs = optional(v.number(), "The time until the counter is deleted, in ms.");
 const responses = { 200: responseSchema(counter) };
 
-/** The fields of a watch's events: for one counter, and for a page of counters. */
+/** The fields in watch events, for a single counter and for a page of counters. */
 export const counterEvents = [{ ...counter, value: v.optional(counter.value) }, page];
 
 export const counterRoutes: Hono = new Hono();
@@ -62,7 +62,8 @@ counterRoutes.post(
   operation({ summary: "Add to a counter", kind: "write", body: addFields, responses }),
   async (c) => {
     const name = nameParam(c, "name");
-    // With the default in the input, `{}` and `{"by": 1}` can share an idempotency key.
+    // Fill in the default here so that `{}` and `{"by": 1}` count as the same request when an
+    // idempotency key is reused.
     const body = { by: 1, ...(await readFields(c)) };
     const value = await call.counters.add(inputOf(body, { name }), c);
     return respond(c, { name, value });

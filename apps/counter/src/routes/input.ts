@@ -1,13 +1,16 @@
-// Joins the parts of a request into the input of a command. The command checks that input.
+// Assembles a command's input from the parts of an HTTP request. Validation is left to the command.
 
 import { readJson, requestError } from "@quorate/server/http";
 import type { Context } from "hono";
 import type { Write } from "../state/registers.ts";
 
-/** Fits the commands of counters and of registers. Trust it only after the command has run. */
+/**
+ * An input type that satisfies both the counter and register commands. The value hasn't been
+ * validated until the command has run, so don't rely on it before then.
+ */
 type Input = Write & { readonly name: string };
 
-/** Reads a body that is a JSON object, or empty. */
+/** Reads the request body, which must be either a JSON object or empty. */
 export async function readFields(c: Context): Promise<object> {
   const body = await readJson(c, { unchecked: true });
   if (body === undefined) return {};
@@ -16,10 +19,11 @@ export async function readFields(c: Context): Promise<object> {
 }
 
 /**
- * Returns the fields of a body with the fields that the route sets, such as the name in its path.
+ * Merges the body's fields with those supplied by the route, such as the name in the URL path.
  *
- * An idempotency key belongs to the bytes of an input. So the fields get one order, which the
- * command line uses too: otherwise a retry in another order would count as a different request.
+ * An idempotency key is tied to the input's encoded bytes, so the fields are put in a fixed order
+ * that matches the CLI's. Otherwise a retry that listed them in a different order would count as a
+ * different request.
  */
 export function inputOf(body: object, ofRoute: object): Input {
   const field = Object.keys(ofRoute).find((name) => Object.hasOwn(body, name));
@@ -37,5 +41,5 @@ export function inputOf(body: object, ofRoute: object): Input {
     ...body,
     ...ofRoute,
   };
-  return input as Input; // the command checks it
+  return input as Input; // validated by the command
 }

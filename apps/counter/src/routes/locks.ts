@@ -1,4 +1,4 @@
-// The routes that list locks and jobs.
+// Routes for listing locks and jobs.
 
 import type { ListOptions } from "@quorate/locks";
 import {
@@ -69,7 +69,7 @@ lockRoutes.get(
   },
 );
 
-/** In a URL, an empty `after` means the first page. */
+/** Treats an empty `after` query parameter as a request for the first page. */
 function pageOf({ prefix, after, limit }: ListOptions): ListOptions {
   return { prefix, after: after || undefined, limit };
 }

@@ -1,4 +1,4 @@
-// The routes below `/v1/registers`. The revision of a register is its ETag.
+// Routes under `/v1/registers`. A register's revision is used as its ETag.
 
 import { QuorateError } from "@quorate/contracts";
 import {
@@ -45,9 +45,9 @@ const inspected = v.object({
 });
 const next = v.nullable(v.string());
 const page = { registers: v.array(inspected), next };
-/** A register after a write. Only `key` is present after its deletion. */
+/** A register's state after a write. If the register was deleted, only `key` is present. */
 export const registerWrite = v.partial(stored, ["value", "revision"]);
-/** The fields of a watch's events: for one register, and for a page of registers. */
+/** The fields in watch events, for a single register and for a page of registers. */
 export const registerEvents = [registerWrite.entries, { registers: v.array(stored), next }];
 
 const found = responseSchema(inspected.entries);
@@ -127,7 +127,7 @@ export function registerPage(listed: Page<InspectedRegister>): object {
   return { registers: all, next: listed.next ?? null };
 }
 
-/** Converts the headers If-Match and If-None-Match to the field `expected` of a command. */
+/** Converts the `If-Match` and `If-None-Match` headers to a command's `expected` field. */
 function conditionOf(c: Context): ExpectedRevision | undefined {
   const { match, noneMatch } = conditionsOf(c);
   if (match === undefined && noneMatch === undefined) return undefined;
@@ -137,7 +137,9 @@ function conditionOf(c: Context): ExpectedRevision | undefined {
   return expected;
 }
 
-/** Tags are compared as strings: `"02"` is not the tag of any revision. */
+/**
+ * Converts ETags to revisions. ETags are compared as strings, so `"02"` must not match revision 2.
+ */
 function revisionsOf(tags: Tags): Revisions {
   if (tags === "any") return tags;
   const ofNumbers = tags.filter((tag) => /^"(0|[1-9]\d*)"$/.test(tag));
@@ -153,7 +155,7 @@ function respondToWrite(
   return respond(c, { key, value, revision, ttlMs }, status, { etag: etagOf(revision) });
 }
 
-/** If the write is rejected because of a condition, the problem gets the current ETag. */
+/** If the write fails its precondition, adds the register's current ETag to the error response. */
 async function withEtagOnRejection<T>(c: Context, writing: Promise<T>): Promise<T> {
   try {
     return await writing;

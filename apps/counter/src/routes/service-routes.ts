@@ -1,4 +1,4 @@
-// The Hono app with all routes that read or change the state of the service.
+// The Hono app that combines all the routes for reading and updating the service's state.
 
 import { Hono, strictRoutes } from "@quorate/server/http";
 import { batchRoutes } from "./batch.ts";

@@ -1,4 +1,4 @@
-// `GET /v1/watch`: watches a counter, a register, or a page of counters or registers with a prefix.
+// `GET /v1/watch` watches a single counter or register, or a page of those that match a prefix.
 
 import {
   checkName,
@@ -50,7 +50,7 @@ watchRoutes.get(
       const message = `The parameter "${field}" is only for counters=PREFIX and registers=PREFIX.`;
       throw requestError("QUORATE_REQUEST_INVALID", message, { field });
     }
-    // Each `as` below names the type that its query returns.
+    // `streamWatch` results are untyped, so the casts below restore each query's return type.
     if (counter !== undefined) {
       const query = { path: "counters.get", input: checkName(counter) };
       return streamWatch(c, query, (value) => ({ name: counter, value }));

@@ -1,16 +1,16 @@
-// The conditions on the revision of a register.
+// Preconditions on a register's revision, used for conditional writes.
 
 import * as v from "valibot";
 
-/** A list of revisions. `any` matches every register that exists. */
+/** A list of revisions, or `any` to match any register that exists. */
 export type Revisions = readonly number[] | "any";
 /**
- * The condition of a write.
+ * The precondition for a write:
  *
- * - A number: the register must have this revision.
- * - `any`: the register must exist.
- * - `none`: the register must not exist.
- * - An object: the register must match `oneOf`, and must not match `noneOf`.
+ * - A number requires the register to be at that revision.
+ * - `any` requires the register to exist.
+ * - `none` requires the register not to exist.
+ * - An object requires the revision to match `oneOf` and not match `noneOf`.
  */
 export type ExpectedRevision =
   | number
@@ -18,7 +18,10 @@ export type ExpectedRevision =
   | "none"
   | { readonly oneOf?: Revisions; readonly noneOf?: Revisions };
 
-/** The field `expected`. A condition that is not understood must not let a write pass. */
+/**
+ * Validates the `expected` field. Unrecognized conditions are rejected, because ignoring one would
+ * make the write unconditional.
+ */
 export const expectedRevision = v.optional(
   v.custom<ExpectedRevision>(
     isCondition,
@@ -26,7 +29,10 @@ export const expectedRevision = v.optional(
   ),
 );
 
-/** `revision` is undefined if the register does not exist. */
+/**
+ * Returns true if a register's revision satisfies the condition. `revision` is undefined if the
+ * register doesn't exist.
+ */
 export function isExpected(revision: number | undefined, expected: ExpectedRevision): boolean {
   if (typeof expected === "number") return revision === expected;
   if (expected === "any") return revision !== undefined;
@@ -40,7 +46,8 @@ export function isExpected(revision: number | undefined, expected: ExpectedRevis
 function isCondition(value: unknown): boolean {
   if (value === "any" || value === "none") return true;
   if (typeof value !== "object" || value === null) return Number.isSafeInteger(value);
-  // Listing the entries of megabytes would block the leader.
+  // Reject byte arrays early, because calling `Object.entries` on megabytes of data would block the
+  // leader.
   if (value instanceof Uint8Array) return false;
   const lists = Object.entries(value);
   if (lists.length === 0) return false;

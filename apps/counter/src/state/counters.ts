@@ -1,10 +1,10 @@
-// Counters: integers within ±(2^53−1) that start at 0, and can expire.
+// Counters are integers within ±(2^53−1). They start at 0 and can optionally expire.
 
 import { checked, defineState, rejection, table } from "@quorate/state";
 import * as v from "valibot";
 import { fields, integer, pageRequest, recordName, timeToLive } from "./inputs.ts";
 
-/** The fields of `add`, besides the name. */
+/** The input fields for `add`, other than the counter's name. */
 export const addFields = {
   by: v.optional(integer, 1),
   ttlMs: timeToLive("If this increment creates the counter, it is deleted after this time, in ms."),
@@ -12,23 +12,25 @@ export const addFields = {
 const addInput = fields({ name: recordName, ...addFields });
 
 /**
- * The table, the commands and the queries of the counters. They reject a wrong input or an unknown
- * field with `QUORATE_INPUT_INVALID`.
+ * The table, commands and queries for counters. Invalid input and unknown fields are rejected with
+ * `QUORATE_INPUT_INVALID`.
  */
 export const counters = defineState({
   tables: { counters: table<number>("counters") },
   commands: {
     /**
-     * Returns the value after the addition. `ttlMs` applies if this call creates the counter. Later
-     * calls keep its deadline: otherwise steady traffic would never let a rate limit start again.
+     * Adds to a counter and returns its new value. `ttlMs` only applies if this call creates the
+     * counter. Later calls keep the original expiry time, because otherwise a rate limit would
+     * never reset under steady traffic.
      */
     add: checked(addInput, ({ counters: values }, { name, by, ttlMs }) => {
       const remainingMs = values.remainingMs(name);
-      // An addition to a counter whose deletion is due would be deleted with it.
+      // If the counter has expired but hasn't been deleted yet, start a new one. Otherwise this
+      // increment would be lost when the deletion happens.
       const current = remainingMs === 0 ? undefined : values.get(name);
       const before = current ?? 0;
-      // The sum of two safe integers is less than 2^54 in magnitude, so rounding cannot bring an
-      // unsafe sum back into the range.
+      // Checking the rounded sum is enough. The sum of two safe integers is less than 2^54 in
+      // magnitude, so rounding can't bring an out-of-range result back into range.
       if (!Number.isSafeInteger(by) || !Number.isSafeInteger(before + by)) {
         return rejection("QUORATE_COUNTER_RANGE", { value: before });
       }
@@ -36,7 +38,7 @@ export const counters = defineState({
       values.set(name, before + by, lifeMs === undefined ? undefined : { ttlMs: lifeMs });
       return before + by;
     }),
-    /** Returns the last value. The next addition starts at 0. */
+    /** Deletes a counter and returns its final value. The next `add` starts again from 0. */
     delete: checked(fields({ name: recordName }), ({ counters: values }, { name }) => {
       const value = values.get(name);
       values.delete(name);
@@ -46,7 +48,7 @@ export const counters = defineState({
   queries: {
     get: checked(recordName, ({ counters: values }, name) => values.get(name)),
     list: checked(pageRequest, ({ counters: values }, request) => values.page(request)),
-    /** Returns the value and, if the counter expires, the time until its deletion in ms. */
+    /** Returns the counter's value and, if it has a TTL, the milliseconds until it expires. */
     inspect: checked(recordName, ({ counters: values }, name) => {
       const value = values.get(name);
       return value === undefined ? undefined : { value, remainingMs: values.remainingMs(name) };

@@ -1,5 +1,6 @@
-// The schemas from which the commands and queries build their inputs. Only they check an input, so
-// the routes, @quorate/client and `node.call` accept the same values, and get the same errors.
+// Shared schemas for command and query inputs. These are the only place inputs are validated, so
+// the HTTP routes, @quorate/client and `node.call` all accept the same values and report the same
+// errors.
 
 import type { JsonValue } from "@quorate/server/http";
 import * as v from "valibot";
@@ -8,7 +9,7 @@ const MAX_NAME_BYTES = 256;
 const MAX_JSON_LEVELS = 100;
 const encoder = new TextEncoder();
 
-/** The name of a counter, or the key of a register. */
+/** Validates a counter name or register key. */
 export const recordName = v.custom<string>(
   isName,
   `must be a string of 1 to ${MAX_NAME_BYTES} bytes of UTF-8, and not . or ..`,
@@ -19,7 +20,10 @@ export const json = v.custom<JsonValue>(
   `must be JSON with at most ${MAX_JSON_LEVELS} levels, and no number that is too large`,
 );
 
-/** JSON reads 1e999 as Infinity. Clamping lets a command reject it for its size, not its type. */
+/**
+ * JSON parses 1e999 as Infinity. Clamp it to a finite number so that the command rejects it as out
+ * of range rather than as a non-integer.
+ */
 export const integer = v.pipe(
   v.number(notInteger),
   v.toMinValue(-Number.MAX_VALUE),
@@ -27,11 +31,13 @@ export const integer = v.pipe(
   v.integer(notInteger),
 );
 
-/** The longest time to live: ten years. */
+/** The maximum TTL, which is ten years. */
 export const maxTtlMs = 10 * 365 * 24 * 60 * 60 * 1000;
 export const ttlRule = `a whole number of milliseconds from 1 to ${maxTtlMs}`;
 
-/** The optional field `ttlMs`, with its description for the OpenAPI document. */
+/**
+ * Returns the schema for an optional `ttlMs` field. `description` appears in the OpenAPI document.
+ */
 export function timeToLive(
   description: string,
 ): v.OptionalSchema<v.GenericSchema<number>, undefined> {
@@ -45,7 +51,10 @@ export function timeToLive(
   return v.optional(v.pipe(ms, v.description(description)));
 }
 
-/** The table checks the range of `limit`. */
+/**
+ * The input for list queries. The range of `limit` isn't validated here because the table does
+ * that.
+ */
 export const pageRequest = v.optional(
   fields({
     prefix: v.optional(v.string("must be a string")),
@@ -54,7 +63,10 @@ export const pageRequest = v.optional(
   }),
 );
 
-/** An object with only these fields. A misspelled condition or `ttlMs` must not be ignored. */
+/**
+ * Returns an object schema that rejects unknown fields, so that a misspelled condition or `ttlMs`
+ * isn't silently ignored.
+ */
 export function fields<Entries extends v.ObjectEntries>(entries: Entries) {
   const known = Object.keys(entries).join(", ");
   return v.strictObject(entries, ({ expected }): string => {
@@ -65,13 +77,17 @@ export function fields<Entries extends v.ObjectEntries>(entries: Entries) {
 
 function isName(name: unknown): boolean {
   if (typeof name !== "string" || name.length > MAX_NAME_BYTES) return false;
-  // URLs cannot carry these names, so no route could read the record.
+  // These names can't be used as URL path segments, so the record would be unreachable over HTTP.
   if (name === "" || name === "." || name === "..") return false;
-  // A UTF-16 code unit takes at most three bytes.
+  // Short names don't need to be encoded, since each UTF-16 code unit takes at most three bytes in
+  // UTF-8.
   return 3 * name.length <= MAX_NAME_BYTES || encoder.encode(name).length <= MAX_NAME_BYTES;
 }
 
-/** Plain data is JSON unless it contains bytes, bigints or infinite numbers. */
+/**
+ * Returns true if plain data can be represented as JSON within the nesting limit. That rules out
+ * byte arrays, bigints and non-finite numbers.
+ */
 function isJson(value: unknown, levels: number): boolean {
   if (value === null || typeof value === "string" || typeof value === "boolean") return true;
   if (typeof value !== "object") return Number.isFinite(value);

@@ -1,4 +1,4 @@
-// Registers: JSON values that can be written on condition, and can expire.
+// Registers hold JSON values. They support conditional writes and can optionally expire.
 
 import {
   checked,
@@ -16,17 +16,19 @@ import { fields, json, pageRequest, recordName, timeToLive } from "./inputs.ts";
 
 export type Register = {
   readonly value: JsonValue;
-  /** Grows with each write, even after a deletion or a restore. */
+  /** Increases with every write, even across deletions and restores. */
   readonly revision: number;
-  /** The time to live of the last write, in ms. Absent if the register does not expire. */
+  /**
+   * The TTL set by the most recent write, in milliseconds. Omitted if the register doesn't expire.
+   */
   readonly ttlMs?: number;
 };
-/** A register with the time until its deletion, in ms, if it expires. */
+/** A register along with the milliseconds until it expires, if it has a TTL. */
 export type InspectedRegister = Register & { readonly remainingMs?: number };
-/** The result of a write. `created` is true if the register did not exist before. */
+/** The result of a write. `created` is true if the register didn't previously exist. */
 export type Written = { readonly revision: number; readonly created: boolean };
 
-/** The fields of `set`, besides the key and the condition. */
+/** The input fields for `set`, other than the key and condition. */
 export const setFields = {
   value: json,
   ttlMs: timeToLive("The register is deleted after this time, in ms. Default: it does not expire."),
@@ -35,7 +37,10 @@ const comparison = {
   ...setFields,
   expected: v.optional(v.pipe(json, v.description("If absent, the register must not exist."))),
 };
-/** The fields of `compareAndSet`, besides the key. Their exact type is too deep for a `.d.ts`. */
+/**
+ * The input fields for `compareAndSet`, other than the key. The type is widened because the exact
+ * one is too deeply nested to emit in a `.d.ts` file.
+ */
 export const compareFields: v.ObjectEntries = comparison;
 
 const setInput = fields({ key: recordName, ...setFields, expected: expectedRevision });
@@ -44,21 +49,24 @@ const deleteInput = fields({ key: recordName, expected: expectedRevision });
 const checkInput = fields({ key: recordName, expected: expectedRevision, value: v.optional(json) });
 
 /**
- * The table, the commands and the queries of the registers. They reject a wrong input or an unknown
- * field with `QUORATE_INPUT_INVALID`, and a condition that fails with `QUORATE_PRECONDITION`.
+ * The table, commands and queries for registers. Invalid input and unknown fields are rejected with
+ * `QUORATE_INPUT_INVALID`, and failed conditions with `QUORATE_PRECONDITION`.
  */
 export const registers = defineState({
   tables: { registers: table<Register>("registers") },
   commands: {
-    /** The register is deleted after `ttlMs`. Without that field, it no longer expires. */
+    /** Sets a register, which expires after `ttlMs`. Omitting `ttlMs` clears any existing TTL. */
     set: checked(setInput, ({ registers: all }, change, { revision }) => {
-      // Only a condition needs the old value, which may be large.
+      // The old value may be large, so only read it if there's a condition to check.
       if (change.expected === undefined) return write(all, change, revision);
       const register = all.get(change.key);
       if (!isExpected(register?.revision, change.expected)) return unexpected(register);
       return write(all, change, revision);
     }),
-    /** Compares values deeply. Without `expected`, the register must not exist. */
+    /**
+     * Sets a register if its current value is deeply equal to `expected`. If `expected` is omitted,
+     * the register must not exist.
+     */
     compareAndSet: checked(compareInput, ({ registers: all }, change, { revision }) => {
       const register = all.get(change.key);
       if (!isSameData(register?.value, change.expected)) {
@@ -68,15 +76,17 @@ export const registers = defineState({
     }),
     delete: checked(deleteInput, ({ registers: all }, { key, expected = "any" }) => {
       const register = all.get(key);
-      // RFC 9110 13.2.1: a precondition is not evaluated if the request would fail without it.
+      // Check for a missing register first, because RFC 9110 section 13.2.1 says to ignore
+      // preconditions if the request would fail without them.
       if (register === undefined) return rejection("QUORATE_NOT_FOUND");
       if (!isExpected(register.revision, expected)) return unexpected(register);
       all.delete(key);
       return undefined;
     }),
     /**
-     * Guards an atomic batch, and writes nothing. The register must have the `expected` revision,
-     * by default any, and also the `value` if that is given. Returns its revision, if it exists.
+     * Checks a condition without writing anything, for use as a guard in an atomic batch. The
+     * register must match the `expected` revision (`any` by default), and must also equal `value`
+     * if one is given. Returns the register's revision if it exists.
      */
     check: checked(checkInput, ({ registers: all }, { key, expected = "any", value }) => {
       const register = all.get(key);
@@ -90,8 +100,8 @@ export const registers = defineState({
   queries: {
     get: checked(recordName, ({ registers: all }, key) => all.get(key)),
     list: checked(pageRequest, ({ registers: all }, request) => all.page(request)),
-    // `inspect` adds the remaining time. `get` and `list` omit it, because a watch on those queries
-    // would otherwise report a change all the time.
+    // Only the `inspect` queries return the remaining TTL. If `get` and `list` included it, watches
+    // on them would constantly report changes.
     inspect: checked(recordName, ({ registers: all }, key) => {
       const register = all.get(key);
       return register && inspected(all, key, register);
@@ -104,7 +114,7 @@ export const registers = defineState({
   },
 });
 
-/** The fields that `set` and `compareAndSet` share. */
+/** The input fields shared by `set` and `compareAndSet`. */
 export type Write = Omit<v.InferOutput<typeof setInput>, "expected">;
 
 function write(

@@ -1,17 +1,19 @@
-// The replicated state of the service.
+// Defines the counter service's replicated state.
 
 import { locks } from "@quorate/locks";
 import type { RejectionsOf, State } from "@quorate/state";
 import { counters } from "./counters.ts";
 import { registers } from "./registers.ts";
 
-/** Counters, registers and locks. */
+/** The service's complete state, made up of counters, registers and locks. */
 export const serviceState = { counters, registers, locks: locks.state } satisfies State;
 
-/** The type parameter of `connect` for clients of this service. */
+/** Pass this as the type argument to `connect` to get a typed client for this service. */
 export type ServiceState = typeof serviceState;
 
-/** Returns the message for a rejection of the state, or undefined for the default message. */
+/**
+ * Returns a human-readable message for a rejected command, or undefined to use the default message.
+ */
 export function describeRejection({
   code,
   details,
@@ -30,7 +32,7 @@ export function describeRejection({
     case "QUORATE_NOT_FOUND":
       return "There is nothing with this name.";
     default:
-      // The catalogue of errors describes the rejections of the locks.
+      // Lock rejections already have messages in the error catalogue.
       return undefined;
   }
 }

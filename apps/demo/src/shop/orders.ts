@@ -1,4 +1,4 @@
-// Places an order, in an ordinary transaction of Drizzle. It works on every node.
+// Places an order using an ordinary Drizzle transaction, which works on any node.
 
 import { retryIfLost } from "@quorate/sqlite";
 import { eq } from "drizzle-orm";
@@ -9,16 +9,20 @@ import { orders, stock } from "./schema.ts";
 type NewOrder = typeof orders.$inferInsert;
 type Order = typeof orders.$inferSelect;
 
-/** Resolves with the order when a majority has it on disk, or with undefined if it is sold out. */
+/**
+ * Resolves with the order once a majority of nodes have it on disk, or with undefined if the item
+ * is sold out.
+ */
 export function placeOrder(orm: LibSQLDatabase, order: NewOrder): Promise<Order | undefined> {
-  // A new leader rolls back the open transactions. They had no effect, so they can run again.
+  // A leader change rolls back any open transactions. They haven't had any effect, so they're safe
+  // to retry.
   return retryIfLost(() => takeFromStock(orm, order), { retries: 4 });
 }
 
 function takeFromStock(orm: LibSQLDatabase, order: NewOrder): Promise<Order | undefined> {
   const isOrdered = eq(stock.item, order.item);
   return orm.transaction(async (tx) => {
-    // No node can write between this read and the commit, so nothing is sold twice.
+    // No other node can write between this read and the commit, so an item can't be sold twice.
     const shelf = await tx.select().from(stock).where(isOrdered).get();
     if (shelf === undefined || shelf.remaining < order.quantity) return undefined;
     const remaining = shelf.remaining - order.quantity;
@@ -27,7 +31,7 @@ function takeFromStock(orm: LibSQLDatabase, order: NewOrder): Promise<Order | un
   });
 }
 
-/** Finds the error of the database. Drizzle wraps it in an error of its own. */
+/** Finds the underlying database error, which Drizzle wraps in one of its own. */
 export function quorateErrorOf(error: unknown): QuorateError | undefined {
   if (isQuorateError(error)) return error;
   return error instanceof Error ? quorateErrorOf(error.cause) : undefined;

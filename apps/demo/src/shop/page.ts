@@ -1,4 +1,4 @@
-// The page of the shop. It shows the stock and the latest orders as its own node reads them.
+// The shop's web page, which shows the stock and the latest orders from the node that served it.
 
 export const page = `<!doctype html>
 <html lang="en">

@@ -1,4 +1,4 @@
-// The HTTP interface of the shop. Every node serves every request, so any load balancer works.
+// The shop's HTTP routes. Any node can handle any request, so any load balancer will work.
 
 import { desc } from "drizzle-orm";
 import type { LibSQLDatabase } from "drizzle-orm/libsql";
@@ -28,7 +28,8 @@ export function routes(orm: LibSQLDatabase): Hono {
 
   app.get("/", (c) => c.html(page));
 
-  // Reads use this node's own file, and see every order that any node has acknowledged.
+  // Reads are served from this node's own database file, but still see every order that any node
+  // has acknowledged.
   app.get("/stock", async (c) => c.json(await orm.select().from(stock)));
   app.get("/orders", async (c) =>
     c.json(await orm.select().from(orders).orderBy(desc(orders.id)).limit(10)),
@@ -44,7 +45,7 @@ export function routes(orm: LibSQLDatabase): Hono {
     console.error(error);
     const failure = quorateErrorOf(error);
     if (failure === undefined) return c.json({ message: "see the log of the server" }, 500);
-    // The outcome "unknown" means that the order may have been placed.
+    // An `outcome` of "unknown" tells the client that the order may have been placed.
     return c.json({ message: failure.message, outcome: failure.outcome }, 503);
   });
   return app;

@@ -1,4 +1,4 @@
-// The tables of the shop: for Drizzle, and as the SQL that creates them.
+// The shop's tables, defined both as a Drizzle schema and as the SQL migrations that create them.
 
 import { integer, sqliteTable, text } from "drizzle-orm/sqlite-core";
 
@@ -9,7 +9,7 @@ export const stock = sqliteTable("stock", {
 });
 
 export const orders = sqliteTable("orders", {
-  // No id is given twice, so restored orders do not collide with new orders.
+  // Autoincrement never reuses an ID, so restored orders can't collide with new ones.
   id: integer().primaryKey({ autoIncrement: true }),
   customer: text().notNull(),
   item: text()
@@ -18,7 +18,7 @@ export const orders = sqliteTable("orders", {
   quantity: integer().notNull(),
 });
 
-/** Add new steps at the end. A step that has run must stay as it is. */
+/** Add new migrations at the end, and never change one that has already run. */
 export const migrations = [
   `create table stock (
      item text primary key,

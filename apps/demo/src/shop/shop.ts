@@ -1,5 +1,5 @@
-// A small shop on three machines: SQLite in the process, Drizzle for the queries, Hono for HTTP.
-// Every node runs this same code. Begin to read here.
+// A small shop that runs on three servers, using in-process SQLite, Drizzle for queries and Hono
+// for HTTP. Every node runs the same code. Start reading here.
 
 import { type Database, type DatabaseOptions, openDatabase } from "@quorate/sqlite";
 import { libsql } from "@quorate/sqlite/libsql";
@@ -8,10 +8,14 @@ import type { Hono } from "hono";
 import { routes } from "./routes.ts";
 import { migrations } from "./schema.ts";
 
-/** Resolves when this node has caught up with its cluster. The caller closes `db`. */
+/**
+ * Resolves once this node has caught up with the cluster. The caller is responsible for closing
+ * `db`.
+ */
 export async function openShop(options: DatabaseOptions): Promise<{ db: Database; app: Hono }> {
   const db = await openDatabase(options);
-  // All nodes call this at every start, even at the same moment. Each step runs once.
+  // Every node calls this on every startup, possibly concurrently, but each migration only runs
+  // once.
   await db.migrate(migrations);
 
   const app = routes(drizzle({ client: libsql(db) }));

@@ -1,27 +1,32 @@
-// The load of the shop. Customers order from all running nodes, and record each response. They
-// never retry an order, so the proof can demand that no order exists twice.
+// The shop's workload. Customers place orders on every running node and record each response. They
+// never retry, so the final check can insist that no order is stored twice.
 
 import { setTimeout as delay } from "node:timers/promises";
 import type { Cluster } from "../cluster.ts";
 import type { Result, SentOrder } from "./proof.ts";
 
-/** The load is light, so that the nodes can send their heartbeats on time on a small machine. */
+/** Keep the load light so that the nodes can still send heartbeats on time on a small host. */
 const customersAtOnce = 6;
 const pauseMs = 20;
-/** The cake sells out early, so that the shop also rejects orders. */
+/** Cake sells out early, so the workload also exercises rejected orders. */
 const items = ["tea", "coffee", "tea", "coffee", "cake"];
-/** Longer than the time after which the database rejects a call. */
+/**
+ * Longer than the database's own timeout, so that the database rejects a slow call before we give
+ * up.
+ */
 const respondWithinMs = 60_000;
 
-/** A load that runs until it is stopped. */
+/** Places orders continuously until `stop` is called. */
 export class Customers {
   readonly orders: SentOrder[] = [];
-  /** When acknowledgements arrived, ascending, in monotonic milliseconds. */
+  /**
+   * The arrival time of each acknowledgement, oldest first, in milliseconds on the monotonic clock.
+   */
   readonly acknowledgedAtMs: number[] = [];
-  /** When the latest order that was acknowledged had been sent, in monotonic milliseconds. */
+  /** The latest send time of any acknowledged order, in milliseconds on the monotonic clock. */
   lastAcknowledgedSentAtMs = 0;
   readonly #cluster: Cluster;
-  /** The nodes that get orders. A load balancer would keep such a list. */
+  /** The nodes that currently receive orders, like a load balancer's list of healthy backends. */
   readonly #serving: Set<string>;
   readonly #loops: readonly Promise<void>[];
   #count = 0;
@@ -41,7 +46,7 @@ export class Customers {
     this.#serving.add(id);
   }
 
-  /** Sends no more orders, and resolves when the orders in flight have ended. */
+  /** Stops placing orders and resolves once the in-flight ones have finished. */
   async stop(): Promise<void> {
     this.#isStopping = true;
     await Promise.all(this.#loops);

@@ -1,5 +1,5 @@
-// Gets the database of a node as a file, and reads it with plain SQLite. The proof therefore does
-// not rely on the results of the code that it checks.
+// Exports each node's database to a file and reads it with plain SQLite, so that verification
+// doesn't depend on the code being verified.
 
 import { hash } from "node:crypto";
 import { readFileSync } from "node:fs";
@@ -25,7 +25,7 @@ function readShopFile(nodeId: string, path: string): ShopFile {
     nodeId,
     sha256: hash("sha256", readFileSync(path)),
     integrity: report.map((row) => String(row["integrity_check"])).join("; "),
-    // The tables are strict, so their rows have these types.
+    // These casts are safe because the tables are declared `strict`.
     stock: file.prepare("select * from stock").all() as unknown as ShopFile["stock"],
     orders: file.prepare("select * from orders").all() as unknown as ShopFile["orders"],
   };

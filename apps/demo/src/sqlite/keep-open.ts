@@ -1,4 +1,5 @@
-// Keeps the shop running after the proof, so that people can use its page and break it.
+// Keeps the shop running after verification, so that users can place orders and inject faults
+// themselves.
 
 import { messageOf } from "@quorate/contracts";
 import type { Cluster } from "../cluster.ts";
@@ -15,7 +16,7 @@ type OpenShop = {
 
 const sampleEveryMs = 200;
 
-/** Reports each new leader, until `q` is pressed or `signal` aborts. */
+/** Handles keyboard shortcuts and logs each new leader until `q` is pressed or `signal` aborts. */
 export async function keepOpen(shop: OpenShop): Promise<void> {
   const { cluster, print, log } = shop;
   print(`\nThe shop stays open at ${cluster.urls.join("  ")}`);
@@ -25,7 +26,7 @@ export async function keepOpen(shop: OpenShop): Promise<void> {
   const mistakes = new Mistakes({ ...shop, signal });
   const onKeys = (data: Buffer): void => {
     for (const key of data.toString()) {
-      // In raw mode, Ctrl-C arrives as a key.
+      // In raw mode, Ctrl-C arrives as a keystroke instead of raising SIGINT.
       if (key === "\u0003") process.emit("SIGINT");
       else if (key === "q") quit.abort();
       else if (key === "k") void killLeader(shop);
@@ -45,7 +46,10 @@ export async function keepOpen(shop: OpenShop): Promise<void> {
   process.stdin.off("data", onKeys).setRawMode(false).pause();
 }
 
-/** Runs deletions and restores in the order of their keys, because restores share one file. */
+/**
+ * Runs deletions and restores one at a time, in the order requested, because all restores write to
+ * the same file.
+ */
 class Mistakes {
   readonly #shop: OpenShop;
   readonly #made: Mistake[] = [];
@@ -90,7 +94,10 @@ async function killLeader({ cluster, log }: OpenShop): Promise<void> {
   log(`${leader.id} is killed (SIGKILL)${hasMajority ? "" : "; one node alone takes no orders"}`);
 }
 
-/** Starts all nodes that are down at once, because a node is not ready without a majority. */
+/**
+ * Starts all stopped nodes concurrently, because a node won't become ready until there's a
+ * majority.
+ */
 function restart({ cluster, log, signal }: OpenShop): void {
   const down = cluster.ids.filter((id) => !cluster.isRunning(id));
   if (down.length === 0) log("all nodes are running");

@@ -1,5 +1,5 @@
-// The program of a node in `demo --app sqlite`. It runs the shop with the configuration file that
-// `Cluster` has written, and adds the routes for the proof and for mistake.ts.
+// The entry point for a node in `demo --app sqlite`. It runs the shop using the config file written
+// by `Cluster`, and adds the routes needed for verification and by mistake.ts.
 
 import { mkdirSync, readFileSync } from "node:fs";
 import { DatabaseSync } from "node:sqlite";
@@ -20,16 +20,18 @@ const peers = Object.entries(members).map(([name, { peer }]) => [name, peer]);
 const { hostname, port } = new URL(`http://${members[id]?.http}`);
 
 const archive = archiveBeside(data);
-// Only a demo may do this. In production, it would hide a share that is not mounted.
+// Don't do this in production, where creating the directory would hide the fact that a network
+// share isn't mounted.
 mkdirSync(archive, { recursive: true });
 const { db, app } = await openShop({ id, data, archive, members: Object.fromEntries(peers) });
-// A node that has failed does not recover. Its exit reports the failure to the demo.
+// A failed node can't recover, so exit to let the demo know about the failure.
 db.node.signal.addEventListener("abort", () => {
   console.error(db.node.signal.reason);
   process.exit(1);
 });
 
-// A backup consists of the pages of this node's own file.
+// The backup copies the pages of this node's own database file, so it shows what this replica
+// holds.
 app.post("/backup", async (c) => {
   const path = `${data}.sqlite`;
   await db.backup(path);

@@ -1,5 +1,6 @@
-// Deletes all orders, and gets them back as an operator would: `quorate restore` writes the
-// database of an earlier moment to a file, and the running shop copies the rows from that file.
+// Deletes all orders, then recovers them the way an operator would: `quorate restore` writes the
+// database as of an earlier point in time to a file, and the running shop copies the rows back from
+// there.
 
 import { execFile } from "node:child_process";
 import { rmSync } from "node:fs";
@@ -18,16 +19,17 @@ type Shop = {
 };
 
 export type Mistake = {
-  /** A moment at which the orders still existed. */
+  /** A point in time when the orders still existed. */
   readonly before: Date;
-  /** The log up to this index includes the deletion. */
+  /** A log index at or after the deletion. */
   readonly index: number;
   readonly deleted: number;
 };
 
 export async function deleteOrders(shop: Shop): Promise<Mistake> {
   const before = new Date();
-  // A restore includes the whole millisecond that it names.
+  // A restore includes everything in the requested millisecond, so make sure the deletion happens
+  // in a later one.
   await delay(2);
   const { index, deleted } = await askLeader(shop, "DELETE", "/orders");
   shop.log(`a mistake: "delete from orders" removes ${deleted} orders from all nodes`);
@@ -36,7 +38,8 @@ export async function deleteOrders(shop: Shop): Promise<Mistake> {
 
 export async function undoMistake(shop: Shop, { before, index }: Mistake): Promise<void> {
   const { cluster, log, signal } = shop;
-  // The command rejects a time after the last write in the archive.
+  // Wait for the deletion to be archived, because `quorate restore` rejects a time later than the
+  // archive's last write.
   await until({ what: "the upload to the archive", withinMs: 60_000, signal }, async () => {
     const { archive } = await askLeader(shop, "GET", "/v1/status");
     return archive.archivedIndex >= index ? true : undefined;

@@ -1,4 +1,4 @@
-// The files that the demo shares with all nodes. They lie beside the data directories.
+// Paths that the demo shares with every node. They're siblings of the nodes' data directories.
 
 import { join } from "node:path";
 

@@ -1,10 +1,14 @@
-// The proof of the shop: compares the responses that the customers received with the file of each
-// node. Each order has its own customer name, which no constraint of the database keeps unique.
+// Verifies the shop by comparing the responses that customers received with each node's database
+// file. Every order has a distinct customer name, and no database constraint enforces that, so a
+// duplicated order will show up as two rows.
 
 import { isDeepStrictEqual } from "node:util";
 import { describeWrites, type Verdict } from "../proof.ts";
 
-/** `unknown`: the node died before it responded. `failed`: it responded with a defect. */
+/**
+ * `unknown` means that the node died before responding, and `failed` means that it returned an
+ * unexpected error.
+ */
 export type Result =
   | { readonly kind: "acknowledged"; readonly id: number }
   | { readonly kind: "rejected" | "unknown" }
@@ -15,7 +19,7 @@ type Shelf = { readonly item: string; readonly delivered: number; readonly remai
 
 export type SentOrder = Order & { readonly result: Result };
 
-/** The content of one node's database, as plain SQLite reads it. */
+/** The contents of one node's database, as read by plain SQLite. */
 export type ShopFile = {
   readonly nodeId: string;
   readonly sha256: string;
@@ -25,7 +29,7 @@ export type ShopFile = {
   readonly orders: readonly (Order & { readonly id: number })[];
 };
 
-/** Checks every order against every file. The state hash of the verdict is that of the files. */
+/** Checks every order against every file. The verdict's state hash is the files' SHA-256. */
 export function proveShop(sent: readonly SentOrder[], files: readonly ShopFile[]): Verdict {
   const { lost, duplicated, unwanted } = compareOrders(sent, files);
   const acknowledged = countOf(sent, "acknowledged");

@@ -1,5 +1,5 @@
-// `demo --app sqlite`: runs the shop of ../shop in three processes, kills the leader under load,
-// deletes all orders and gets them back, and checks the file of each node.
+// Implements `demo --app sqlite`. It runs the shop from ../shop in three processes, kills the
+// leader under load, deletes and restores all orders, and then checks each node's database file.
 
 import { Cluster } from "../cluster.ts";
 import { largestGapMs } from "../ledger.ts";
@@ -18,19 +18,24 @@ import { countOf, proveShop, type SentOrder } from "./proof.ts";
 type ShopDemoOptions = {
   readonly demo: DemoOptions;
   readonly print: (line: string) => void;
-  /** Prints a line with the time. */
+  /** Prints a line with a timestamp. */
   readonly log: (line: string) => void;
   readonly signal: AbortSignal;
-  /** Called if a node exits unexpectedly before the proof. */
+  /** Called if a node exits unexpectedly before verification has finished. */
   readonly onFailure: (message: string) => void;
 };
 
 type Run = ShopDemoOptions & { readonly cluster: Cluster; readonly customers: Customers };
 
-/** How long a node stays down after the others have recovered. It must then catch up. */
+/**
+ * How long a killed node stays down after the others have recovered, so that it has to catch up.
+ */
 const downMs = 500;
 
-/** Resolves with whether the proof held. The nodes also end if this process exits earlier. */
+/**
+ * Runs the shop demo and resolves with true if the proof held. The nodes are killed even if this
+ * process exits early.
+ */
 export async function runShopDemo(options: ShopDemoOptions): Promise<boolean> {
   const { demo, print, log, signal } = options;
   let onExit = options.onFailure;
@@ -46,7 +51,8 @@ export async function runShopDemo(options: ShopDemoOptions): Promise<boolean> {
     const run = { ...options, cluster, customers };
     const pausesMs = await killUnderLoad(run);
 
-    // The deletion would hide a difference between the nodes, so the proof also runs before it.
+    // Verify before the deletion as well, since deleting the orders would hide any differences
+    // between nodes.
     let verdict = proveShop(customers.orders, await filesOf(cluster));
     if (verdict.holds) {
       await deleteAndRestore(run);
@@ -57,7 +63,8 @@ export async function runShopDemo(options: ShopDemoOptions): Promise<boolean> {
     if (demo.once) {
       console.log(JSON.stringify(reportOf(demo, verdict, pausesMs)));
     } else if (verdict.holds) {
-      // From now on, people may kill nodes from another terminal.
+      // From here on, users may kill nodes from another terminal, so log an exit instead of
+      // failing.
       onExit = (message) => log(message.split("\n", 1).join());
       await keepOpen({ cluster, print, log, signal });
     }
@@ -75,7 +82,10 @@ async function deleteAndRestore(run: Run): Promise<void> {
   await undoMistake(run, mistake);
 }
 
-/** Spreads the kills evenly over the load, and ends the load. Returns the pause of each kill. */
+/**
+ * Kills the leader at evenly spaced intervals, then stops the workload. Returns the write pause
+ * caused by each kill.
+ */
 async function killUnderLoad(run: Run): Promise<readonly number[]> {
   const { demo, customers, signal } = run;
   const startedMs = performance.now();
@@ -96,7 +106,10 @@ async function killUnderLoad(run: Run): Promise<readonly number[]> {
   return pausesMs;
 }
 
-/** Returns the longest pause between two acknowledged orders, in milliseconds. */
+/**
+ * Kills and restarts the leader. Returns the longest pause between acknowledged orders, in
+ * milliseconds.
+ */
 async function killAndRestartLeader(run: Run): Promise<number> {
   const { cluster, customers, log, signal } = run;
   const observer = new Observer(cluster);
@@ -106,7 +119,8 @@ async function killAndRestartLeader(run: Run): Promise<number> {
   customers.avoid(id);
   await cluster.kill(id);
 
-  // An order that was sent earlier may have been committed by the old leader.
+  // Wait for an order sent after the kill, because earlier ones may have been committed by the old
+  // leader.
   await orderAcknowledged(run, performance.now());
   const toMs = customers.acknowledgedAtMs.at(-1) ?? fromMs;
   const pauseMs = largestGapMs(customers.acknowledgedAtMs, { fromMs, toMs });
@@ -121,7 +135,7 @@ async function killAndRestartLeader(run: Run): Promise<number> {
   return pauseMs;
 }
 
-/** Waits for the acknowledgement of an order that was sent after `sinceMs`. */
+/** Waits until an order sent after `sinceMs` has been acknowledged. */
 async function orderAcknowledged({ customers, signal }: Run, sinceMs: number): Promise<void> {
   const wait = { what: "an acknowledged order", withinMs: 60_000, signal };
   await until(wait, () => (customers.lastAcknowledgedSentAtMs >= sinceMs ? true : undefined));

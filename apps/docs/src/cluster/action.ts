@@ -1,4 +1,4 @@
-// Everything that a story or a reader can do to a cluster.
+// Defines the actions that a story or the reader can perform on a simulated cluster.
 import type { NodeId } from "@quorate/core";
 import type { Request } from "./call.ts";
 import type { Cluster, Protection } from "./cluster.ts";
@@ -11,7 +11,7 @@ export type Action =
   | { readonly type: "drop"; readonly isLost: (packet: Packet) => boolean }
   | { readonly type: "switch"; readonly protection: Protection; readonly isOn: boolean }
   | { readonly type: "call"; readonly to: NodeId; readonly request: Request }
-  /** Retries the client's last call, with the same id. */
+  /** Retries the client's last call, reusing its ID. */
   | { readonly type: "retry"; readonly to: NodeId };
 
 export function perform(cluster: Cluster, action: Action): void {

@@ -1,4 +1,4 @@
-// A client's request to one node, and its result.
+// Types for a client's request to a node and the result it gets back.
 import type { NodeId } from "@quorate/core";
 import type { Command } from "./state-machine.ts";
 
@@ -9,21 +9,21 @@ export type Request =
 
 export type Result =
   | { readonly kind: "waiting" }
-  /** `index` is the entry of a write, or the last entry that a read includes. */
+  /** `index` is the log index of a write, or the last applied index that a read reflects. */
   | { readonly kind: "ok"; readonly x: number; readonly index: number }
   | { readonly kind: "redirected"; readonly leaderId: NodeId }
   | { readonly kind: "no leader" }
-  /** Another entry was committed at the index of this write. */
+  /** A different entry was committed at this write's log index. */
   | { readonly kind: "lost" }
-  /** The node stopped. A write may or may not take effect. */
+  /** The node stopped before responding, so a write may or may not take effect. */
   | { readonly kind: "unknown" };
 
 export interface Call {
-  /** Counts from 1. A retry has the id of the first attempt. */
+  /** IDs start at 1. A retry reuses the ID of the first attempt. */
   readonly id: number;
   readonly to: NodeId;
   readonly request: Request;
   result: Result;
-  /** True once a later step or call has followed the result. The picture then omits the call. */
+  /** Set when a newer step or call supersedes a finished call, to remove it from the diagram. */
   isHidden?: boolean;
 }

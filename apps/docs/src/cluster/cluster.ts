@@ -1,4 +1,5 @@
-// Several nodes and one client in virtual time. The same actions always give the same run.
+// Simulates a cluster and a single client in virtual time. The simulation is deterministic, so
+// replaying the same actions always produces the same run.
 import type { LimitOptions, Message, NodeId, ProtectionOptions, RaftEvent } from "@quorate/core";
 import type { Call } from "./call.ts";
 import { Disk } from "./disk.ts";
@@ -9,7 +10,7 @@ import { Timeouts } from "./timeouts.ts";
 export type Protection = keyof ProtectionOptions;
 export const protections = ["preVote", "leaderLease", "checkQuorum"] as const;
 
-/** A cluster can run for hours, so it keeps only this many events. */
+/** Caps the event history, because a cluster can be left running for hours. */
 const MAX_EVENTS = 100;
 
 export interface Node {
@@ -17,38 +18,38 @@ export interface Node {
   readonly disk: Disk;
   /** Undefined while the node is stopped. */
   driver: Driver | undefined;
-  /** The commit index at the last stop. A restarted node has to learn it again. */
+  /** The commit index when the node last stopped. The node itself has to relearn it on restart. */
   commitIndexAtStop: number;
 }
 
 export interface NodeEvent {
   readonly id: NodeId;
   readonly event: RaftEvent | { readonly type: "stopped" | "restarted" };
-  /** True if the node was a leader when it reported the event. */
+  /** True if the node was the leader when it reported the event. */
   readonly isLeader: boolean;
 }
 
 export interface ClusterOptions {
-  /** The nodes are named s1, s2 and so on. */
+  /** The number of nodes, which are named s1, s2 and so on. */
   readonly size: number;
-  /** The protections that are on. */
+  /** The protections that are enabled initially. */
   readonly protections: readonly Protection[];
-  /** The node whose first election timeout is the shortest. */
+  /** The node that gets the shortest initial election timeout. */
   readonly favoured?: NodeId | undefined;
-  /** Sends each command in a message of its own, as a leader does with large entries. */
+  /** Sends each command in a separate append request, as a leader would for large entries. */
   readonly oneEntryPerAppend?: boolean;
 }
 
 export class Cluster {
-  /** In whole milliseconds since the start. */
+  /** Virtual time since the simulation started, in whole milliseconds. */
   now = 0;
   readonly nodes: readonly Node[];
   readonly network = new Network();
   readonly timeouts = new Timeouts();
   readonly protection: Record<Protection, boolean>;
-  /** Every attempt of the client, oldest first. */
+  /** Every call the client has made, including retries, oldest first. */
   readonly calls: Call[] = [];
-  /** The latest events of all nodes, oldest first. */
+  /** Recent events from all nodes, oldest first. */
   events: readonly NodeEvent[] = [];
   readonly #limits: Partial<LimitOptions>;
 
@@ -63,13 +64,16 @@ export class Cluster {
     for (const node of this.nodes) node.driver = this.#driverOf(node);
   }
 
-  /** The running leader with the latest term. An isolated node may still lead an earlier term. */
+  /**
+   * The running leader with the highest term. There can be more than one leader, because a
+   * partitioned node may not know that it has been replaced.
+   */
   get leader(): Node | undefined {
     const leaders = this.nodes.filter(({ driver }) => driver?.raft.isLeader);
     return leaders.toSorted((a, b) => a.disk.hardState.term - b.disk.hardState.term).at(-1);
   }
 
-  /** The node that the client calls unless the reader chooses another. */
+  /** The node that the client sends calls to unless the reader picks a different one. */
   get defaultTarget(): NodeId {
     const running = this.nodes.find(({ driver }) => driver !== undefined);
     return (this.leader ?? running)?.id ?? "s1";
@@ -81,7 +85,7 @@ export class Cluster {
     throw new Error(`there is no node ${id}: use s1 to s${this.nodes.length}`);
   }
 
-  /** Lets one millisecond pass. */
+  /** Advances virtual time by one millisecond. */
   tick(): void {
     this.now += 1;
     const isStopped = (id: NodeId) => this.node(id).driver === undefined;
@@ -106,7 +110,7 @@ export class Cluster {
     this.#record(node, { type: "stopped" });
     for (const call of this.calls.filter(({ to }) => to === id)) {
       if (call.result.kind === "waiting") call.result = { kind: "unknown" };
-      // An earlier response in the picture would seem to come from the stopped node.
+      // Hide earlier responses, which would otherwise appear to come from a stopped node.
       else call.isHidden = true;
     }
   }
@@ -124,8 +128,9 @@ export class Cluster {
   }
 
   /**
-   * Switches a protection on all nodes. A real node takes this option only at its start. A restart
-   * would depose the leader and hide the effect of the switch, so the option is changed in place.
+   * Enables or disables a protection on every node. Real nodes only accept this option at startup,
+   * but restarting would depose the leader and mask the effect of the change, so we mutate the
+   * options in place.
    */
   switchProtection(name: Protection, isOn: boolean): void {
     this.protection[name] = isOn;

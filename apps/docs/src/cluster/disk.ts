@@ -1,9 +1,9 @@
-// The part of a node that survives a stop: term, vote, snapshot and log. Writes take no time.
+// Simulates a node's persistent state: its term, vote, snapshot and log. Writes complete instantly.
 import { emptyState } from "@quorate/core";
 import type { Entry, EntryId, HardState, LogRead, LogWrite, RestoredState } from "@quorate/core";
 import { initialState, type State } from "./state-machine.ts";
 
-/** The state after the entry with this index and term. */
+/** The state machine's state after applying the entry with this index and term. */
 export interface Snapshot extends EntryId {
   readonly state: State;
 }
@@ -11,7 +11,7 @@ export interface Snapshot extends EntryId {
 export class Disk {
   hardState: HardState = emptyState.hardState;
   snapshot: Snapshot = { index: 0, term: 0, state: initialState };
-  /** The entries after the snapshot. */
+  /** The log entries that follow the snapshot. */
   entries: readonly Entry[] = [];
 
   get lastIndex(): number {
@@ -28,7 +28,7 @@ export class Disk {
     return this.entries[index - this.snapshot.index - 1];
   }
 
-  /** Returns the first requested entry, and as many further entries as fit into `maxBytes`. */
+  /** Returns as many of the requested entries as fit in `maxBytes`, but always at least one. */
   read({ firstIndex, lastIndex, maxBytes }: LogRead): readonly Entry[] {
     let bytes = 0;
     const requested = this.entries.filter(({ index }) => index >= firstIndex && index <= lastIndex);
@@ -38,7 +38,10 @@ export class Disk {
     });
   }
 
-  /** Replaces the entries up to the snapshot. Later entries stay only if they continue it. */
+  /**
+   * Saves a snapshot and discards the entries it covers. Later entries are only kept if the log
+   * matches the snapshot's last index and term.
+   */
   saveSnapshot(snapshot: Snapshot): void {
     if (snapshot.index <= this.snapshot.index) return;
     const isContinued = this.entryAt(snapshot.index)?.term === snapshot.term;
@@ -46,7 +49,7 @@ export class Disk {
     this.snapshot = snapshot;
   }
 
-  /** Returns the state with which the core restarts. */
+  /** Returns the persisted state that the Raft core needs on restart. */
   restore(): RestoredState {
     const base = { index: this.snapshot.index, term: this.snapshot.term };
     const firstOfTerms = this.entries.filter(({ term }, at) => term !== this.entries[at - 1]?.term);

@@ -1,5 +1,5 @@
-// One running node. It connects the published core to a clock, a network, a disk and a service.
-// docs/library/driver.md describes these duties.
+// Drives a single running node by connecting the real Raft core to a simulated clock, network, disk
+// and service. See docs/library/driver.md for what a driver has to do.
 import { type Message, Raft, type RaftEvent, type RaftOptions, type Ready } from "@quorate/core";
 import type { Call } from "./call.ts";
 import type { Disk, Snapshot } from "./disk.ts";
@@ -17,9 +17,9 @@ export class Driver {
   readonly raft: Raft;
   readonly service: Service;
   readonly #surroundings: Surroundings;
-  /** The time by which `fireTimer` has put this node's clock forward. */
+  /** How far `fireTimer` has moved this node's clock ahead of the cluster's. */
   #skippedMs = 0;
-  /** The last time that the core was told. Its status is as old as that. */
+  /** When the core was last given the time. Durations in its status are relative to this. */
   #toldAt = 0;
 
   constructor(options: RaftOptions, surroundings: Surroundings) {
@@ -29,17 +29,17 @@ export class Driver {
     this.tick();
   }
 
-  /** The time until the election timeout, or for a leader until its next heartbeat. */
+  /** The time remaining until the election timeout or, on a leader, the next heartbeat. */
   get timerMs(): number {
     return this.raft.nextDeadline() - this.#now;
   }
 
-  /** The longest election timeout that this node can draw. */
+  /** The upper bound of this node's randomized election timeout. */
   get maxTimeoutMs(): number {
     return this.raft.options.timing.electionTimeoutMs[1];
   }
 
-  /** True while the leader lease makes this follower reject votes. */
+  /** True while this follower rejects vote requests because of the leader lease. */
   get isBoundByLease(): boolean {
     const { leaderHeardMsAgo } = this.raft.status();
     const { protection, timing } = this.raft.options;
@@ -54,7 +54,7 @@ export class Driver {
     this.#performOutputs();
   }
 
-  /** Puts this node's clock forward to its next deadline. */
+  /** Fast-forwards this node's clock to its next deadline. */
   fireTimer(): void {
     this.#skippedMs += Math.max(0, Math.ceil(this.timerMs));
     this.tick();
@@ -64,7 +64,7 @@ export class Driver {
     const { disk, send } = this.#surroundings;
     this.raft.step(message, this.#now);
     this.#performOutputs();
-    // Each response to a heartbeat triggers the snapshot, so a lost snapshot is sent again.
+    // Send the snapshot after every heartbeat response, so that it's retried if it gets lost.
     if (message.type === "heartbeatResponse" && needsSnapshot(this.raft, message.from)) {
       send(snapshotRequest(this.raft, message.from, disk.snapshot));
     }
@@ -75,7 +75,7 @@ export class Driver {
     this.#performOutputs();
   }
 
-  /** Replaces the applied entries with a snapshot. */
+  /** Compacts the log by replacing all applied entries with a snapshot. */
   compact(): void {
     const base = this.raft.compact(this.service.appliedIndex);
     this.#surroundings.disk.saveSnapshot({ ...base, state: this.service.state });
@@ -86,7 +86,7 @@ export class Driver {
     return this.#surroundings.now() + this.#skippedMs;
   }
 
-  /** Performs outputs until none is left, because each completion can release further outputs. */
+  /** Drains the core's outputs. This has to loop, because completing one can produce more. */
   #performOutputs(): void {
     this.#toldAt = this.#now;
     let ready: Ready;
@@ -118,7 +118,7 @@ export class Driver {
   }
 }
 
-/** True if performing these outputs passes new inputs to the core. */
+/** Returns true if handling this `Ready` feeds new input back into the core. */
 function reportsBack({ write, committed, logReads, snapshotChunks }: Ready): boolean {
   return write !== undefined || committed.length + logReads.length + snapshotChunks.length > 0;
 }

@@ -1,22 +1,22 @@
-// The links between the nodes, and the packets on them.
+// Simulates the network links between nodes and the packets in flight on them.
 import type { Message, NodeId } from "@quorate/core";
 import type { Packet } from "./packet.ts";
 
-/** The time that every packet takes. A round trip fits between two heartbeats. */
+/** One-way latency for every packet, chosen so that a round trip fits between two heartbeats. */
 export const LATENCY_MS = 15;
 
-/** The age at which a packet is far enough from its sender to be shown in a still picture. */
+/** How long a packet takes to get far enough from its sender to be visible in a still frame. */
 export const VISIBLE_MS = Math.floor(LATENCY_MS / 2);
 
-/** A cut link loses a packet of this age, so that the reader sees the packet reach the cut. */
+/** Packets on a cut link are dropped halfway, so that the reader sees them reach the break. */
 const MIDWAY_MS = Math.ceil(LATENCY_MS / 2);
 
-/** A cut link loses packets for hours, so only this many are kept. */
+/** Caps the history of lost packets, because a link can stay cut for hours. */
 const MAX_LOST = 200;
 
 export class Network {
   packets: readonly Packet[] = [];
-  /** The latest lost packets, oldest first. */
+  /** Recently lost packets, oldest first. */
   lost: readonly Packet[] = [];
   readonly #cutLinks = new Set<string>();
   #lastId = 0;
@@ -26,7 +26,7 @@ export class Network {
     this.packets = [...this.packets, { id: this.#lastId, message, sentAt: now }];
   }
 
-  /** Removes and returns the messages that arrive at `now`. Call it for every millisecond. */
+  /** Removes and returns the messages that arrive at `now`. Must be called every millisecond. */
   takeArrived(now: number, isStopped: (id: NodeId) => boolean): readonly Message[] {
     const hasArrived = ({ sentAt }: Packet) => now - sentAt >= LATENCY_MS;
     this.drop(now, ({ message, sentAt }) => {

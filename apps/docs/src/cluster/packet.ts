@@ -1,16 +1,16 @@
-// A message on its way between two nodes, and the name under which a reader sees it.
+// Defines a message in flight between two nodes, and classifies it for display.
 import type { Message } from "@quorate/core";
 
 export interface Packet {
   readonly id: number;
   readonly message: Message;
-  /** In milliseconds of the cluster's time. */
+  /** Virtual time, in milliseconds. */
   readonly sentAt: number;
-  /** Absent while the packet is in flight. */
+  /** When the packet was dropped, or undefined if it's still in flight. */
   readonly lostAt?: number;
 }
 
-/** The kinds of message. Unlike the core's types, they distinguish a yes from a no. */
+/** Unlike the core's message types, these kinds distinguish acceptances from rejections. */
 export const packetKinds = [
   "pre-vote request",
   "pre-vote",

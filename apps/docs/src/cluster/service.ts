@@ -1,5 +1,5 @@
-// The service on one running node: it passes calls to the core, applies the committed entries, and
-// responds to each call as soon as its result is known.
+// The replicated service that runs on each node. It submits client calls to the Raft core, applies
+// committed entries, and responds to each call once its result is known.
 import type { EntryId, NodeId, Raft, Ready } from "@quorate/core";
 import type { Call, Result } from "./call.ts";
 import type { Snapshot } from "./disk.ts";
@@ -11,7 +11,7 @@ export class Service {
   readonly #raft: Raft;
   readonly #writes = new Map<Call, EntryId>();
   readonly #unconfirmedReads = new Map<number, Call>();
-  /** The index that each read waits for. */
+  /** Maps each confirmed read to the index that must be applied before it can be served. */
   readonly #confirmedReads = new Map<Call, number>();
 
   constructor(raft: Raft, snapshot: Snapshot) {
@@ -68,7 +68,8 @@ export class Service {
 
   #completeWrites(): void {
     for (const [call, proposal] of this.#writes) {
-      // Before that index is applied, another leader may still commit or replace the entry.
+      // The outcome isn't known until this index is applied, because a later leader could still
+      // either commit or overwrite the entry.
       if (proposal.index > this.appliedIndex) continue;
       this.#writes.delete(call);
       const x = this.state.results[call.id];

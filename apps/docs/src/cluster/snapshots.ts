@@ -1,9 +1,10 @@
-// Snapshots as messages. The state is so small that one chunk holds all of it. Thesis 5.1.
+// Converts snapshots to and from messages (thesis 5.1). The state is small enough that it always
+// fits in a single chunk.
 import { encodeConfiguration, type NodeId, type Raft, type SnapshotRequest } from "@quorate/core";
 import type { Snapshot } from "./disk.ts";
 import { decode, encode, type State } from "./state-machine.ts";
 
-/** True if the leader has compacted entries that this peer lacks. */
+/** Returns true if the leader has already compacted entries that the peer still needs. */
 export function needsSnapshot(leader: Raft, peer: NodeId): boolean {
   return leader.status().peers.some(({ id, mode }) => id === peer && mode === "snapshot");
 }
@@ -20,7 +21,8 @@ export function snapshotRequest(leader: Raft, to: NodeId, snapshot: Snapshot): S
     lastIncludedTerm: snapshot.term,
     configuration: encodeConfiguration(configuration),
     sizeBytes: data.length,
-    // The core requires the field, but leaves its check to the driver. No byte is corrupted here.
+    // The core leaves checksum verification to the driver. We can skip it, because the simulated
+    // network never corrupts data.
     checksum: 0,
     offsetBytes: 0,
     data,

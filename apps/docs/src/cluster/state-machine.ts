@@ -1,7 +1,7 @@
-// The state that the cluster replicates: one number, `x`.
+// The example state machine, which holds a single number called `x`.
 import type { Entry } from "@quorate/core";
 
-/** A write, such as `x = 4` or `x += 1`. A duplicate call has the same `callId`. */
+/** A write such as `x = 4` or `x += 1`. Retries of the same call share a `callId`. */
 export interface Command {
   readonly callId: number;
   readonly operator: "=" | "+=";
@@ -10,20 +10,20 @@ export interface Command {
 
 export interface State {
   readonly x: number;
-  /** The result of each applied call, by its id. */
+  /** The result of each applied call, keyed by call ID. */
   readonly results: Readonly<Record<number, number>>;
 }
 
 export const initialState: State = { x: 0, results: {} };
 
-/** Returns the state after a command. A duplicate call changes nothing. Thesis 6.3. */
+/** Applies a command and returns the new state. Duplicate calls are ignored (thesis 6.3). */
 export function apply(state: State, { callId, operator, operand }: Command): State {
   if (callId in state.results) return state;
   const x = operator === "=" ? operand : state.x + operand;
   return { x, results: { ...state.results, [callId]: x } };
 }
 
-/** Returns the command of an entry, or undefined for the empty entry of a new leader. */
+/** Decodes an entry's command. Returns undefined for the no-op entry that a new leader appends. */
 export function commandOf(entry: Entry): Command | undefined {
   return entry.kind === "command" ? (decode(entry.data) as Command) : undefined;
 }

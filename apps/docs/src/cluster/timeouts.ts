@@ -1,15 +1,15 @@
-// The random numbers that choose the election timeouts. They are the same in every run, so a story
-// always happens as its captions say.
+// Generates the random numbers for election timeouts. The seed is fixed so that a story always
+// plays out the way its captions describe.
 import type { NodeId } from "@quorate/core";
 
 export class Timeouts {
-  /** This node draws short timeouts and all others long ones, so that a story can name a winner. */
+  /** The favoured node gets shorter timeouts than the rest, so a story can choose the winner. */
   favoured: NodeId | undefined;
   #seed = 20_140_520;
 
-  /** Returns a number in [0, 1), which places a timeout between its minimum and its maximum. */
+  /** Returns a number in [0, 1) that picks a timeout between the minimum and the maximum. */
   draw(id: NodeId): number {
-    // The generator of Park and Miller.
+    // Park-Miller pseudorandom number generator.
     this.#seed = (this.#seed * 48_271) % 2_147_483_647;
     const share = this.#seed / 2_147_483_647;
     if (this.favoured === undefined) return share;

@@ -1,5 +1,5 @@
-// Reads a Markdown file of the repository. It has no front matter: its first heading is the title,
-// and its first paragraph is the description.
+// Parses the repository's Markdown files. They don't have front matter, so the title comes from the
+// first heading and the description from the first paragraph.
 import { fromMarkdown } from "mdast-util-from-markdown";
 import { toString } from "mdast-util-to-string";
 import { readText } from "../site/repository.ts";
@@ -8,7 +8,10 @@ import { type Link, linksIn } from "./links.ts";
 export interface Document {
   readonly title: string;
   readonly description: string;
-  /** The text below the title. Above it are only links to translations, which the site has too. */
+  /**
+   * Everything after the title. We drop the language links above the title, because the site has
+   * its own language picker.
+   */
   readonly body: string;
   readonly links: readonly Link[];
 }

@@ -1,4 +1,4 @@
-// Reads the index of the guides, `docs/README.md`, or its translation.
+// Parses the guide index (`docs/README.md`) or its translation.
 import { fromMarkdown } from "mdast-util-from-markdown";
 import { toString } from "mdast-util-to-string";
 import { visit } from "unist-util-visit";
@@ -7,7 +7,7 @@ import { readText } from "../site/repository.ts";
 import { isRelative, targetOf } from "./links.ts";
 import { fileFor, isDocument, originalOf } from "./pages.ts";
 
-/** A heading of the index, and the documents below it with the texts of their links. */
+/** A section of the index. `documents` maps each document's path to its link text. */
 export interface Section {
   readonly heading: string;
   readonly documents: Map<string, string>;
@@ -15,7 +15,7 @@ export interface Section {
 
 export const guideIndex = "docs/README.md";
 
-/** Returns the sections of the index that link to at least one document. */
+/** Returns the index's sections, omitting any that don't link to a document. */
 export function sectionsOf(locale: Locale): Section[] {
   const file = fileFor(guideIndex, locale);
   const sections: Section[] = [];

@@ -1,4 +1,4 @@
-// Lists the files that the documents link to, so that the site can show each of them.
+// Collects the repository files that documents link to, so that the site can publish them too.
 import { getCollection } from "astro:content";
 import type { Target } from "./links.ts";
 

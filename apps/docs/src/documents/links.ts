@@ -1,5 +1,5 @@
-// Turns the relative links of a document into addresses of the site. In the repository they lead to
-// files; on the site they lead to the pages that show those files.
+// Rewrites a document's relative links as site URLs, so that a link to a file in the repository
+// points to the page that displays that file.
 import { dirname, join } from "node:path/posix";
 import { fromMarkdown } from "mdast-util-from-markdown";
 import { visit } from "unist-util-visit";
@@ -7,20 +7,22 @@ import { fileAddress, type Locale, pageAddress, sourceAddress } from "../site/ad
 import { exists } from "../site/repository.ts";
 import { chaptersDocument, fileFor, isDocument, originalOf, pageOf } from "./pages.ts";
 
-/** What a relative link leads to. `anchor` is empty, or begins with `#`. */
+/** The target of a relative link. `anchor` is either empty or starts with `#`. */
 export interface Target {
   readonly kind: "document" | "picture" | "source";
   readonly path: string;
   readonly anchor: string;
 }
 
-/** A relative link. Its address fills the text from `start` to just before `end`. */
+/**
+ * A relative link whose URL spans from `start` (inclusive) to `end` (exclusive) in the Markdown.
+ */
 export interface Link extends Target {
   readonly start: number;
   readonly end: number;
 }
 
-/** Returns the relative links and pictures in the text of `file`, in the order of the text. */
+/** Returns the relative links and images in a Markdown file, in the order they appear. */
 export function linksIn(markdown: string, file: string): Link[] {
   const links: Link[] = [];
   visit(fromMarkdown(markdown), (node) => {
@@ -34,21 +36,21 @@ export function linksIn(markdown: string, file: string): Link[] {
   return links.toSorted((one, other) => one.start - other.start);
 }
 
-/** Returns the text with the address that `addressFor` gives for each of its links. */
+/** Replaces each link's URL with the result of calling `addressFor`. */
 export function replaceLinks(
   markdown: string,
   links: readonly Link[],
   addressFor: (target: Target) => string,
 ): string {
   let text = markdown;
-  // From the end, so that a replacement does not move the links that are still to come.
+  // Work backwards so that each replacement doesn't invalidate the offsets of the remaining links.
   for (const link of links.toReversed()) {
     text = text.slice(0, link.start) + addressFor(link) + text.slice(link.end);
   }
   return text;
 }
 
-/** Returns what a relative link in `file` leads to. Throws if the repository has no such file. */
+/** Resolves a relative link in `file`. Throws if the target doesn't exist in the repository. */
 export function targetOf(url: string, file: string): Target {
   const [, relative = "", anchor = ""] = /^([^#]*)(.*)$/.exec(url) ?? [];
   const path = join(dirname(file), decodeURIComponent(relative)).replace(/\/$/, "");
@@ -65,16 +67,16 @@ export function targetOf(url: string, file: string): Target {
   return { kind: isPicture ? "picture" : "source", path, anchor };
 }
 
-/** Returns the address of a target for the readers of a language. */
+/** Returns the site URL for a link target, in the reader's language where possible. */
 export function addressOf({ kind, path, anchor }: Target, reader: Locale): string {
   if (kind === "picture") return fileAddress(`pictures/${path}`);
   if (kind === "source") return sourceAddress(path) + anchor;
 
   const original = originalOf(path);
   const locale = path === original ? reader : "zh-cn";
-  // The headings of that document are pages of their own.
+  // Drop the anchor, because the site splits this document into one page per chapter.
   if (original === chaptersDocument) return pageAddress(pageOf(original), locale);
-  // A translation has other headings, so an anchor of the original would lead nowhere in it.
+  // Anchors are derived from headings, so an English anchor wouldn't exist in the translation.
   const needsOriginal = anchor !== "" && fileFor(original, locale) !== path;
   return pageAddress(pageOf(original) + anchor, needsOriginal ? "en" : locale);
 }

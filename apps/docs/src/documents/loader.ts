@@ -1,7 +1,7 @@
-// Gives Starlight a page in each language for each document of the repository.
+// A content loader that gives Starlight an English and a Chinese page for every document.
 //
-// Starlight could show the English page in place of a missing translation. But its links would
-// lead to English pages, and a Chinese reader would lose the Chinese menus at the first click.
+// We don't use Starlight's built-in fallback for missing translations, because links on a fallback
+// page point to the English site. Chinese readers would lose their navigation on the first click.
 import { join, relative } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Loader, LoaderContext } from "astro/loaders";
@@ -13,15 +13,15 @@ import { sectionsOf } from "./guide-index.ts";
 import { addressOf, replaceLinks } from "./links.ts";
 import { allDocuments, fileFor, isDocument, originalOf, pageOf } from "./pages.ts";
 
-/** For each guide, the words with which the Chinese index describes it. */
+/** Maps each guide's path to its link text in the Chinese index. */
 type Topics = ReadonlyMap<string, string>;
 
 interface Page {
-  /** The English document. */
+  /** The path of the English original. */
   readonly path: string;
   readonly locale: Locale;
   readonly document: Document;
-  /** Markdown that precedes the document. */
+  /** Markdown to insert before the document's body. */
   readonly preface: string;
 }
 
@@ -33,7 +33,7 @@ export const documentLoader: Loader = {
     context.store.clear();
     for (const path of documents) await loadPages(context, path, topics);
 
-    // Only the development server has a watcher.
+    // Reload documents when they change. The watcher only exists on the dev server.
     const files = documents.flatMap((path) => [path, fileFor(path, "zh-cn")]);
     context.watcher?.add(files.map((file) => join(repositoryRoot, file)));
     context.watcher?.on("change", (changed) => {
@@ -55,7 +55,8 @@ async function loadPages(context: LoaderContext, path: string, topics: Topics): 
     const document = readDocument(translation);
     return loadPage(context, { path, locale: "zh-cn", document, preface: "" });
   }
-  // Without these words, a search in Chinese would find only the index, and never this guide.
+  // Prepend the guide's Chinese link text so that a search in Chinese finds the untranslated guide
+  // itself, rather than just the index.
   const topic = topics.get(path);
   const tag = '<p lang="zh-CN" data-pagefind-weight="10" data-pagefind-meta="title">';
   const preface = topic === undefined ? "" : `${tag}<strong>${topic}</strong></p>\n\n`;
@@ -74,12 +75,12 @@ async function loadPage(context: LoaderContext, page: Page): Promise<void> {
   });
 
   const body = replaceLinks(document.body, links, (target) => addressOf(target, locale));
-  // Starlight adds the links beside headings only to files of this folder, and takes their
-  // language from the path. The file need not exist.
+  // Starlight only adds heading anchors to files under src/content/docs, and infers their language
+  // from the path, so we pretend that the file lives there. It doesn't have to exist.
   const filePath = `src/content/docs/${id}.md`;
   const fileURL = pathToFileURL(join(repositoryRoot, "apps/docs", filePath));
   const rendered = await context.renderMarkdown(preface + body, { fileURL });
-  // A wide table scrolls sideways, and the keyboard can scroll only what can have the focus.
+  // Make tables focusable so that keyboard users can scroll wide ones horizontally.
   const focusable = rendered.html.replaceAll("<table>", '<table tabindex="0">');
   const html = joinChineseLines(focusable);
   context.store.set({ id, data, body, filePath, rendered: { ...rendered, html } });

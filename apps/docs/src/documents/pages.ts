@@ -1,4 +1,4 @@
-// Decides which Markdown files of the repository are pages of the site, and at which addresses.
+// Decides which of the repository's Markdown files are published on the site, and at what URLs.
 import type { Locale } from "../site/addresses.ts";
 import { exists, filesIn } from "../site/repository.ts";
 
@@ -6,10 +6,10 @@ const guides = /^docs\/.+\.md$/;
 const besideManifests =
   /^((apps|packages|tooling)\/[^/]+\/|(deploy|examples|packages)\/)?[A-Z]+\.md$/;
 
-/** This document is the text of the chapters, which have their own pages under `/learn/`. */
+/** The Markdown version of the Raft course. The site has a page per chapter under `/learn/`. */
 export const chaptersDocument = "docs/raft.md";
 
-/** Returns true for an English document that the site shows as a page. */
+/** Returns true if `path` is an English document that gets its own page on the site. */
 export function isDocument(path: string): boolean {
   if (path === chaptersDocument || path.endsWith("CHANGELOG.md")) return false;
   if (path !== originalOf(path)) return false;
@@ -21,7 +21,9 @@ export function allDocuments(): string[] {
   return filesIn("").filter(isDocument);
 }
 
-/** Returns the page of an English document, such as `guides/tables/state` for `docs/tables/state.md`. */
+/**
+ * Maps an English document to its page, such as `docs/tables/state.md` to `guides/tables/state`.
+ */
 export function pageOf(document: string): string {
   if (document === chaptersDocument) return "learn";
   if (document === "README.md") return "overview";
@@ -29,12 +31,12 @@ export function pageOf(document: string): string {
   return name.replace(/^docs\b/, "guides");
 }
 
-/** Returns the path of the English document, given its own path or that of its translation. */
+/** Maps a translation's path to the English original. English paths are returned unchanged. */
 export function originalOf(path: string): string {
   return path.replace(/\.zh-CN\.md$/, ".md");
 }
 
-/** Returns the file that readers of a language get: the translation, or else the original. */
+/** Returns the path of a document's translation, falling back to the English original. */
 export function fileFor(document: string, locale: Locale): string {
   const translation = document.replace(/\.md$/, ".zh-CN.md");
   return locale === "zh-cn" && exists(translation) ? translation : document;

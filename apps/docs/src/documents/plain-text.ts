@@ -1,15 +1,15 @@
-// The documents as Markdown, for programs that read the site: an index in the form that
-// llmstxt.org describes, each document alone, and all of them in one file.
+// Publishes the documents as plain Markdown for LLMs and other tools. There's an index in the
+// llmstxt.org format, a file for each document, and a single file that contains all of them.
 import { fileAddress, pageAddress } from "../site/addresses.ts";
 import { readDocument } from "./document.ts";
 import { guideIndex, sectionsOf } from "./guide-index.ts";
 import { addressOf, replaceLinks, type Target } from "./links.ts";
 import { allDocuments, chaptersDocument, originalOf, pageOf } from "./pages.ts";
 
-/** The public address of the site. Without it, links begin with a slash. */
+/** The site's public URL. If it's undefined, links are root-relative. */
 type Site = URL | undefined;
 
-/** Returns the English documents by topic. Each of them appears once. */
+/** Groups the English documents by topic, listing each document only once. */
 export function documentsByTopic(): Map<string, string[]> {
   const topics = new Map([["Introduction", ["README.md", chaptersDocument, guideIndex]]]);
   const add = (heading: string, paths: readonly string[]) => {
@@ -21,7 +21,7 @@ export function documentsByTopic(): Map<string, string[]> {
   const all = allDocuments();
   const ofPackages = all.filter((path) => path.startsWith("packages/"));
   add("Packages", ofPackages);
-  // The format reserves this heading for what a reader in a hurry may skip.
+  // In llms.txt, the "Optional" heading marks content that's safe to skip.
   add("Optional", all);
   return topics;
 }

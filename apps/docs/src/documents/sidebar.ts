@@ -1,5 +1,5 @@
-// The sidebar of the documents. The guides appear as `docs/README.md` lists them: a group for each
-// heading. So a new guide needs only its line in that index.
+// Builds the sidebar for the documents. Guides are grouped by the headings in `docs/README.md`, so
+// adding a guide to that index also adds it to the sidebar.
 import { readDocument } from "./document.ts";
 import { guideIndex, sectionsOf } from "./guide-index.ts";
 import { allDocuments, pageOf } from "./pages.ts";
@@ -14,11 +14,12 @@ type Group = Label & { collapsed: boolean; items: (Item | Group)[] };
 export function guidesSidebar(): Group {
   const chinese = sectionsOf("zh-cn");
   const groups = sectionsOf("en").map(({ heading, documents }) => {
-    // The translation may lag behind, so its sections are matched by content, not by position.
+    // Match sections by their links rather than by position, in case the translation is out of
+    // date.
     const paths = [...documents.keys()];
     const twin = chinese.find((section) => paths.some((path) => section.documents.has(path)));
     const items = [...documents].map(([path, text]) => {
-      // The Chinese index adds words for the search after a colon. They are too long for a menu.
+      // The Chinese index lists search keywords after a colon. Strip them to keep the label short.
       return item(path, label(text, twin?.documents.get(path)?.split("：")[0]));
     });
     return group(label(heading, twin?.heading), items);

@@ -1,10 +1,11 @@
-// Reads the figures that `bench --readme` has published. They alone decide where Quorate is ahead.
+// Loads the benchmark results published by `bench --readme`. The home page works out its wins and
+// losses from this data instead of hard-coding them.
 import * as v from "valibot";
 import { readText } from "../site/repository.ts";
 
 const publishedFile = "tooling/bench/published.json";
 
-/** The rows of the home page: the title of each figure, and its Chinese translation. */
+/** The benchmarks to show on the home page. Maps each title to its Chinese translation. */
 const shownTitles = {
   "Proposals, 256 in flight": "提案，256 并发",
   "Linearizable queries, 1 in flight": "线性一致查询，1 并发",
@@ -32,14 +33,14 @@ const runsSchema = v.array(v.object({ figures: v.array(figureSchema) }));
 export interface Comparison {
   readonly title: string;
   readonly unit: string;
-  /** Quorate is first. */
+  /** Quorate's bar comes first. */
   readonly bars: readonly { readonly label: string; readonly value: number }[];
-  /** True if more is better. */
+  /** True if higher values are better. */
   readonly isRate: boolean;
   readonly isAhead: boolean;
 }
 
-/** Returns every published comparison with another system. */
+/** Returns every published benchmark that compares Quorate with another system. */
 export function allComparisons(): Comparison[] {
   const runs = v.parse(runsSchema, JSON.parse(readText(publishedFile)));
   return runs.flatMap(({ figures }) => figures).flatMap((figure) => compare(figure) ?? []);
@@ -54,13 +55,16 @@ export function shownComparisons(): (Comparison & { readonly chineseTitle: strin
   });
 }
 
-/** Returns undefined for a figure that involves no other system. */
+/**
+ * Converts a benchmark result to a comparison, or returns undefined if it only measures Quorate.
+ */
 export function compare(figure: v.InferOutput<typeof figureSchema>): Comparison | undefined {
   const { title, unit, value, other, ratio = 1 } = figure;
   const otherSystem = /^(hashicorp|etcd|Redis|PostgreSQL)/;
   if (other === undefined || !otherSystem.test(other.label)) return undefined;
   const isRate = unit.endsWith("/s");
-  // The ratio is a median of its own. In a close result, it can contradict the two values.
+  // The published ratio is a separately computed median, so it can disagree with the two values
+  // when the result is close. Only count a win if they agree.
   const isAhead = [ratio, value / other.value].every((each) => (isRate ? each > 1 : each < 1));
   return { title, unit, bars: [{ label: "Quorate", value }, other], isRate, isAhead };
 }

@@ -1,4 +1,4 @@
-// The published packages in the four parts of the map. The names lack the scope `@quorate/`.
+// Sorts the published packages into the home page's four groups. Names omit the `@quorate/` scope.
 
 export const layers = [
   {

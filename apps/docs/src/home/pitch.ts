@@ -1,4 +1,4 @@
-// The first words of the home page, which search engines show too.
+// The home page's headline and summary. The title and description also appear in search results.
 
 export const pitch = {
   en: {

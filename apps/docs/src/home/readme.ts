@@ -1,20 +1,20 @@
-// Reads the parts of the README that the home page shows too, so that both say the same.
+// Extracts README sections for reuse on the home page, so that the two stay in sync.
 import { micromark } from "micromark";
 import { addressOf, linksIn, replaceLinks } from "../documents/links.ts";
 import { fileFor } from "../documents/pages.ts";
 import type { Locale } from "../site/addresses.ts";
 import { readText } from "../site/repository.ts";
 
-/** Paragraphs and cells are HTML. The first row is the head of the table. */
+/** Paragraphs and table cells are rendered as HTML. The first row is the table header. */
 interface Section {
   readonly title: string;
   readonly paragraphs: readonly string[];
   readonly rows: readonly (readonly string[])[];
-  /** The lines of the first block of code, without comments. */
+  /** The lines of the section's first code block, with comments stripped. */
   readonly commands: readonly string[];
 }
 
-/** Returns the section with an English heading, or the one at its position in the translation. */
+/** Looks up a README section by its English heading. Translations are matched by position. */
 export function readmeSection(heading: string, locale: Locale): Section {
   const position = sectionsOf("README.md").findIndex((text) => text.startsWith(`${heading}\n`));
   const file = fileFor("README.md", locale);

@@ -1,4 +1,4 @@
-// The chapters as one Markdown document, for readers of the repository: docs/raft.md.
+// Renders the Raft course as docs/raft.md, for people who are browsing the repository.
 import type { Locale } from "../site/addresses.ts";
 import { columnsOf } from "../stage/drawing/words.ts";
 import { chapters } from "../story/stories.ts";
@@ -58,7 +58,7 @@ function listOf({ title, steps }: Scene, locale: Locale): string {
   return items.join("\n").trimEnd();
 }
 
-/** Breaks lines after a space or Chinese punctuation, but not inside a formula such as `x = 4`. */
+/** Wraps text at spaces or Chinese punctuation, without splitting formulas such as `x = 4`. */
 function wrap(text: string, indent = ""): string {
   const lines: string[] = [];
   let line = "";

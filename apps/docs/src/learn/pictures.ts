@@ -1,4 +1,4 @@
-// The pictures of docs/raft.md: one for each step that a story marks with `picture`.
+// Lists the diagrams in docs/raft.md. There's one for each story step that sets `picture`.
 import type { Locale } from "../site/addresses.ts";
 import type { Moment } from "../stage/drawing/moment.ts";
 import { textsIn } from "../stage/texts.ts";
@@ -7,12 +7,12 @@ import { clusterBefore } from "../story/running-move.ts";
 import { chapters } from "../story/stories.ts";
 import type { Scene } from "../story/story.ts";
 
-/** Returns the path of a picture, relative to docs/. */
+/** Returns a diagram's path relative to docs/. */
 export function picturePath(name: string, locale: Locale): string {
   return `raft-pictures/${name}${locale === "en" ? "" : ".zh-CN"}.svg`;
 }
 
-/** Returns what each picture shows, and its path from the root of the repository. */
+/** Returns each diagram's path, relative to the repository root, and the moment it shows. */
 export function picturesIn(locale: Locale): readonly { path: string; moment: Moment }[] {
   const scenes = chapters(locale).flatMap((chapter) => chapter.scenes);
   return scenes.flatMap((scene) =>
@@ -23,7 +23,7 @@ export function picturesIn(locale: Locale): readonly { path: string; moment: Mom
   );
 }
 
-/** Returns the moment at which the caption of a step appears. */
+/** Returns the state of the scene at the point where a step's caption appears. */
 export function momentAt(scene: Scene, position: number, locale: Locale): Moment {
   const cluster = clusterBefore(scene, position + 1);
   return {

@@ -1,4 +1,4 @@
-// The sidebar group of the chapters.
+// Builds the sidebar group for the Raft course.
 import { chapters } from "../story/stories.ts";
 import { learnTexts } from "./texts.ts";
 

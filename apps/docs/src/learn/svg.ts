@@ -1,4 +1,5 @@
-// A moment of a story as an SVG file. It has its own background, so it reads on light and dark.
+// Renders a moment in a story as a standalone SVG file. The image has an opaque background so that
+// it's legible in both light and dark themes.
 import { type Arrow, tipOf } from "../stage/drawing/arrows.ts";
 import { boxAround, drawingOf, LINE_HEIGHT } from "../stage/drawing/drawing.ts";
 import type { DrawnLink, DrawnNode, Label } from "../stage/drawing/drawing.ts";

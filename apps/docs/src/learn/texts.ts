@@ -1,4 +1,4 @@
-// The words around the chapters.
+// The Raft course's introduction and page labels, in both languages.
 
 const en = {
   title: "Learn Raft",

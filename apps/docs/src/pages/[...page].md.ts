@@ -1,4 +1,4 @@
-// Each English document as Markdown, beside its page: `/guides/tables/state.md`.
+// Serves each English document as Markdown next to its page, such as `/guides/tables/state.md`.
 import type { APIRoute } from "astro";
 import { pageOf } from "../documents/pages.ts";
 import { documentsByTopic, documentText } from "../documents/plain-text.ts";

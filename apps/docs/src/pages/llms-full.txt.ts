@@ -1,4 +1,4 @@
-// All English documents in one file, for programs that read the site.
+// Serves all the English documents as a single file, for LLMs and other tools.
 import type { APIRoute } from "astro";
 import { fullText } from "../documents/plain-text.ts";
 

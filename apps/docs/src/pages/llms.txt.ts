@@ -1,4 +1,4 @@
-// The index of the documents, for programs that read the site.
+// Serves an index of the documents, for LLMs and other tools.
 import type { APIRoute } from "astro";
 import { indexText } from "../documents/plain-text.ts";
 

@@ -1,4 +1,5 @@
-// Lists the public interface of each package, and gives every declaration one place on the site.
+// Collects each package's public API and assigns every declaration a single canonical location in
+// the reference.
 import { basename } from "node:path/posix";
 import { docOf } from "./doc-comments.ts";
 import { type Declaration, exportsOf } from "./modules.ts";
@@ -7,26 +8,26 @@ import { documentedMembers, publicParts, signatureOf, type Token } from "./signa
 import { sourceAt } from "./syntax.ts";
 import type { Part, Term } from "./terms.ts";
 
-/** The place that explains a declaration. */
+/** Where a declaration is documented in the API reference. */
 export interface Place {
   readonly declaration: Declaration;
   readonly name: string;
   readonly owner: Package;
-  /** Undefined for a type that no entry point of its package exports. */
+  /** Undefined for a type that isn't exported from any of its package's entry points. */
   readonly entryPoint: string | undefined;
   readonly anchor: string;
 }
 
 export interface Explanation {
   readonly signature: readonly Part[];
-  /** Markdown. */
+  /** The doc comment, as Markdown. */
   readonly doc: string;
   readonly members: readonly Term[];
 }
 
 const packages = publishedPackages();
 
-/** The packages that programs can import. The package that applications begin with is first. */
+/** The importable packages. `quorate` is listed first, because applications start with it. */
 export const apiPackages = packages
   .filter(({ entryPoints }) => entryPoints.size > 0)
   .toSorted((a, b) => Number(b.name === "quorate") - Number(a.name === "quorate"));
@@ -41,13 +42,13 @@ export function placeOf(declaration: Declaration): Place | undefined {
   return places.get(declaration);
 }
 
-/** Returns the declarations that the page of a package explains, sorted by name. */
+/** Returns the declarations that are documented on a package's page, sorted by name. */
 export function placesIn({ name }: Package): Place[] {
   const own = [...places.values()].filter(({ owner }) => owner.name === name);
   return own.toSorted((a, b) => a.name.localeCompare(b.name, "en"));
 }
 
-/** Returns the exports of an entry point that another entry point explains. */
+/** Returns the exports of an entry point that are documented elsewhere in the reference. */
 export function reexportsOf(entryPoint: string, file: string): Part[] {
   const others = [...exportsOf(sourceAt(file))].filter(([name, declaration]) => {
     const place = places.get(declaration);
@@ -87,7 +88,8 @@ function placeDeclarations(): Map<Declaration, Place> {
   const anchors = new Set<string>();
   const add = (declaration: Declaration, name: string, owner: Package, entryPoint?: string) => {
     if (found.has(declaration)) return;
-    // Two files of a package may declare the same name.
+    // Two files in a package can declare the same name, so add the file name to keep anchors
+    // unique.
     const isTaken = anchors.has(`${owner.name}#${name}`);
     const anchor = isTaken ? `${name}-${basename(declaration.source.path, ".ts")}` : name;
     anchors.add(`${owner.name}#${anchor}`);
@@ -101,12 +103,14 @@ function placeDeclarations(): Map<Declaration, Place> {
       }),
     ),
   );
-  // A declaration belongs to the package that declares it, if that package exports it.
+  // Prefer to document a declaration under the package that defines it, rather than under one that
+  // re-exports it.
   const own = exported.filter(({ declaration, owner }) => ownerOf(declaration) === owner);
   for (const { declaration, name, owner, entryPoint } of [...own, ...exported]) {
     add(declaration, name, owner, entryPoint);
   }
-  // The loop also visits the types that it adds.
+  // Add the unexported types that signatures refer to. Iterating over a Map also visits entries
+  // that are added along the way, so this finds indirect references too.
   for (const [declaration, { owner }] of found) {
     for (const { target } of tokensOf(declaration)) {
       if (target !== undefined) add(target, target.name, ownerOf(target) ?? owner);

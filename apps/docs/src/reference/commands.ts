@@ -1,24 +1,26 @@
-// Turns the commands of the command line into plain data, with the texts of `--help`.
+// Converts the CLI's command tree to plain data, using the same text as `--help`.
 import type { CommandContext } from "@quorate/cli";
 import type { ServiceState } from "@quorate/counter";
 
 export type Command = CommandContext<ServiceState>["program"];
 
-/** An argument or a flag. */
+/** A positional argument or a flag. */
 export interface Parameter {
   readonly name: string;
   readonly description: string;
 }
 
 export interface CommandEntry {
-  /** The words after `quorate`. Empty for the program itself. */
+  /** The subcommand names that follow `quorate`. Empty for the root command. */
   readonly words: readonly string[];
   readonly usage: string;
   readonly description: string;
   readonly parameters: readonly Parameter[];
 }
 
-/** Returns a command and the visible commands below it, in the order of the help. */
+/**
+ * Describes a command and all of its visible subcommands, in the order that `--help` lists them.
+ */
 export function describeCommands(command: Command, words: readonly string[] = []): CommandEntry[] {
   const help = command.createHelp();
   const args = help.visibleArguments(command).map((argument) => ({

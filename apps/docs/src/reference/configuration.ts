@@ -1,9 +1,9 @@
-// Lists the keys of a node's configuration, from the schema that checks them.
+// Generates the reference for a node's config keys from the schema that validates them.
 import { type ConfigKey, configKeys, flagOf, variablesOf } from "@quorate/cli/reference";
 import { type Schema, schemaTerm } from "./json-schema.ts";
 import { codeList, factsOf, type Term } from "./terms.ts";
 
-/** The flags that set a key, as the help writes them. */
+/** The flags that correspond to config keys, formatted as they appear in `--help`. */
 export const keyFlags: ReadonlySet<string> = new Set(configKeys.map((key) => flagOf(key).flags));
 
 export function keysBySection(): [section: string, keys: Term[]][] {
@@ -14,7 +14,8 @@ export function keysBySection(): [section: string, keys: Term[]][] {
 }
 
 function keyTerm(key: ConfigKey): Term {
-  // JSON Schema also allows a boolean in place of a schema, which valibot does not write.
+  // JSON Schema also allows a schema to be a boolean, but this cast is safe because Valibot doesn't
+  // generate those.
   const term = schemaTerm(key.name, key.schema as Schema);
   const names = factsOf({
     Flag: codeList([flagOf(key).flags]),

@@ -1,8 +1,8 @@
-// Reads the doc comment of a declaration or of a member, as Markdown.
+// Extracts doc comments from declarations and their members, and converts them to Markdown.
 import type { Comment, Node } from "oxc-parser";
 import type { Source } from "./syntax.ts";
 
-/** Returns the empty string for a node without a doc comment. */
+/** Returns a node's doc comment as Markdown, or an empty string if it doesn't have one. */
 export function docOf(node: Node, source: Source): string {
   const text = commentOf(node, source)?.value.replaceAll(/^[ \t]*\* ?/gm, "") ?? "";
   const linked = text.replaceAll(/\{@link ([^}]+)\}/g, "`$1`");
@@ -13,7 +13,7 @@ export function docOf(node: Node, source: Source): string {
     .trim();
 }
 
-/** Returns true for a member that only Quorate's own packages may use. */
+/** Returns true if a member is marked as being for Quorate's own packages only. */
 export function isInternal(node: Node, source: Source): boolean {
   return /@internal\b/.test(commentOf(node, source)?.value ?? "");
 }
@@ -21,7 +21,7 @@ export function isInternal(node: Node, source: Source): boolean {
 function commentOf({ start }: Node, { comments, text }: Source): Comment | undefined {
   const before = comments.findLast(({ end, type }) => end <= start && type === "Block");
   if (before?.value.startsWith("*") !== true) return undefined;
-  // The bar of a union, or a comment for a linter, may be between a comment and its node.
+  // Allow a union's `|` or a linter directive between the doc comment and the node it documents.
   return /^(?:\s|\||\/\/.*\n)*$/.test(text.slice(before.end, start)) ? before : undefined;
 }
 

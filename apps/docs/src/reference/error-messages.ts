@@ -1,20 +1,20 @@
-// Finds the messages that the sources give to each error code.
+// Scans the source code to find the messages that are used with each error code.
 import type { Node } from "oxc-parser";
 import { resolve } from "./modules.ts";
 import { nameOf, nodesIn, type Source, stringOf } from "./syntax.ts";
 
-/** One place that creates an error. In its texts, `‹name›` stands for a value. */
+/** A call site that creates an error. Interpolated values appear as `‹name›` placeholders. */
 export interface Occurrence {
   readonly code: string;
   readonly path: string;
   readonly message: string;
-  /** Undefined if the place keeps the remedy of the catalogue. */
+  /** Undefined if the call site uses the default hint from the catalogue. */
   readonly hint: string | undefined;
-  /** Undefined if the place keeps the outcome of the catalogue, or computes one. */
+  /** Undefined if the call site uses the default outcome or computes one at run time. */
   readonly outcome: string | undefined;
 }
 
-/** The expressions from which one place makes an error. */
+/** The expressions that a call site passes when it creates an error. */
 type Facts = Record<"code" | "message" | "hint" | "outcome", Node | undefined>;
 
 export function occurrencesIn(source: Source): Occurrence[] {
@@ -34,7 +34,7 @@ export function occurrencesIn(source: Source): Occurrence[] {
   });
 }
 
-/** Recognizes `{ code, message, hint }`, and calls such as `requestError(code, message)`. */
+/** Matches `{ code, message, hint }` literals and calls such as `requestError(code, message)`. */
 function factsAt(node: Node): Facts[] {
   if (node.type === "CallExpression" || node.type === "NewExpression") {
     const [code, message] = node.arguments;
@@ -44,12 +44,14 @@ function factsAt(node: Node): Facts[] {
   if (node.type !== "ObjectExpression") return [];
   const properties = node.properties.filter((each) => each.type === "Property");
   const valueAt = (name: string) => properties.find(({ key }) => nameOf(key) === name)?.value;
-  // A condition has a `detail` instead of a message.
+  // Conditions have a `detail` field instead of `message`.
   const message = valueAt("message") ?? valueAt("detail") ?? valueAt("problem");
   return [{ code: valueAt("code"), message, hint: valueAt("hint"), outcome: valueAt("outcome") }];
 }
 
-/** Recognizes a call of a function that has a fixed code, and takes the message as an argument. */
+/**
+ * Matches calls to a helper that hard-codes the error code and takes the message as an argument.
+ */
 function factsThroughHelper(call: Node, source: Source): Facts[] {
   if (call.type !== "CallExpression" || call.callee.type !== "Identifier") return [];
   const helper = resolve(call.callee.name, source)?.parts[0]?.node;
@@ -67,7 +69,7 @@ function factsThroughHelper(call: Node, source: Source): Facts[] {
   });
 }
 
-/** Recognizes the cases of a service's `describeRejection`. */
+/** Matches the switch cases in a service's `describeRejection` function. */
 function factsOfRejections(node: Node): Facts[] {
   if (node.type !== "FunctionDeclaration" || node.id?.name !== "describeRejection") return [];
   const cases = nodesIn(node).filter((each) => each.type === "SwitchCase");
@@ -77,7 +79,7 @@ function factsOfRejections(node: Node): Facts[] {
   });
 }
 
-/** Replaces a variable with the value of its latest declaration in a block around it. */
+/** Resolves a variable to the initializer of its innermost declaration. */
 function valueOf(node: Node | undefined, nodes: readonly Node[]): Node | undefined {
   if (node?.type !== "Identifier") return node;
   const around = nodes.filter(({ start, end }) => start <= node.start && node.end <= end);
@@ -88,7 +90,10 @@ function valueOf(node: Node | undefined, nodes: readonly Node[]): Node | undefin
   return variables.findLast(({ id }) => nameOf(id) === node.name)?.init ?? undefined;
 }
 
-/** Returns undefined if a text consists of values, because it would tell the reader nothing. */
+/**
+ * Renders a message expression as text with placeholders. Returns undefined if the result would be
+ * little more than placeholders, which wouldn't help the reader.
+ */
 export function wordsOf(node: Node | undefined): string | undefined {
   const text = node === undefined ? "" : patternOf(node);
   return /[a-z]+ [a-z]+/i.test(text) ? text : undefined;
@@ -105,7 +110,7 @@ function patternOf(node: Node): string {
   return isJoined ? patternOf(node.left) + patternOf(node.right) : `‹${labelOf(node)}›`;
 }
 
-/** Names a value after its variable: `peer` for `printable(this.peer)`. */
+/** Picks a placeholder name for an expression, such as `peer` for `printable(this.peer)`. */
 function labelOf(node: Node | undefined): string {
   if (node?.type === "Identifier" || node?.type === "PrivateIdentifier") return node.name;
   if (node?.type === "MemberExpression") return labelOf(node.property);

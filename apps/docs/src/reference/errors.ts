@@ -1,4 +1,4 @@
-// Joins the catalogues of codes: of errors, of conditions, of HTTP and of the command line.
+// Merges the error, condition, HTTP and CLI catalogues into a single list of error codes.
 import { catalogueCodes, describeCode } from "@quorate/cli/reference";
 import {
   conditionCatalogue,
@@ -15,15 +15,15 @@ import { readText } from "../site/repository.ts";
 import { type Occurrence, occurrencesIn } from "./error-messages.ts";
 import { sourcesWith } from "./syntax.ts";
 
-/** The description of a code, or of one of its reasons. */
+/** Describes an error code or one of its reasons. */
 export interface Explanation {
   readonly title: string;
   readonly hint: string;
-  /** The remedies that differ from `hint`, by the interface that gives them. */
+  /** Hints that the CLI or the HTTP API shows instead of `hint`. */
   readonly otherHints: readonly (readonly [place: string, hint: string])[];
   readonly retryable: boolean;
   readonly outcome: Outcome;
-  /** Undefined if HTTP has no status of its own for the code. */
+  /** Undefined if the code doesn't map to a specific HTTP status. */
   readonly status: number | undefined;
   readonly exitCode: number;
 }
@@ -34,7 +34,7 @@ export interface ErrorEntry extends Explanation {
   readonly isError: boolean;
   readonly reasons: readonly (Explanation & { readonly reason: string })[];
   readonly occurrences: readonly Occurrence[];
-  /** The paths of the documents that mention the code. */
+  /** The paths of the documents that mention this code. */
   readonly documents: readonly string[];
 }
 
@@ -43,10 +43,10 @@ const libraryCodes = Object.entries(library).flatMap(([code, { reasons = {} }]) 
   code,
   ...Object.keys(reasons).map((reason) => `${code}/${reason}`),
 ]);
-/** Every code, and every `code/reason` that has an entry of its own. */
+/** Every code, plus every `code/reason` pair that has its own catalogue entry. */
 const listed = [...new Set([...libraryCodes, ...problemCodes, ...catalogueCodes])];
 
-/** One whole message for each code. */
+/** A complete example message for each error code. */
 export const errorExamples = v.parse(
   v.record(v.string(), v.string()),
   parse(readText("apps/docs/src/reference/error-examples.yaml")),
@@ -63,7 +63,8 @@ function readEntries(): ErrorEntry[] {
   const documents = allDocuments().map((path) => ({ path, text: readText(path) }));
   const occurrences = sourcesWith(/QUORATE_|\bthrow\b/).flatMap(occurrencesIn);
   const topics = libraryTopics();
-  // The rejections of the service `quorate` are in no catalogue.
+  // Include the codes found in the source, because the counter service's rejections aren't listed
+  // in any catalogue.
   const codes = new Set([
     ...listed.filter((code) => !code.includes("/")),
     ...occurrences.map(({ code }) => code),
@@ -115,7 +116,10 @@ function explain(fullCode: string): Explanation {
   };
 }
 
-/** In the library's catalogue, a comment after an empty line begins each topic. */
+/**
+ * Maps each code to its topic by parsing the catalogue's source, where each topic starts with a
+ * blank line followed by a comment.
+ */
 function libraryTopics(): Map<string, string> {
   const catalogue = readText("packages/contracts/src/error-catalogue.ts");
   const [, ...parts] = catalogue.split(/[\n{]\n {2}\/\/ /);

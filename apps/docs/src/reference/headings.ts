@@ -1,4 +1,4 @@
-// The headings of generated pages, in the form that Starlight's table of contents takes.
+// Creates headings for generated pages, in the format that Starlight's table of contents expects.
 
 export interface Heading {
   readonly depth: number;

@@ -1,7 +1,7 @@
-// Describes the values of a JSON Schema: the keys of the configuration, and the bodies of HTTP.
+// Converts a JSON Schema to reference entries. Used for config keys and for HTTP bodies.
 import { codeList, factsOf, type Term, unitOf } from "./terms.ts";
 
-/** The keywords that the reference shows. */
+/** The subset of JSON Schema that the reference displays. */
 export interface Schema {
   readonly type?: string;
   readonly description?: string | undefined;
@@ -12,7 +12,7 @@ export interface Schema {
   readonly maximum?: number;
   readonly oneOf?: readonly Schema[];
   readonly anyOf?: readonly Schema[];
-  /** A list describes a tuple. */
+  /** An array of schemas describes a tuple. */
   readonly items?: Schema | Schema[];
   readonly properties?: Readonly<Record<string, Schema>>;
   readonly additionalProperties?: Schema | boolean;
@@ -30,7 +30,7 @@ export function schemaTerm(name: string, schema: Schema): Term {
   return { name, type: typeOf(schema), description, facts, children: fieldsOf(schema) };
 }
 
-/** Returns the fields of an object, of the items of a list, or of each alternative. */
+/** Returns an object schema's fields, looking inside arrays, records and unions to find them. */
 export function fieldsOf(schema: Schema): Term[] {
   const { properties, required = [], items, additionalProperties: values } = schema;
   if (properties !== undefined) {
@@ -58,7 +58,7 @@ function typeOf(schema: Schema): string {
   return schema.type ?? "any JSON";
 }
 
-/** The bounds of all safe integers would tell the reader nothing. */
+/** Formats a minimum or maximum, omitting it if it's just the safe integer limit. */
 function boundOf(bound: number | undefined): string | undefined {
   const isShown = bound !== undefined && Math.abs(bound) < Number.MAX_SAFE_INTEGER;
   return isShown ? String(bound) : undefined;

@@ -1,4 +1,5 @@
-// Finds the metrics in the sources. A running node would show only the series that have a value.
+// Extracts the list of metrics from the source code. Scraping a running node wouldn't work, because
+// a node only reports the series that currently have a value.
 import type { Node } from "oxc-parser";
 import { nameOf, nodesIn, type Source, sourcesWith, stringOf } from "./syntax.ts";
 
@@ -6,12 +7,12 @@ export interface Metric {
   readonly name: string;
   readonly help: string;
   readonly type: string;
-  /** The labels besides those that all metrics have. */
+  /** The metric's own labels, excluding the ones that every metric has. */
   readonly labels: readonly string[];
   readonly topic: string;
 }
 
-/** The topics of the tables of metrics, by their names in the sources. */
+/** Maps each function that defines a metric table to its heading in the reference. */
 const topics: Readonly<Record<string, string>> = {
   raftMetrics: "Raft",
   healthMetrics: "Health",
@@ -27,7 +28,7 @@ export function allMetrics(): Metric[] {
   return metrics.toSorted((a, b) => order.indexOf(a.topic) - order.indexOf(b.topic));
 }
 
-/** A metric has the form `name: [help, read, type]`, as in a `MetricTable`. */
+/** Finds `MetricTable` entries, which have the form `name: [help, read, type]`. */
 function metricsIn({ program }: Source): Metric[] {
   return program.body.flatMap((statement) => {
     const table = statement.type === "FunctionDeclaration" ? nameOf(statement.id) : undefined;
@@ -45,7 +46,10 @@ function metricsIn({ program }: Source): Metric[] {
   });
 }
 
-/** Finds `by(label, …)` and `[labels, value]` in a reader, and in the functions that it uses. */
+/**
+ * Finds a metric's labels by looking for `by(label, …)` and `[labels, value]` in its read function
+ * and in any helpers that function uses.
+ */
 function labelsOf(read: Node, scope: readonly Node[]): string[] {
   const variables = scope.filter((node) => node.type === "VariableDeclarator");
   return nodesIn(read).flatMap((node) => {
@@ -59,7 +63,7 @@ function labelsOf(read: Node, scope: readonly Node[]): string[] {
     if (node.type !== "Identifier") return [];
     const used = variables.find(({ id }) => nameOf(id) === node.name);
     if (used?.init?.type !== "ArrowFunctionExpression") return [];
-    // Without the function itself, a recursive function cannot cause an endless search.
+    // Remove the function from scope, so that we don't loop forever if it's recursive.
     const others = variables.filter((each) => each !== used);
     return labelsOf(used.init, others);
   });

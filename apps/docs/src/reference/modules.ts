@@ -1,4 +1,4 @@
-// Follows imports and exports to the declarations of the names.
+// Resolves names to their declarations by following imports and exports.
 import { dirname, join } from "node:path/posix";
 import type { Node } from "oxc-parser";
 import { publishedPackages } from "./packages.ts";
@@ -7,7 +7,7 @@ import { nameOf, type Source, sourceAt } from "./syntax.ts";
 export interface Declaration {
   readonly name: string;
   readonly source: Source;
-  /** Several for a function with overloads. `statement` includes the word `export`. */
+  /** Overloaded functions have several parts. `statement` includes the `export` keyword. */
   readonly parts: readonly { readonly statement: Node; readonly node: Node }[];
 }
 
@@ -19,7 +19,7 @@ const entryFiles = new Map(
 const declared = new Map<Source, Names>();
 const exported = new Map<Source, Names>();
 
-/** Returns the declarations that a file exports, by their exported names. */
+/** Returns the declarations that a file exports, keyed by exported name. */
 export function exportsOf(source: Source): Names {
   const names = exported.get(source) ?? new Map(source.program.body.flatMap(exportsOfStatement));
   exported.set(source, names);
@@ -45,8 +45,8 @@ export function exportsOf(source: Source): Names {
 }
 
 /**
- * Returns what a name, or `module.name`, means at the top of a file. Returns undefined for a name
- * from outside Quorate.
+ * Resolves `name` or `module.name` in a file's top-level scope. Returns undefined if the name is
+ * declared outside Quorate.
  */
 export function resolve(name: string, source: Source): Declaration | undefined {
   const own = declarationsIn(source).get(name);

@@ -1,5 +1,5 @@
-// Lists the options of the public functions. A type of options is often composed of several types,
-// so this file collects its fields into one list.
+// Generates the options reference. Option types are often composed from several other types, so
+// this module flattens each one into a single list of fields.
 import type { Node } from "oxc-parser";
 import { apiPackages, partOf, type Place, placeOf, placesIn } from "./api.ts";
 import { docOf, isInternal } from "./doc-comments.ts";
@@ -19,7 +19,7 @@ export interface OptionType {
 interface Field {
   readonly name: string;
   readonly isOptional: boolean;
-  /** The member that declares the field. */
+  /** The property or method signature that declares the field. */
   readonly node: Node;
   readonly source: Source;
 }
@@ -34,17 +34,17 @@ export function optionTypes(): [Package, OptionType[]][] {
   return groups.filter(([, types]) => types.length > 0);
 }
 
-/** Returns the page and anchor that list all fields of a type of options, if it is one. */
+/** Returns a link to a type's entry in the options reference, or undefined if it isn't listed. */
 export function optionsLinkOf(place: Place): string | undefined {
   return isListed(place) ? `${path}#${anchorOf(place)}` : undefined;
 }
 
-/** Returns one field for each name. */
+/** Returns the fields of an options type, merging any that share a name. */
 export function optionsOf(declaration: Declaration, anchor: string): Term[] {
   return termsOf(fieldsOfDeclaration(declaration), anchor);
 }
 
-/** A type that is not exported is only a part of the exported types. */
+/** Unexported types aren't listed, because their fields appear under the types that use them. */
 function isListed({ name, entryPoint, declaration }: Place): boolean {
   if (entryPoint === undefined || !/(Options|Limits|Tuning)$/.test(name)) return false;
   return fieldsOfDeclaration(declaration).length > 0;
@@ -59,7 +59,7 @@ function optionTypeAt(place: Place): OptionType {
   return { place, anchor, options: optionsOf(place.declaration, anchor) };
 }
 
-/** The variants of a union may declare the same option. Its types and comments are then joined. */
+/** If several variants of a union declare the same option, merges their types and doc comments. */
 function termsOf(fields: readonly Field[], anchor: string): Term[] {
   return Array.from(
     Map.groupBy(fields, ({ name }) => name),
@@ -77,7 +77,7 @@ function termsOf(fields: readonly Field[], anchor: string): Term[] {
         name: isOptional ? `${name}?` : name,
         id,
         type: nested.length > 0 ? "object" : type,
-        // The default gets a line of its own, so that a reader can scan for it.
+        // Put the default value in its own paragraph so that it's easy to spot.
         description: [...docs].join("\n\n").replaceAll(/(?<=^|\.\s)(Default\b:?)/g, "\n\n**$1**"),
         facts: factsOf({ Unit: unitOf(name) }),
         children: termsOf(nested, id),
@@ -89,7 +89,8 @@ function termsOf(fields: readonly Field[], anchor: string): Term[] {
 function typeOf({ node, source }: Field): Part[] {
   const tokens = signatureOf(valueTypeOf(node) ?? node, source);
   return tokens.map(({ text, target }, index) => {
-    // A long union begins with a bar, and the question mark already says `undefined`.
+    // Strip the leading `|` from multi-line unions. Also strip `| undefined`, since the `?` after
+    // the option's name already implies it.
     const start = index === 0 ? text.replace(/^\|\s*/, "") : text;
     const part = partOf({ text: start.replace(/\s*\| undefined$/, ""), target });
     const place = target && placeOf(target);
@@ -131,7 +132,10 @@ function fieldsOf(node: Node, source: Source): Field[] {
   return fieldsOfReference(name, node.typeArguments?.params ?? [], source);
 }
 
-/** A field is optional if a variant lacks it. A variant excludes a field with `undefined`. */
+/**
+ * Merges the fields of a union's variants. A field is optional unless every variant has it, and a
+ * variant that types a field as `undefined` or `never` counts as not having it.
+ */
 function fieldsOfVariants(variants: readonly Field[][]): Field[] {
   const allowed = variants.map((fields) =>
     fields.filter(
@@ -165,7 +169,7 @@ function fieldsOfReference(name: Node, [type, keys]: readonly Node[], source: So
   }
 }
 
-/** Returns the names in a type such as `"a" | keyof B`. */
+/** Returns the keys in a type such as `"a" | keyof B`. */
 function keysOf(node: Node, source: Source): string[] {
   if (node.type === "TSLiteralType") return [stringOf(node.literal) ?? ""];
   if (node.type === "TSUnionType") return node.types.flatMap((each) => keysOf(each, source));

@@ -1,4 +1,4 @@
-// The packages that users install, and their public entry points.
+// Lists the published packages and their entry points.
 import { globSync } from "node:fs";
 import { dirname, join } from "node:path/posix";
 import * as v from "valibot";
@@ -8,9 +8,9 @@ export interface Package {
   readonly name: string;
   readonly description: string;
   readonly folder: string;
-  /** The source file of each public entry point, by the specifier that imports it. */
+  /** Maps each public import specifier to its source file. */
   readonly entryPoints: ReadonlyMap<string, string>;
-  /** The same for the entry points that only Quorate's own packages import. */
+  /** Like `entryPoints`, but for the entry points that only Quorate's own packages import. */
   readonly internalEntryPoints: ReadonlyMap<string, string>;
 }
 
@@ -37,7 +37,7 @@ function readPackage(path: string): Package[] {
   const internalEntryPoints = new Map<string, string>();
   for (const [entry, target] of Object.entries(manifest.exports)) {
     const isPublished = typeof target === "object" && "types" in target;
-    // A preload exports nothing.
+    // Skip `./register`, which is a preload script and doesn't export anything.
     if (!isPublished || entry === "./register") continue;
     const list = entry.endsWith("/internal") ? internalEntryPoints : entryPoints;
     list.set(join(manifest.name, entry), join(folder, target["quorate-source"] ?? ""));

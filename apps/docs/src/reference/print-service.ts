@@ -1,5 +1,5 @@
-// A program that prints the commands and the routes of `quorate-counter` as JSON. The service
-// reads files beside its sources, so it cannot run inside the bundle that Astro makes of the site.
+// Prints `quorate-counter`'s commands and HTTP routes as JSON. This runs as a separate process
+// because the service loads files relative to its source, which wouldn't work in Astro's bundle.
 import { runCli } from "@quorate/cli";
 import { startService } from "@quorate/counter";
 import { program } from "@quorate/counter/main";
@@ -7,7 +7,7 @@ import { memoryLogStorage } from "@quorate/memory";
 import { type Command, describeCommands } from "./commands.ts";
 import type { Service } from "./service.ts";
 
-// Only a running command sees the complete program.
+// The full command tree is only available to a running command, so add a hidden one and run it.
 process.argv.push("describe");
 await runCli({
   ...program,

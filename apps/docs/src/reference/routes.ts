@@ -1,4 +1,4 @@
-// Lists the HTTP routes, from the OpenAPI document that every node serves.
+// Generates the HTTP reference from the OpenAPI document that every node serves.
 import { fieldsOf, type Schema, schemaTerm } from "./json-schema.ts";
 import type { Term } from "./terms.ts";
 
@@ -26,10 +26,10 @@ export interface OpenApi {
 }
 
 export interface Route {
-  /** Such as `GET /v1/status`. */
+  /** The method and path, such as `GET /v1/status`. */
   readonly name: string;
   readonly summary: string | undefined;
-  /** Undefined if the route needs no credentials. */
+  /** The required role, or undefined if the route doesn't need authentication. */
   readonly role: string | undefined;
   readonly request: readonly Term[];
   readonly responses: readonly Term[];
@@ -43,7 +43,7 @@ export function routesOf({ paths }: OpenApi): Route[] {
   );
 }
 
-/** Returns the fields of the body of every error. */
+/** Returns the fields of the error response body, which is the same for every route. */
 export function problemFieldsOf({ components }: OpenApi): readonly Term[] {
   return bodyTerm("problem", components.responses.Problem).children ?? [];
 }

@@ -1,4 +1,4 @@
-// The pages of the reference, for its index, its sidebar and the titles of the pages.
+// Defines the reference pages. The reference index, sidebar and page titles are built from this.
 import type { Locale } from "../site/addresses.ts";
 
 export type Translated = Readonly<Record<Locale, string>>;

@@ -1,4 +1,4 @@
-// Asks `quorate-counter` for its commands and its routes.
+// Fetches `quorate-counter`'s commands and HTTP routes by running print-service.ts.
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { repositoryRoot } from "../site/repository.ts";
@@ -16,7 +16,7 @@ export function describeService(): Service {
   const program = join(repositoryRoot, "apps/docs/src/reference/print-service.ts");
   const args = ["--conditions=quorate-source", program];
   const options = { encoding: "utf8", maxBuffer: 2 ** 26 } as const;
-  // The program prints a value of this type.
+  // The cast is safe because print-service.ts always prints a `Service`.
   service ??= JSON.parse(execFileSync(process.execPath, args, options)) as Service;
   return service;
 }

@@ -1,4 +1,4 @@
-// The group of the sidebar that lists the reference.
+// Builds the sidebar group for the reference pages.
 import { referenceTitle, sections, type Translated } from "./sections.ts";
 
 const overview = { path: "reference", title: { en: "Overview", "zh-cn": "概览" } };

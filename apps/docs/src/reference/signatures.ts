@@ -1,11 +1,11 @@
-// Cuts a declaration down to what its users see: no bodies, comments or private members. The
-// compiler could do this too, but only after a build of all packages.
+// Reduces a declaration to its public signature by stripping function bodies, comments and private
+// members. The compiler could do this for us, but we'd have to build every package first.
 import type { Node } from "oxc-parser";
 import { docOf, isInternal } from "./doc-comments.ts";
 import { type Declaration, resolve } from "./modules.ts";
 import { childrenOf, nameOf, type Source } from "./syntax.ts";
 
-/** A piece of code. The name of a type has the declaration that it refers to. */
+/** A fragment of code. For a type name, `target` is the declaration that it refers to. */
 export interface Token {
   readonly text: string;
   readonly target?: Declaration | undefined;
@@ -16,19 +16,19 @@ interface Span {
   readonly end: number;
 }
 
-/** Replaces a span of the source. */
+/** A replacement for a span of source text. */
 type Edit = Span & Token;
 
-/** A constant without a type is shown with its value, unless the value has more lines. */
+/** A constant without a type annotation is shown with its value, up to this many lines. */
 const MAX_VALUE_LINES = 30;
 
-/** Returns the parts of a declaration without the implementation behind its overloads. */
+/** Returns a declaration's parts, omitting the implementation signature if it has overloads. */
 export function publicParts({ parts }: Declaration): Declaration["parts"] {
   const hasOverloads = parts.some(({ node }) => node.type === "TSDeclareFunction");
   return parts.filter(({ node }) => !hasOverloads || node.type !== "FunctionDeclaration");
 }
 
-/** Returns the code of a declaration, a member or a type. */
+/** Returns the public signature of a declaration, member or type. */
 export function signatureOf(node: Node, source: Source): Token[] {
   const comments = source.comments
     .filter(({ start }) => node.start <= start && start < node.end)
@@ -39,7 +39,7 @@ export function signatureOf(node: Node, source: Source): Token[] {
   const tokens: Token[] = [];
   let position = node.start;
   for (const { start, end, text, target } of edits) {
-    // A comment in a body has been removed with that body.
+    // Skip edits inside a span that's already been removed, such as a comment in a function body.
     if (start < position) continue;
     tokens.push({ text: source.text.slice(position, start) }, { text, target });
     position = end;
@@ -49,7 +49,10 @@ export function signatureOf(node: Node, source: Source): Token[] {
   return compact.filter(({ text }) => text !== "");
 }
 
-/** Returns the members with a doc comment. A nested member is named like `timing.heartbeatMs`. */
+/**
+ * Returns the members that have doc comments. Nested members get dotted names, such as
+ * `timing.heartbeatMs`.
+ */
 export function documentedMembers(node: Node, source: Source, prefix = ""): [string, string][] {
   return visibleChildren(node, source).flatMap((child) => {
     if (!("key" in child)) {
@@ -64,7 +67,7 @@ export function documentedMembers(node: Node, source: Source, prefix = ""): [str
   });
 }
 
-/** A variant of a union is known by its first member, such as `type: "vote"`. */
+/** Names a union variant after its first member, such as `type: "vote"`. */
 function variantName(variant: Node, source: Source): string {
   const first = variant.type === "TSTypeLiteral" ? variant.members[0] : undefined;
   return textOf(first ?? variant, source).replaceAll(/^readonly |;$/g, "");
@@ -84,7 +87,7 @@ function linksOf(node: Node, source: Source): Edit[] {
   if (name === undefined) return [];
   const written = textOf(name, source);
   const target = resolve(written, source);
-  // Users know a type by its declared name, not by the name under which a file imports it.
+  // Show the type's declared name, since users wouldn't recognize a local import alias.
   return [{ ...spanOf(name), text: target?.name ?? written, target }];
 }
 
@@ -92,7 +95,7 @@ function visibleChildren(node: Node, source: Source): Node[] {
   return childrenOf(node).filter((child) => cutOf(child, node, source) === undefined);
 }
 
-/** Returns the edit that hides a node, or undefined if users see the node. */
+/** Returns an edit that hides a syntax node, or undefined if the node should stay visible. */
 function cutOf(node: Node, parent: Node, source: Source): Edit | undefined {
   if (isHiddenMember(node, source)) return removal(node, source);
   if (node.type === "BlockStatement") {
@@ -118,7 +121,7 @@ function isHiddenMember(node: Node, source: Source): boolean {
   return isPrivate || node.key.type === "PrivateIdentifier" || isInternal(node, source);
 }
 
-/** Also removes the white space in front, so that no empty line remains. */
+/** Deletes a span along with its leading whitespace, so that it doesn't leave a blank line. */
 function removal({ start, end }: Span, { text }: Source): Edit {
   let from = start;
   while (/\s/.test(text.charAt(from - 1))) from -= 1;

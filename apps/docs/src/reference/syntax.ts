@@ -1,10 +1,10 @@
-// Parses the sources of the published packages.
+// Helpers for parsing the published packages' source code and walking the syntax tree.
 import { type Comment, type Node, parseSync, type Program, visitorKeys } from "oxc-parser";
 import { filesIn, readText } from "../site/repository.ts";
 import { publishedPackages } from "./packages.ts";
 
 export interface Source {
-  /** Relative to the root of the repository. */
+  /** Relative to the repository root. */
   readonly path: string;
   readonly text: string;
   readonly program: Program;
@@ -25,7 +25,7 @@ export function parse(path: string, text: string): Source {
   return { path, text, program, comments };
 }
 
-/** Returns the published sources whose text matches. */
+/** Parses and returns the published source files that match `pattern`. */
 export function sourcesWith(pattern: RegExp): Source[] {
   const paths = publishedPackages().flatMap(({ folder }) => filesIn(`${folder}/src`));
   const matching = paths.filter((path) => path.endsWith(".ts") && pattern.test(readText(path)));
@@ -33,16 +33,16 @@ export function sourcesWith(pattern: RegExp): Source[] {
 }
 
 export function childrenOf(node: Node): Node[] {
-  // The parser's list of keys names the fields that hold nodes.
+  // `visitorKeys` lists the properties that hold child nodes for each node type.
   return (visitorKeys[node.type] ?? []).flatMap((key) => Reflect.get(node, key)).filter(Boolean);
 }
 
-/** Returns a node and all nodes below it, parents first. */
+/** Returns a node and all of its descendants, in pre-order. */
 export function nodesIn(node: Node): Node[] {
   return [node, ...childrenOf(node).flatMap(nodesIn)];
 }
 
-/** Returns the name of an identifier, or the value of a string. */
+/** Returns an identifier's name or a string literal's value. */
 export function nameOf(node: Node | null | undefined): string | undefined {
   return node?.type === "Identifier" ? node.name : stringOf(node);
 }

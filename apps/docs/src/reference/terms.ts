@@ -1,35 +1,36 @@
-// The form in which the pages list options, keys, flags, parameters and metrics.
+// The common format that reference pages use to list options, config keys, flags, parameters and
+// metrics.
 
 export interface Term {
   readonly name: string;
-  /** The anchor. Without it, no link can lead to the term. */
+  /** The term's anchor. Terms without one can't be linked to. */
   readonly id?: string;
   readonly type?: readonly Part[] | string;
-  /** Markdown. */
+  /** Formatted as Markdown. */
   readonly description?: string | undefined;
-  /** Short statements in Markdown, such as the default. */
+  /** Short Markdown notes, such as the default value. */
   readonly facts?: readonly string[];
   readonly children?: readonly Term[];
 }
 
-/** A piece of code. `link` is the path of the page that explains it, with its anchor. */
+/** A fragment of code. `link` is the path and anchor of its documentation, if it has any. */
 export interface Part {
   readonly text: string;
   readonly link?: string | undefined;
 }
 
-/** Returns the unit that the end of a name states, such as that of `timeoutMs`. */
+/** Infers a unit from a name's suffix, such as milliseconds for `timeoutMs`. */
 export function unitOf(name: string): string | undefined {
   if (/(Ms|_ms)$/.test(name)) return "milliseconds";
   return name.endsWith("Bytes") ? "bytes" : undefined;
 }
 
-/** Returns the facts that have a value, each after its label. */
+/** Formats each entry as "label: value", skipping entries that don't have a value. */
 export function factsOf(values: Readonly<Record<string, string | undefined>>): string[] {
   return Object.entries(values).flatMap(([label, value]) => (value ? `${label}: ${value}` : []));
 }
 
-/** Returns Markdown for a list of names or values. */
+/** Formats values as a comma-separated list of Markdown code spans. */
 export function codeList(values: readonly string[]): string {
   return values.map((value) => `\`${value}\``).join(", ");
 }

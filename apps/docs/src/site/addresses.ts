@@ -1,20 +1,20 @@
-// The addresses of the site's pages. Every link is made here, so that it honours the base path.
+// Builds the site's URLs. All links go through this module so that they include the base path.
 
-/** The language of a page. English is at the root, and Chinese is under `/zh-cn/`. */
+/** A page's language. English pages are served from the root, and Chinese ones from `/zh-cn/`. */
 export type Locale = "en" | "zh-cn";
 
-/** For `getStaticPaths` of a page under `[...locale]`: one path for each language. */
+/** The `getStaticPaths` entries for a page under `[...locale]`, one per language. */
 export const localePaths = [
   { params: { locale: undefined }, props: { locale: "en" } },
   { params: { locale: "zh-cn" }, props: { locale: "zh-cn" } },
 ] as const;
 
-/** Returns the language that a route's parameter or `Astro.currentLocale` names. */
+/** Converts a route parameter or `Astro.currentLocale` to a `Locale`. */
 export function localeOf(name: string | undefined): Locale {
   return name?.toLowerCase() === "zh-cn" ? "zh-cn" : "en";
 }
 
-/** Returns the address of a page, such as `learn/elections` or `/errors/#codes`, in a language. */
+/** Returns the localized URL for a page path such as `learn/elections` or `/errors/#codes`. */
 export function pageAddress(path: string, locale: Locale = "en"): string {
   const [, page = "", suffix = ""] = /^([^?#]*)(.*)$/.exec(path) ?? [];
   const names = page.split("/").filter(Boolean);
@@ -24,24 +24,27 @@ export function pageAddress(path: string, locale: Locale = "en"): string {
   return fileAddress(folder) + suffix;
 }
 
-/** Returns the address of the page that shows a file of the repository. */
+/** Returns the URL of the source listing for a file in the repository. */
 export function sourceAddress(repositoryPath: string): string {
   return pageAddress(`source/${sourcePage(repositoryPath)}`);
 }
 
-/** Returns the part of that address after `source/`. Web servers hide names with a leading dot. */
+/**
+ * Returns the part of a listing's URL that follows `source/`. Leading dots are replaced, because
+ * web servers often refuse to serve dotfiles.
+ */
 export function sourcePage(repositoryPath: string): string {
   return repositoryPath.replaceAll(/(?<=^|\/)\./g, "dot-");
 }
 
-/** Returns true for a page, such as `source/LICENSE`, that has no twin under `/zh-cn/`. */
+/** Returns true for pages that don't have a Chinese version, such as `source/LICENSE`. */
 export function hasOneLanguage(page: string): boolean {
   return page === "404" || page.startsWith("source/");
 }
 
-/** Returns the address of a file of the site, such as `llms.txt`. */
+/** Returns the URL of a static file, such as `llms.txt`. */
 export function fileAddress(path: string): string {
-  // Only Vite defines `env`. Without Vite, there is no base path.
+  // `import.meta.env` is only defined under Vite. Anywhere else, assume there's no base path.
   const base: string = import.meta.env?.BASE_URL ?? "/";
   return `${base.replace(/\/$/, "")}/${path}`;
 }

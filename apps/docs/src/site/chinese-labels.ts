@@ -1,4 +1,4 @@
-// The Chinese labels that Starlight lacks, or that this site words differently.
+// Chinese UI strings that Starlight doesn't provide, or that we want to override.
 
 export const chineseLabels = {
   id: "zh-CN",

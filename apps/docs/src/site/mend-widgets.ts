@@ -1,14 +1,14 @@
-// Mends two widgets of other libraries for screen readers. Their scripts make or change them after
-// the page has loaded, so the build cannot do it.
+// Fixes screen reader issues in two third-party widgets. This can't be done at build time, because
+// the widgets' own scripts create or modify the elements after the page loads.
 
-// A block of code that scrolls becomes a region, which is a landmark without a name.
+// Scrollable code blocks get the "region" role, which turns each one into an unlabelled landmark.
 for (const block of document.querySelectorAll(".expressive-code pre")) {
   whenChanged(block, { attributeFilter: ["role"] }, () => {
     if (block.role === "region") block.role = "group";
   });
 }
 
-// The field of the search has only a tooltip.
+// The search input has a tooltip but no accessible label.
 for (const search of document.querySelectorAll("#starlight__search")) {
   whenChanged(search, { childList: true }, () => {
     const field = search.querySelector("input");

@@ -1,11 +1,11 @@
-// Reads the files of the repository, which the site shows without copying them. All paths are
-// relative to the root of the repository, and have forward slashes.
+// Reads files directly from the repository, so that the site doesn't need its own copies. All paths
+// are relative to the repository root and use forward slashes.
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 
 export const repositoryRoot = findRoot(process.cwd());
 
-/** Folders that tools write. They are in no commit. */
+/** Generated directories, which aren't checked in. */
 const generated = new Set(["node_modules", "dist", "reports", "coverage"]);
 
 export function readBytes(path: string): Buffer<ArrayBuffer> {
@@ -24,7 +24,7 @@ export function isFolder(path: string): boolean {
   return statSync(join(repositoryRoot, path)).isDirectory();
 }
 
-/** Returns the paths of the files in a folder and below it, without hidden and generated ones. */
+/** Lists the files in a directory recursively, skipping hidden and generated ones. */
 export function filesIn(folder: string): string[] {
   const entries = readdirSync(join(repositoryRoot, folder), { withFileTypes: true });
   const paths = entries.flatMap((entry) => {
@@ -35,7 +35,10 @@ export function filesIn(folder: string): string[] {
   return paths.toSorted();
 }
 
-/** Astro bundles this file into another folder, so its own location does not lead to the root. */
+/**
+ * Searches upwards for the repository root. We can't derive it from this file's location, because
+ * Astro bundles the file into a different directory.
+ */
 function findRoot(folder: string): string {
   if (existsSync(join(folder, "pnpm-workspace.yaml"))) return folder;
   if (dirname(folder) !== folder) return findRoot(dirname(folder));

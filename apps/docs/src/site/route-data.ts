@@ -1,11 +1,12 @@
-// Adjusts what Starlight knows about a page, before it renders the page.
+// Middleware that adjusts Starlight's route data before each page is rendered.
 import { defineRouteMiddleware, type StarlightRouteData } from "@astrojs/starlight/route-data";
 import { hasOneLanguage, pageAddress } from "./addresses.ts";
 
 export const onRequest = defineRouteMiddleware(({ locals }) => {
   const route = locals.starlightRoute;
   if (route.entry.data.isUntranslated) {
-    // Starlight then shows its notice, and tells screen readers that the text is English.
+    // Mark the page as a fallback so that Starlight shows its "not translated" notice and tells
+    // screen readers that the content is in English.
     route.isFallback = true;
     route.entryMeta = { ...route.entryMeta, lang: "en" };
   }
@@ -15,7 +16,10 @@ export const onRequest = defineRouteMiddleware(({ locals }) => {
   }
 });
 
-/** The sidebar omits single errors and APIs. On their pages, it marks the page that lists them. */
+/**
+ * Highlights the parent index in the sidebar for individual error and API pages, which don't have
+ * sidebar entries of their own.
+ */
 function markListOf(page: string, entries: StarlightRouteData["sidebar"]): void {
   const list = /^(?:zh-cn\/)?(?:errors|reference\/api)(?=\/.)/.exec(page)?.[0];
   if (list === undefined) return;

@@ -1,8 +1,8 @@
-// Finds the lines on which a file declares its functions, methods and classes. Links lead to such a
-// line by name, so that they stay right when the lines above it change.
+// Finds the lines where a file declares its functions, methods and classes. This lets links refer
+// to a declaration by name, so that they don't break when line numbers change.
 import { parseSync, Visitor } from "oxc-parser";
 
-/** Returns the name that each line declares. The first line is 1. Each name appears once. */
+/** Maps 1-based line numbers to declared names. Only a name's first declaration is included. */
 export function declarationsIn(path: string, code: string): Map<number, string> {
   const names = new Map<number, string>();
   if (!/\.[cm]?[jt]sx?$/.test(path)) return names;

@@ -1,7 +1,8 @@
-// Colours a source file. The highlighter of the guides would need a minute for all the sources.
+// Syntax highlighting for source listings. We don't reuse the guides' highlighter, because it would
+// take about a minute to process all the source files.
 import highlighter from "highlight.js/lib/common";
 
-/** Returns the code as HTML. The extension of `path` names its language. */
+/** Returns the highlighted code as HTML. The language is inferred from the file extension. */
 export function highlight(path: string, code: string): string {
   const extension = path.split(".").at(-1) ?? "";
   const language = highlighter.getLanguage(extension) === undefined ? "plaintext" : extension;

@@ -1,11 +1,14 @@
-// Decides which files and folders of the repository have a page under `/source/`.
+// Decides which repository files and directories get a page under `/source/`.
 import { linkedFiles } from "../documents/linked-files.ts";
 import { filesIn, isFolder } from "../site/repository.ts";
 
-/** The chapters link to its files. */
+/** The Raft core is always included, because the course chapters link to its source. */
 const core = "packages/core/src";
 
-/** Returns the core, whatever a document links to, and the files in each of these folders. */
+/**
+ * Returns the Raft core and every source path that a document links to, including the contents of
+ * any directories.
+ */
 export async function shownPaths(): Promise<Set<string>> {
   const linked = [core, ...(await linkedFiles("source"))];
   const contents = linked.filter(isFolder).flatMap(textFilesIn);

@@ -1,4 +1,5 @@
-// The element <raft-stage>. It plays the scenes in its attribute, one frame at a time.
+// Defines the <raft-stage> custom element, which animates the scenes in its `data-scenes`
+// attribute.
 import { render } from "preact";
 import { localeOf } from "../site/addresses.ts";
 import type { Scene } from "../story/story.ts";
@@ -8,7 +9,10 @@ import { Showcase } from "./view/showcase.tsx";
 import { Stage } from "./view/stage.tsx";
 import type { Controls } from "./view/controls.ts";
 
-/** A tab in the background gets no frames. The story must not race ahead when the tab returns. */
+/**
+ * Background tabs don't get animation frames, so cap the time per frame to stop the story from
+ * skipping ahead when the reader comes back.
+ */
 const MAX_FRAME_MS = 100;
 
 class RaftStage extends HTMLElement {
@@ -46,7 +50,7 @@ class RaftStage extends HTMLElement {
 
   #animate(player: Player, draw: () => void, previousAt: number): void {
     this.#frame = requestAnimationFrame((at) => {
-      // The story waits for a reader who has scrolled away or opened the search.
+      // Pause while the stage is scrolled out of view or the search dialog is open.
       const isWatched = this.#isVisible && document.querySelector("dialog[open]") === null;
       const frameMs = Math.min(Math.max(at - previousAt, 0), MAX_FRAME_MS);
       if (isWatched && player.advance(frameMs)) draw();

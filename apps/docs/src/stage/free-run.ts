@@ -1,5 +1,5 @@
-// A step back in a run that no story describes. The core cannot run backwards, but the same
-// actions always give the same run, so the run is repeated up to an earlier time.
+// Records the reader's actions after they leave the scripted story, so that they can step back. The
+// core can't run in reverse, but it's deterministic, so we rewind by replaying from the start.
 import { type Action, perform } from "../cluster/action.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { LATENCY_MS } from "../cluster/network.ts";
@@ -25,8 +25,8 @@ export class FreeRun {
   }
 
   /**
-   * Goes back by the time of one message, or to just before the reader's last action.
-   * `fresh` is the cluster at the start of the step in which the reader took over.
+   * Rewinds by one network hop, or to just before the reader's last action if that's more recent.
+   * `fresh` must be a new cluster at the start of the step where the reader took over.
    */
   rewindOn(fresh: Cluster): void {
     const earlier = this.#cluster.now - LATENCY_MS;
@@ -44,7 +44,7 @@ export class FreeRun {
 
   #leaveStory(): void {
     this.#cluster.timeouts.favoured = undefined;
-    // The captions have told the earlier events.
+    // Discard earlier events, since the captions have already described them.
     this.#cluster.events = [];
   }
 

@@ -1,4 +1,5 @@
-// Plays the scenes of a story, and hands the cluster over when the reader acts. It has no DOM.
+// Plays a story's scenes, and hands control to the reader as soon as they interact with the
+// cluster. This module doesn't depend on the DOM.
 import type { NodeId } from "@quorate/core";
 import type { Action } from "../cluster/action.ts";
 import type { Cluster } from "../cluster/cluster.ts";
@@ -12,23 +13,23 @@ import { FreeRun } from "./free-run.ts";
 import { readingMs, STILL_MS, slowdown } from "./pace.ts";
 
 export type Phase =
-  /** The cluster runs towards the caption of the current step. */
+  /** The simulation is running until it's time to show the current step's caption. */
   | { readonly name: "moving"; readonly move: RunningMove }
-  /** The cluster stands still while the reader reads that caption. */
+  /** The simulation is paused so that the reader can read the caption. */
   | { readonly name: "reading" }
-  /** The story has ended, or the reader has acted. The captions no longer apply. */
+  /** The story has ended or the reader has taken over, so the captions no longer apply. */
   | { readonly name: "free"; readonly run: FreeRun };
 
-/** Something in the picture that the reader can open. */
+/** A part of the diagram that the reader can open in the inspector. */
 export type Subject =
   | { readonly kind: "client" }
   | { readonly kind: "node"; readonly id: NodeId }
   | { readonly kind: "packet"; readonly packet: Packet };
 
 export interface PlayerOptions {
-  /** The reader prefers reduced motion: nothing starts by itself, and pictures replace movement. */
+  /** Disables autoplay and shows still frames, for readers who prefer reduced motion. */
   readonly isStill: boolean;
-  /** The cluster keeps running after the last step of a scene. */
+  /** Keeps the simulation running after a scene's last step. */
   readonly runsOn: boolean;
 }
 
@@ -39,13 +40,16 @@ export class Player {
   position = 0;
   cluster: Cluster;
   phase: Phase = { name: "reading" };
-  /** True if one step follows the other without the reader's help. */
+  /** True if the story advances from step to step automatically. */
   isPlaying: boolean;
   speed = 1;
   inspected: Subject | undefined;
-  /** Except after Pause, an action starts the time, so that the reader sees its effect. */
+  /**
+   * Why playback is on hold. Unless the reader pressed Pause, performing an action resumes playback
+   * so that they can see its effect.
+   */
   #heldBy: "pause" | "message" | undefined;
-  /** Real time that has passed but is not yet shown. */
+  /** Elapsed real time that playback hasn't caught up with yet. */
   #pendingMs = 0;
 
   constructor(scenes: readonly Scene[], options: PlayerOptions) {
@@ -60,18 +64,21 @@ export class Player {
   }
 
   get step(): Step {
-    // `position` never leaves the steps, and a scene has at least one.
+    // The cast is safe because `position` is always in range and every scene has at least one step.
     return this.scene.steps[this.position] as Step;
   }
 
-  /** The cluster's time with its fraction, so that packets move smoothly between milliseconds. */
+  /** The cluster's virtual time, interpolated between ticks so that packets move smoothly. */
   get now(): number {
     const isSmooth = this.phase.name !== "reading" && !this.options.isStill;
     const fraction = isSmooth ? this.#pendingMs / slowdown(this.cluster) : 0;
     return this.cluster.now + Math.min(fraction, 1);
   }
 
-  /** A reader who has taken over gets all that the chapter explains: its exercise needs that. */
+  /**
+   * The concepts that have been introduced so far. Once the reader takes over, this includes
+   * everything in the chapter, because the exercise depends on it.
+   */
   get known(): readonly Concept[] {
     if (this.phase.name === "free") return knownAt(this.scenes.at(-1) ?? this.scene);
     return knownAt(this.scene, this.position);
@@ -85,7 +92,7 @@ export class Player {
     return this.scenes[this.scenes.indexOf(this.scene) + 1];
   }
 
-  /** Lets real time pass. Returns true if the picture has changed. */
+  /** Advances playback by `realMs` of real time. Returns true if the stage needs to be redrawn. */
   advance(realMs: number): boolean {
     const { phase } = this;
     const isRunning = this.isPlaying || (phase.name === "moving" && this.#heldBy === undefined);
@@ -101,20 +108,23 @@ export class Player {
     if (this.isPlaying && this.phase.name === "reading") this.#continueScene();
   }
 
-  /** Stops the time while the reader looks at a message, which would otherwise move on. */
+  /** Pauses playback so that a message doesn't move away while the reader is looking at it. */
   waitForReader(): void {
     this.isPlaying = false;
     this.#heldBy ??= "message";
   }
 
-  /** Opens a subject, or closes it. The story waits meanwhile, and so does an open message. */
+  /**
+   * Opens the inspector on `subject`, or closes it if `subject` is undefined. Opening it stops the
+   * story from advancing, and opening a message also freezes the simulation.
+   */
   inspect(subject: Subject | undefined): void {
     this.inspected = subject;
     if (subject?.kind === "packet") this.waitForReader();
     else if (subject !== undefined && this.phase.name !== "free") this.isPlaying = false;
   }
 
-  /** Goes on to the next caption, or without a story to the next event. */
+  /** Advances to the next caption, or to the next event if the reader has taken over. */
   next(): void {
     this.isPlaying = false;
     this.#heldBy = this.phase.name === "free" ? "pause" : undefined;
@@ -124,7 +134,7 @@ export class Player {
     else this.#continueScene();
   }
 
-  /** Goes back by one caption, or without a story by one message or action. */
+  /** Goes back one caption, or one message or action if the reader has taken over. */
   stepBack(): void {
     const { phase } = this;
     if (phase.name !== "free" || phase.run.isAtStart) return this.backToCaption();
@@ -134,11 +144,12 @@ export class Player {
     this.cluster = clusterBefore(this.scene, this.position);
     beginMove(this.cluster, this.step);
     phase.run.rewindOn(this.cluster);
-    // A later message would get the id of the inspected one, and be dropped in its place.
+    // Packet IDs are reused after a rewind, so close the inspector. Otherwise its Drop button could
+    // drop a different message that has the same ID.
     if (this.inspected?.kind === "packet") this.inspected = undefined;
   }
 
-  /** Returns to the previous caption. After an action of the reader, returns to the story. */
+  /** Goes back to the previous caption, or returns to the story if the reader has taken over. */
   backToCaption(): void {
     const position = this.phase.name === "free" ? this.position : this.position - 1;
     const earlier = this.scenes[this.scenes.indexOf(this.scene) - 1];
@@ -146,13 +157,13 @@ export class Player {
     else this.show(this.scene, Math.max(position, 0));
   }
 
-  /** Plays a scene from its start. */
+  /** Plays a scene from the beginning. */
   open(scene: Scene): void {
     this.isPlaying = !this.options.isStill;
     this.#enter(scene, 0);
   }
 
-  /** Shows the caption of a step, and waits there. */
+  /** Jumps to a step's caption and pauses there. */
   show(scene: Scene, position: number): void {
     this.isPlaying = false;
     this.#enter(scene, position);
@@ -161,7 +172,7 @@ export class Player {
 
   act(action: Action): void {
     this.#setFree().act(action);
-    // A reader who drops one message often wants to drop another before the time goes on.
+    // Don't resume after a drop, because readers often want to drop several messages at once.
     if (this.#heldBy !== "pause" && action.type !== "drop") this.isPlaying = true;
   }
 
@@ -231,7 +242,7 @@ export class Player {
     return true;
   }
 
-  /** Runs until a packet is halfway, or for the time of a round trip if none is sent. */
+  /** Runs until a packet is halfway along its link, or for one round trip if nothing is sent. */
   #runToNextPicture(): void {
     const { cluster } = this;
     for (let passedMs = 0; passedMs < 2 * LATENCY_MS; passedMs++) {

@@ -1,4 +1,4 @@
-// The sentences for the `do` of a step.
+// The grammar for the actions in a step's `do` list.
 import type { Action } from "../cluster/action.ts";
 import { protections } from "../cluster/cluster.ts";
 import type { Command } from "../cluster/state-machine.ts";

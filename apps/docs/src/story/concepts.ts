@@ -1,5 +1,5 @@
-// The ideas that the chapters explain one by one. The stage hides the words and the controls of a
-// concept until a step `introduces` it.
+// The concepts that the chapters teach. The stage hides a concept's labels and controls until a
+// step lists it under `introduces`.
 
 export const concepts = [
   "leader",

@@ -1,4 +1,4 @@
-// The sentences for the `until` and the `expect` of a step.
+// The grammar for the assertions ("facts") in a step's `until` and `expect` lists.
 import type { Entry, NodeId, RaftStatus } from "@quorate/core";
 import type { Result } from "../cluster/call.ts";
 import type { Cluster } from "../cluster/cluster.ts";
@@ -60,7 +60,7 @@ function callResult(number: string, holds: (result: Result) => boolean): Fact {
   };
 }
 
-/** A packet counts once it has left its sender far enough for the reader to see it. */
+/** Only matches packets that have travelled far enough from their sender to be visible. */
 function isInFlight(from: NodeId, kind: string, to: NodeId, reason?: string): Fact {
   return ({ network, now }) =>
     network.packets.some(({ message, sentAt }) => {

@@ -1,6 +1,8 @@
-// Reads the short sentences in which a story states its actions and facts.
+// Parses the short sentences that story files use for actions and assertions.
 
-/** Maps the form of a sentence, such as "stop NODE", to a function of its placeholders. */
+/**
+ * Maps a sentence pattern such as "stop NODE" to a function that takes the placeholders' values.
+ */
 export type Grammar<Meaning> = Readonly<Record<string, (...words: string[]) => Meaning>>;
 
 const placeholders: Readonly<Record<string, string>> = {
@@ -9,7 +11,7 @@ const placeholders: Readonly<Record<string, string>> = {
   WORDS: "(.+)",
 };
 
-/** Returns the meaning of the first form that fits. Throws if no form fits. */
+/** Parses a sentence using the first pattern that matches. Throws if none of them do. */
 export function parse<Meaning>(grammar: Grammar<Meaning>, sentence: string): Meaning {
   for (const [form, meaning] of Object.entries(grammar)) {
     const words = form.split(" ").map((word) => placeholders[word] ?? word.replace("+", "\\+"));
@@ -20,7 +22,7 @@ export function parse<Meaning>(grammar: Grammar<Meaning>, sentence: string): Mea
   throw new Error(`"${sentence}" has none of these forms: ${forms}`);
 }
 
-/** Returns `word` as one of the choices. Throws if it is none of them. */
+/** Narrows `word` to one of `choices`, or throws if it isn't in the list. */
 export function oneOf<Choice extends string>(choices: readonly Choice[], word: string): Choice {
   const choice = choices.find((each) => each === word);
   if (choice === undefined) throw new Error(`"${word}" is none of these: ${choices.join(", ")}`);

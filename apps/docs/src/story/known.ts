@@ -1,8 +1,11 @@
-// What a reader has learned up to a step.
+// Tracks which concepts have been introduced at each step of a scene.
 import type { Concept } from "./concepts.ts";
 import type { Scene } from "./story.ts";
 
-/** Includes what the step itself introduces. Without a position, it is the end of the scene. */
+/**
+ * Returns the concepts introduced up to and including the step at `position`, which defaults to the
+ * end of the scene.
+ */
 export function knownAt({ known, steps }: Scene, position = steps.length): readonly Concept[] {
   return [...known, ...steps.slice(0, position + 1).flatMap(({ introduces }) => introduces)];
 }

@@ -1,4 +1,4 @@
-// Runs the moves of a scene on a cluster. The pages and the tests share this code.
+// Runs a scene's moves against a simulated cluster. Both the site and its tests use this code.
 import { perform } from "../cluster/action.ts";
 import { Cluster } from "../cluster/cluster.ts";
 import { actions } from "./actions.ts";
@@ -6,7 +6,7 @@ import { type Fact, facts } from "./facts.ts";
 import { parse } from "./grammar.ts";
 import type { Move, Scene } from "./story.ts";
 
-/** A move that takes longer waits for something that does not happen. */
+/** If a move takes longer than this, assume that its `until` conditions will never be met. */
 const MAX_MOVE_MS = 3_000;
 
 export class RunningMove {
@@ -15,7 +15,7 @@ export class RunningMove {
   readonly #goals: readonly Fact[];
   readonly #startedAt: number;
 
-  /** Performs the actions of the move. No time passes yet. */
+  /** Performs the move's actions without advancing virtual time. */
   constructor(cluster: Cluster, move: Move) {
     this.#cluster = cluster;
     this.#move = move;
@@ -29,7 +29,7 @@ export class RunningMove {
     return hasWaited && this.#goals.every((holds) => holds(this.#cluster));
   }
 
-  /** Lets time pass until the move is over. Throws if that never happens. */
+  /** Runs the simulation until the move is complete. Throws if it doesn't complete in time. */
   finish(): void {
     while (!this.isOver) {
       if (this.#cluster.now - this.#startedAt > MAX_MOVE_MS) {
@@ -40,14 +40,14 @@ export class RunningMove {
   }
 }
 
-/** Clears the picture of the previous move, and performs the actions of this move. */
+/** Clears the previous move's calls and lost packets, then performs this move's actions. */
 export function beginMove(cluster: Cluster, move: Move): void {
   cluster.hideFinishedCalls();
   cluster.network.lost = [];
   for (const sentence of move.do) perform(cluster, parse(actions, sentence));
 }
 
-/** Returns the cluster of a scene as it is before the step with this position. */
+/** Creates a new cluster and replays the scene up to, but not including, the step at `position`. */
 export function clusterBefore(scene: Scene, position: number): Cluster {
   const cluster = new Cluster(scene.cluster);
   const moves = [...scene.prepare, ...scene.steps.slice(0, position)];

@@ -1,4 +1,4 @@
-// Reads the files in stories/ while the site is built. A browser gets only the scenes of its page.
+// Loads the files in stories/ at build time, so that each page only ships the scenes it needs.
 import * as v from "valibot";
 import { parse } from "yaml";
 import type { Locale } from "../site/addresses.ts";
@@ -10,7 +10,7 @@ import type { Chapter, Scene } from "./story.ts";
 
 const folder = "apps/docs/stories";
 
-/** Returns the chapters in their order. A chapter's file is named `NUMBER-SLUG.yaml`. */
+/** Returns the chapters in order. Chapter files are named `NUMBER-SLUG.yaml`. */
 export function chapters(locale: Locale): readonly Chapter[] {
   let known: readonly Concept[] = [];
   const afterEarlierScenes = (written: Scene): Scene => {
@@ -29,7 +29,8 @@ export function chapters(locale: Locale): readonly Chapter[] {
 
 export function scenesOf(page: "home" | "playground", locale: Locale): readonly Scene[] {
   const { scenes } = read(`${folder}/${page}.yaml`, scenesFile(locale));
-  // The home page shows no logs, so their fields would mean nothing to the visitor.
+  // The home page doesn't show logs, so hide the log-related fields, which would make no sense
+  // there.
   const known = page === "home" ? concepts.slice(0, concepts.indexOf("log")) : concepts;
   return scenes.map((scene) => Object.assign(scene, { known }));
 }

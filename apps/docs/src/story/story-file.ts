@@ -1,4 +1,4 @@
-// The format of a story's file, which holds both languages. Each schema returns one language.
+// Schemas for story files. Each file contains both languages, and parsing it selects one of them.
 import * as v from "valibot";
 import { protections } from "../cluster/cluster.ts";
 import type { Locale } from "../site/addresses.ts";
@@ -13,7 +13,7 @@ const list = v.pipe(
 );
 const move = { do: list, until: list, expect: list, wait: v.optional(v.number(), 0) };
 
-/** Returns the schema of the file of a chapter, without its number and slug. */
+/** Returns the schema for a chapter file. The number and slug come from the file name instead. */
 export function chapterFile(locale: Locale) {
   return v.strictObject({
     title: text(locale),
@@ -25,7 +25,7 @@ export function chapterFile(locale: Locale) {
   });
 }
 
-/** Returns the schema of a file that has only scenes. */
+/** Returns the schema for a file that only contains scenes. */
 export function scenesFile(locale: Locale) {
   return v.strictObject({ scenes: v.array(scene(locale)) });
 }
@@ -76,8 +76,8 @@ function scene(locale: Locale) {
 }
 
 /**
- * Returns the move after which all nodes have committed the first entry of this leader. It ends
- * just after a round of heartbeats, so that the scene begins without messages in flight.
+ * Returns a move that elects `leader` and waits for every node to commit its first entry. The wait
+ * ends just after a round of heartbeats, so that the scene starts with no messages in flight.
  */
 function electionOf(leader: string): Move {
   return { do: [`fire ${leader}`], until: [`${leader} has committed 1`], wait: 211, expect: [] };
@@ -91,7 +91,7 @@ function text(locale: Locale) {
 }
 
 function pick({ en, zh }: { readonly en: string; readonly zh: string }, locale: Locale): string {
-  // YAML joins lines with a space, which Chinese does not have between its characters.
+  // YAML folds line breaks into spaces, which don't belong between Chinese characters.
   return locale === "en"
     ? en
     : zh.replaceAll(/(?<=[，。：；？！、）]) | (?=[（])|(?<=\p{sc=Han}) (?=\p{sc=Han})/gu, "");

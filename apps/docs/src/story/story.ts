@@ -1,48 +1,48 @@
-// The shape of a story in one language. stories/README.md describes its file.
+// Types for a parsed story in a single language. See stories/README.md for the file format.
 import type { ClusterOptions } from "../cluster/cluster.ts";
 import type { Concept } from "./concepts.ts";
 
-/** Actions, followed by the time that passes until their effect. */
+/** A list of actions to perform, followed by a wait for them to take effect. */
 export interface Move {
   readonly do: readonly string[];
-  /** The move ends when all these facts hold. */
+  /** The move ends once all of these facts are true. */
   readonly until: readonly string[];
-  /** The least duration of the move, in milliseconds. */
+  /** The move's minimum duration, in milliseconds. */
   readonly wait: number;
-  /** Further facts that must hold at the end of the move. The tests check them. */
+  /** Additional facts that must be true when the move ends. Only the tests check these. */
   readonly expect: readonly string[];
 }
 
-/** A move, and the caption that appears at its end. */
+/** A move with a caption, which is shown when the move ends. */
 export interface Step extends Move {
   readonly caption: string;
-  /** The concepts that the caption explains. */
+  /** The concepts that this step's caption introduces. */
   readonly introduces: readonly Concept[];
-  /** The name of the picture that docs/raft.md shows of this step. */
+  /** If set, docs/raft.md includes a diagram of this step under this name. */
   readonly picture?: string | undefined;
 }
 
 export interface Scene {
   readonly title: string;
-  /** The scenarios that this scene shows, such as S07. */
+  /** The IDs of the scenarios that this scene demonstrates, such as S07. */
   readonly scenarios: readonly string[];
   readonly cluster: ClusterOptions;
-  /** The concepts that the reader has met before this scene. */
+  /** The concepts that were introduced before this scene. */
   readonly known: readonly Concept[];
-  /** Moves that happen before the reader sees the cluster. */
+  /** Setup moves that run before the scene is shown. */
   readonly prepare: readonly Move[];
   readonly steps: readonly Step[];
 }
 
 export interface Chapter {
   readonly number: number;
-  /** The last part of the chapter's address. */
+  /** The last segment of the chapter's URL. */
   readonly slug: string;
   readonly title: string;
   readonly question: string;
   readonly rule: string;
   readonly exercise: string;
-  /** The function that implements the rule. `path` starts at the root of the repository. */
+  /** The function that implements the chapter's rule. `path` is relative to the repository root. */
   readonly source: { readonly path: string; readonly name: string };
   readonly scenes: readonly Scene[];
 }

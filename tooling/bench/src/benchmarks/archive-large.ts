@@ -1,6 +1,7 @@
-// A large database is archived in S3, loses all its disks, and is restored as a node and as a file.
-// The value is the highest peak of resident memory of any node or command. The benchmark fails if
-// that peak reaches the limit. The S3 server does not count: it holds a whole upload in memory.
+// Archives a large database to S3, deletes every node's data directory, and then restores the
+// database both as a file and as a node. The result is the peak resident memory of any node or CLI
+// command, and the benchmark fails if that reaches the limit. The S3 server is excluded because it
+// buffers entire uploads in memory.
 import assert from "node:assert";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
@@ -23,7 +24,7 @@ import {
 } from "./sqlite-large.ts";
 
 const LIMIT_MIB = 600;
-/** A module that makes a process print its peak of resident memory when it ends. */
+/** A module to preload so that the process prints its peak resident memory on exit. */
 const PRINT_PEAK = `data:text/javascript,${encodeURIComponent(`
   import { readFileSync } from "node:fs";
   const status = () => readFileSync("/proc/self/status", "utf8");
@@ -76,7 +77,7 @@ async function measureSteps({ sizeMiB, sampleMs, usesSources }: Settings): Promi
   await steps.record("start", async () => {
     cluster.launch(member);
     await cluster.retry(() => ask(member, "execute", "select 1"));
-    // The new cluster begins its own archive with a snapshot.
+    // Wait for the snapshot that the restored cluster uploads to start its own archive.
     await untilArchived(() => ask(member, "status"));
     return ask(member, "takePeakMiB");
   });
@@ -96,7 +97,7 @@ async function loseAllDisks(cluster: Deployment): Promise<void> {
   for (const { id } of cluster.members) rmSync(join(cluster.folder.path, id), { recursive: true });
 }
 
-/** Runs the command `quorate`, and returns its peak of resident memory. */
+/** Runs the `quorate` CLI and returns its peak resident memory in MiB. */
 export async function peakMiBOf(args: readonly string[], usesSources: boolean): Promise<number> {
   const program = usesSources ? ["--conditions=quorate-source", "src/bin.ts"] : ["dist/bin.js"];
   const cwd = join(root, "packages/cli");

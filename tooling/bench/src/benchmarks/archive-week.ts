@@ -1,5 +1,6 @@
-// Restores about 2,000 rows from a day and from a week of one write a second: the end, and a point
-// in the middle by its index and by its time. The value is the highest peak of resident memory.
+// Restores about 2,000 rows from archives that hold a day and a week of writes, at one write per
+// second. Each archive is restored to its latest state, and to its midpoint both by index and by
+// timestamp. The result is the peak resident memory across those restores.
 import assert from "node:assert";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
@@ -15,7 +16,10 @@ import {
 } from "../systems/long-archive.ts";
 import { peakMiBOf } from "./archive-large.ts";
 
-/** Each point is this far behind a snapshot, so that all restores download the same amount. */
+/**
+ * Every restore point is this many segments past a snapshot, so that all restores download the same
+ * amount of data.
+ */
 const RESTORED_SEGMENTS = 2000;
 
 export function weekBenchmarks({ usesSources = false } = {}): readonly Benchmark[] {
@@ -68,6 +72,6 @@ function indexAfter(days: number): number {
 function checkRows(file: string): void {
   using database = new DatabaseSync(file, { readOnly: true });
   const { length } = database.prepare("select 1 from orders").all();
-  // A few entries belong to the start of the node, and have no row.
+  // Allow for slightly fewer rows, because the entries written at node startup don't insert any.
   assert(length > 0.99 * RESTORED_SEGMENTS && length <= RESTORED_SEGMENTS, `${length} rows`);
 }

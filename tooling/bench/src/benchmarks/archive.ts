@@ -1,5 +1,5 @@
-// The cost of an archive: the write rate of a cluster that uploads to S3, beside that of a cluster
-// without an archive. The S3 server runs on this machine, so its work counts against the archive.
+// Measures the overhead of archiving by comparing write throughput with and without uploads to S3.
+// The S3 server runs on the same host, so the CPU it uses counts towards that overhead.
 import assert from "node:assert";
 import { setTimeout as delay } from "node:timers/promises";
 import { closedLoop, type Load } from "../load.ts";
@@ -12,7 +12,7 @@ import { Deployment, smallValue } from "../systems/system.ts";
 
 const WRITERS = 64;
 const ROWS = 10_000;
-/** The length of a load, as a multiple of `--sample-ms`. It must span several uploads. */
+/** How long each workload runs, as a multiple of `--sample-ms`. It must span several uploads. */
 const LOAD_LENGTH = 20;
 const POLL_MS = 100;
 
@@ -39,7 +39,7 @@ function pairOf(name: string, start: Start): Benchmark[] {
     const running = await start(resources, await startS3(resources));
     return async (sampleMs) => {
       const sample = await takeSample(running, sampleMs);
-      // The last uploads would otherwise slow the sample of the other cluster.
+      // Wait for pending uploads, or they would slow down the other cluster's sample.
       const { gaps } = await untilArchived(() => running.progress());
       return { ...sample, details: { ...sample.details, gaps: [gaps, "gaps"] } };
     };
@@ -50,7 +50,10 @@ function pairOf(name: string, start: Start): Benchmark[] {
   ];
 }
 
-/** Both clusters are polled for their lag, so that the polling does not change the ratio. */
+/**
+ * Polls the archive lag even on the cluster that has no archive, so that the cost of polling
+ * doesn't skew the comparison.
+ */
 async function takeSample(running: Running, sampleMs: number): Promise<Sample> {
   const loading = running.load(LOAD_LENGTH * sampleMs);
   let longestLagMs = 0;
@@ -77,7 +80,7 @@ function service(command: () => readonly string[]): Start {
       async progress() {
         const response = await fetch(`http://127.0.0.1:${leader.http}/v1/status`);
         assert(response.ok, "the leader has no status");
-        // These fields are part of the published HTTP API.
+        // The cast is safe because these fields are part of the public HTTP API.
         return (await response.json()) as Progress;
       },
     };

@@ -1,6 +1,7 @@
-// The cost of a call in a cluster of three processes, with built packages, files and TCP. In the
-// group `embedded`, an application calls its own member. In the group `port`, one client calls the
-// service over the client port. Both groups are short, so that `--against` can repeat them.
+// Measures the cost of a call in a three-process cluster that uses the built packages, file storage
+// and TCP. In the `embedded` group, an application calls its own in-process node. In the `port`
+// group, a single client calls the counter service on its client port. Both groups are kept short
+// so that `--against` can run them many times.
 import type { OperationName } from "../embedded-member.ts";
 import { type Benchmark, median, SAMPLE_LENGTH, type Sampler } from "../measure.ts";
 import { ask, embedded } from "../systems/embedded.ts";
@@ -25,7 +26,10 @@ const embeddedWrites: Readonly<Record<string, Calls>> = {
   single: { operation: "put", at: "leader", inFlight: 1 },
 };
 
-/** With `usesWorker`, the group is `worker`: the same calls with Raft in a worker thread. */
+/**
+ * Returns the `embedded` group. If `usesWorker` is set, returns the `worker` group instead, which
+ * makes the same calls with Raft running in a worker thread.
+ */
 export function embeddedBenchmarks({
   usesSources = false,
   usesWorker = false,
@@ -43,7 +47,9 @@ export function embeddedBenchmarks({
   ];
 }
 
-/** Returns the group `port`. `program` returns the command line that starts the service. */
+/**
+ * Returns the `port` group. `program` supplies the command line for starting the counter service.
+ */
 export function portBenchmarks(program = builtCommand): readonly Benchmark[] {
   const onCluster = sharing(quorate(program));
   const shape = { inFlight: 256, connections: 1 };
@@ -69,12 +75,13 @@ function writesInside(cluster: Deployment, { operation, at, inFlight }: Calls): 
   };
 }
 
-/** The mean time of a stale read at a follower, in µs. */
+/** Measures the mean latency of a stale read on a follower, in µs. */
 async function staleReads(cluster: Deployment): Promise<Sampler> {
   await ask((await cluster.roles()).leader, "fill", { from: 0, to: KEYS });
   return async (sampleMs) => {
     const { follower } = await cluster.roles();
-    // The reads never yield to the event loop. In long runs, the follower would miss heartbeats.
+    // Read in short bursts. Stale reads never yield to the event loop, so the follower would miss
+    // heartbeats during one long run.
     const plan = { operation: "staleRead", inFlight: 1, forMs: sampleMs / 10 } as const;
     const rates: number[] = [];
     while (rates.length < 10) rates.push((await ask(follower, "load", plan)).perSecond);

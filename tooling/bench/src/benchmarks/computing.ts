@@ -1,4 +1,4 @@
-// The parts that need only a processor: the core, the service's state and the simulator.
+// CPU-only benchmarks for the Raft core, the counter service's state machine and the simulator.
 import assert from "node:assert";
 import { type Message, Raft } from "@quorate/core";
 import { serviceState } from "@quorate/counter";
@@ -10,8 +10,8 @@ import type { Benchmark, Sampler } from "../measure.ts";
 const BATCH = 100;
 
 /**
- * The rate at which three cores commit if disk and network cost nothing. It is an upper bound for
- * every real cluster.
+ * Measures the commit throughput of three Raft cores with no disk or network overhead, which is an
+ * upper bound for any real cluster.
  */
 export const coreBenchmarks: readonly Benchmark[] = [
   { name: "core-commit-1", unit: "proposals/s", open: () => commits(1) },
@@ -24,8 +24,8 @@ export const coreBenchmarks: readonly Benchmark[] = [
 ];
 
 /**
- * The rate of commands with few keys, and with so many keys that each command misses the
- * processor's caches.
+ * Measures command throughput with a small key space, and with one so large that every command
+ * misses the CPU caches.
  */
 export const stateBenchmarks: readonly Benchmark[] = [1000, 1_000_000].map((keys) => {
   return { name: `local-state-${keys}`, unit: "commands/s", open: () => increments(keys) };
@@ -37,7 +37,9 @@ export const simulatorBenchmark: Benchmark = {
   open: () => simulations,
 };
 
-/** Proposes `batch` commands at a time, and commits them before it proposes the next batch. */
+/**
+ * Proposes `batch` commands at a time, waiting for each batch to commit before proposing the next.
+ */
 function commits(batch: number): Sampler {
   const configuration = { voters: ["n1", "n2", "n3"], learners: [] };
   const cores = new Map(
@@ -46,7 +48,7 @@ function commits(batch: number): Sampler {
       new Raft({ id, configuration, random: () => at / 3 }),
     ]),
   );
-  /** Delivers messages until no core sends another one. */
+  /** Delivers messages until none of the Raft cores has anything left to send. */
   const settle = (): void => {
     let inFlight = [...cores.values()].flatMap(perform);
     while (inFlight.length > 0) {
@@ -74,8 +76,8 @@ function commits(batch: number): Sampler {
 }
 
 /**
- * Reports the writes of a core as persisted and its committed entries as applied. Returns the
- * messages that the core sends.
+ * Drains a Raft core's pending work, immediately marking its writes as persisted and its committed
+ * entries as applied. Returns the core's outgoing messages.
  */
 function perform(core: Raft): readonly Message[] {
   const messages: Message[] = [];
@@ -89,7 +91,9 @@ function perform(core: Raft): readonly Message[] {
   }
 }
 
-/** Increments of random counters, in batches. Includes encoding the calls and their results. */
+/**
+ * Increments random counters in batches. The timing includes encoding the calls and their results.
+ */
 async function increments(keys: number): Promise<Sampler> {
   const { batch } = localState(serviceState);
   const increment = async (keyAt: (position: number) => number): Promise<void> => {
@@ -108,8 +112,9 @@ async function increments(keys: number): Promise<Sampler> {
 }
 
 /**
- * Simulates five nodes with busy clients and all kinds of faults. Returns the simulated time
- * divided by the CPU time, so that other work on the machine does not change the result.
+ * Simulates a five-node cluster with busy clients and every type of fault. Returns the ratio of
+ * simulated time to CPU time, which, unlike wall-clock time, isn't affected by other load on the
+ * host.
  */
 async function simulations(sampleMs: number): Promise<number> {
   const options = { nodes: 5, faults: "all", durationMs: 20_000, thinkMs: 50 } as const;
@@ -117,7 +122,8 @@ async function simulations(sampleMs: number): Promise<number> {
   let simulatedMs = 0;
   let spentMs = 0;
   while (spentMs < sampleMs) {
-    // The cost differs much between seeds, so every sample consists of whole rounds of these seeds.
+    // Some seeds are much more expensive than others, so always run the full set to keep samples
+    // comparable.
     for (const seed of [1, 2, 3, 4]) {
       const result = await simulate({ seed, ...options, ...registers() });
       simulatedMs += result.simulatedMs;

@@ -1,5 +1,6 @@
-// The slowest write during a rolling deploy of three instances with DNS and a secret. Each new
-// instance has a new address and an empty disk. Every ready instance writes 100 times a second.
+// Measures worst-case write latency during a rolling deploy of three instances that use DNS
+// discovery and a shared secret. Each replacement starts with a new address and an empty data
+// directory. Every instance writes 100 times per second once it's ready.
 import { Fleet, inOneHour, writesOf } from "@quorate/system-tests/fleet";
 import type { Benchmark } from "../measure.ts";
 

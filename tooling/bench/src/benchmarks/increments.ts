@@ -1,5 +1,5 @@
-// Durable increments in a cluster of three processes that run the sources. HTTP is compared with a
-// bare echo server, and the client port is compared with HTTP.
+// Measures durable increments in a three-process cluster that runs from source. The HTTP API is
+// compared with a bare echo server, and the client port is compared with the HTTP API.
 import { connect } from "@quorate/client";
 import type { ServiceState } from "@quorate/counter";
 import { serverCommand } from "@quorate/demo/server-command";
@@ -11,8 +11,8 @@ import { type Deployment, sharing } from "../systems/system.ts";
 import { httpCallers, jsonRequest } from "../wire.ts";
 
 const onEcho = sharing(echo, 1);
-// The election timeout is long. On a shared machine, the default would sometimes cause an election
-// during a sample.
+// Use a long election timeout, because on a shared host the default occasionally triggers an
+// election in the middle of a sample.
 const onCluster = sharing(
   quorate(serverCommand, { raft: { electionTimeoutMs: [2000, 4000], heartbeatMs: 100 } }),
   3,
@@ -40,7 +40,7 @@ async function overHttp(servers: Deployment, inFlight: number): Promise<Sampler>
     Buffer.from(jsonRequest(`POST /v1/counters/c${at}/increments`, '{"by":1}')),
   );
   return async (sampleMs) => {
-    // New connections for each sample, because servers close idle ones.
+    // Reconnect for each sample, because the servers close idle connections.
     using http = await httpCallers(member.http, inFlight);
     const send = (caller: number) => http.send(caller, requests[caller] ?? "");
     return sampleOf(await closedLoop(send, inFlight, sampleMs));

@@ -1,5 +1,6 @@
-// Grows `examples/key-value.ts` under writes to all three nodes. Its snapshots block the event loop
-// for longer and longer, which must cause neither an election nor a failed call.
+// Grows the store in `examples/key-value.ts` by writing to all three nodes. As the store grows, its
+// snapshots block the event loop for longer and longer, but that shouldn't cause any elections or
+// failed calls.
 import assert from "node:assert";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";

@@ -1,5 +1,6 @@
-// A state with many keys in three embedded members: it is filled, saved, loaded at a restart, and
-// sent to an empty follower. The value is the longest stall of a main thread in all these steps.
+// Exercises a large state on three embedded nodes by filling it, taking a snapshot, reloading it
+// after a restart, and sending it to an empty follower. The result is the longest main-thread stall
+// in any of those steps.
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import type { Benchmark, Sample } from "../measure.ts";
@@ -8,8 +9,8 @@ import { ask, embedded } from "../systems/embedded.ts";
 import { type Deployment, type Member, separately } from "../systems/system.ts";
 
 /**
- * The number of keys in one request to the member. It keeps each request below the timeout of
- * `fetch`.
+ * How many keys to write per control request. This keeps each request short enough to finish within
+ * the `fetch` timeout.
  */
 const FILL_STEP = 100_000;
 const STALL_UNIT = "ms of CPU";
@@ -35,7 +36,8 @@ async function measureSteps(cluster: Deployment, keys: number): Promise<Sample> 
   const residentBytes = await ask(follower, "residentBytes");
 
   const restart = await restartFollower(cluster, { losesDisk: false });
-  // A small state is still in the leader's log, so an empty follower would get no snapshot.
+  // Skip the snapshot install if the state is small enough to still be in the leader's log, because
+  // an empty follower would then catch up without a snapshot.
   const { isLogCompacted } = await ask(leader, "status");
   const install = isLogCompacted ? await restartFollower(cluster, { losesDisk: true }) : undefined;
 
@@ -58,7 +60,7 @@ async function measureSteps(cluster: Deployment, keys: number): Promise<Sample> 
   };
 }
 
-/** Resolves when all members have applied all keys. */
+/** Writes `keys` keys and waits until every node has applied them. */
 async function fill(cluster: Deployment, keys: number): Promise<void> {
   const { leader } = await cluster.roles();
   for (let from = 0; from < keys; from += FILL_STEP) {
@@ -70,8 +72,8 @@ async function fill(cluster: Deployment, keys: number): Promise<void> {
 }
 
 /**
- * Kills a follower and starts it again. Measures the time until the follower has applied a write
- * that it missed.
+ * Kills and restarts a follower, then measures how long the follower takes to apply a write that it
+ * missed while it was down.
  */
 async function restartFollower(
   cluster: Deployment,
@@ -84,13 +86,13 @@ async function restartFollower(
   using store = await cluster.connect(1, leader);
   await store.put(0, mark.key, mark.value);
   cluster.launch(follower);
-  // The control port opens when the member has loaded its snapshot.
+  // The follower doesn't open its control port until it has loaded its snapshot.
   await cluster.retry(() => ask(follower, "status"), { forMs: 300_000 });
   const times = await ask(follower, "catchUp", mark);
   return { ...times, stallMs: await takeLongestStallMs(cluster) };
 }
 
-/** Returns the longest stall of any member since the previous call. */
+/** Returns the longest event loop stall on any node since the last call. */
 async function takeLongestStallMs(cluster: Deployment): Promise<number> {
   return Math.max(...(await askAll(cluster, (member) => ask(member, "takeLongestStallMs"))));
 }

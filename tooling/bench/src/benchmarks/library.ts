@@ -1,4 +1,4 @@
-// Compares `RaftNode` with hashicorp/raft, and each other adapter with the usual one.
+// Compares `RaftNode` with hashicorp/raft, and each alternative adapter with the standard one.
 import { randomBytes } from "node:crypto";
 import type { Plan } from "../library/member.ts";
 import { firstWrites, steady } from "../library/samplers.ts";
@@ -39,14 +39,18 @@ export function libraryBenchmarks(node: NodeCommand = withBuiltPackages): readon
       { name: "library-cold", group: "library-cold", unit: "writes/s" },
       {
         ours: separately(ours, firstWrites),
-        // With a longer timeout than Quorate's, its start would mostly measure that setting.
+        // Match Quorate's election timeout. With a longer one, hashicorp/raft's startup time would
+        // mostly reflect that setting.
         theirs: separately(hashicorp({ electionTimeoutMs: 150 }), firstWrites),
       },
     ),
   ];
 }
 
-/** The machine's speed drifts, so the adapters take their turns next to their comparison. */
+/**
+ * Schedules each adapter benchmark right next to its baseline, because the host's performance
+ * drifts over time.
+ */
 function smallCommands(group: string, node: NodeCommand): readonly Benchmark[] {
   const adapters = otherAdapters(group, node);
   const systems = { ours: raftNode(node), theirs: hashicorp() };

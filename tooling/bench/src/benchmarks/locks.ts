@@ -1,9 +1,10 @@
-// The handover of a lock among three processes. Each benchmark reports three values:
+// Measures lock handover between three competing processes. Each benchmark reports three values:
 //
-// - Its main value is the time from SIGKILL of the holder until another process holds the lock.
-// - `-stop` is the same time for SIGSTOP.
-// - `-stale` counts the steps that the stopped holder takes after SIGCONT, before its abort signal
-//   fires.
+// - The main result is the time from killing the holder with SIGKILL until another process acquires
+//   the lock.
+// - `-stop` is the same measurement with SIGSTOP.
+// - `-stale` is the number of steps that the stopped holder performs after SIGCONT, before its
+//   abort signal fires.
 import { type ChildProcess, fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
@@ -18,10 +19,10 @@ import { type Deployment, on, type System } from "../systems/system.ts";
 type Report = { readonly event: string; readonly atMs: number; readonly position: number };
 
 const TTL_MS = 3000;
-/** The time for which a resumed holder is observed. */
+/** How long to keep watching the former lock holder after resuming it. */
 const RESUMED_MS = 1000;
-// Each kind of lock, the system that provides it, and the number of servers to start. Contenders of
-// the kind `member` bootstrap a cluster themselves.
+// The lock implementations to test, each with its backing system and the number of servers to
+// start. `member` doesn't need any servers, because its contenders bootstrap their own cluster.
 const contenders: readonly (readonly [kind: string, system: System, count: number])[] = [
   ["member", quorate(builtCommand), 0],
   ["service", quorate(builtCommand), 3],
@@ -66,7 +67,7 @@ async function handover(
   const kill = async (child: ChildProcess | undefined) => {
     if (child?.kill("SIGKILL") === true) await once(child, "exit");
   };
-  /** Signals the holder at a random moment between two renewals, and measures the handover. */
+  /** Signals the lock holder at a random point between two renewals, and times the handover. */
   const signalHolder = async (signal: NodeJS.Signals) => {
     await delay(200 + (Math.random() * TTL_MS) / 3);
     reports = [];
@@ -91,7 +92,8 @@ async function handover(
     const steps = reports.filter(
       (report) => report.event === "acts" && report.position === position,
     ).length;
-    // A holder that has not noticed the loss would disturb the next sample.
+    // Restart the former holder if it hasn't noticed that it lost the lock, or it would interfere
+    // with the next sample.
     if (!reports.some(({ event }) => event === "lost")) {
       await kill(children[position]);
       await start(position);

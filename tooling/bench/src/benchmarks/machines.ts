@@ -1,17 +1,17 @@
-// Runs real cores as if they were on separate machines, in virtual time. The network and the disks
-// take time, but the processors take none, so the results are upper bounds. They are the same on
-// every computer.
+// Runs real Raft cores in virtual time, as though each were on its own host. Network and disk
+// latency are simulated but CPU time is free, so the results are upper bounds and don't depend on
+// the computer running the benchmark.
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import { Raft, type Ready } from "@quorate/core";
 import type { Benchmark, Sample } from "../measure.ts";
 
 const STEP_MS = 0.05;
 const SYNC_MS = 1;
-/** Each machine sends at most 1 Gbit/s, to all of its peers together. */
+/** Each host has 1 Gbit/s of outbound bandwidth, shared between all of its peers. */
 const BYTES_PER_MS = 125_000;
 const IN_FLIGHT = 256;
 const WRITES = 40 * IN_FLIGHT;
-/** The entry of a `registers.set` with a value of 128 bytes. */
+/** Sized to match the log entry for a `registers.set` call with a 128-byte value. */
 const data = new Uint8Array(175);
 const codec = msgpackCodec();
 
@@ -26,7 +26,10 @@ export const machineBenchmarks: readonly Benchmark[] = Object.entries(roundTrips
     })),
 );
 
-/** Commits `WRITES` writes. The callers are in the leader's process, so calls cross no network. */
+/**
+ * Commits `WRITES` writes. The callers run inside the leader's process, so there's no client
+ * network latency.
+ */
 function run(nodes: number, roundTripMs: number): Sample {
   const configuration = { voters: Array.from({ length: nodes }, (_, at) => `${at}`), learners: [] };
   const machines = configuration.voters.map((id) => {

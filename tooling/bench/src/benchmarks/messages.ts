@@ -1,4 +1,4 @@
-// The cost of a message between servers: to encode it, to decode it, and to send it over TCP.
+// Measures the cost of encoding, decoding and sending a message between servers over TCP.
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { msgpackCodec } from "@quorate/codec-msgpack";
@@ -12,12 +12,12 @@ import { repeating } from "../load.ts";
 import type { Benchmark, Sampler } from "../measure.ts";
 
 /**
- * The number of messages in flight. It keeps both ends busy, and is far below the limits of the
- * queues.
+ * How many messages to keep in flight. This is enough to keep both ends busy while staying well
+ * below the queue limits.
  */
 const WINDOW = 64;
 
-// An append of 64 entries of 128 bytes, as in a busy cluster.
+// An append request typical of a busy cluster, with 64 entries of 128 bytes each.
 const entries = Array.from({ length: 64 }, (_, at) => {
   return {
     index: 1_000_001 + at,
@@ -36,7 +36,7 @@ type Format<Encoded> = {
   decode(encoded: Encoded): unknown;
 };
 
-/** JSON with base64, as a project without a codec would write it. */
+/** A baseline that uses JSON with base64 payloads, as a project without a dedicated codec would. */
 const json = (): Format<string> => ({
   encode({ message, ...header }) {
     const written = message.entries.map((entry) => ({
@@ -55,14 +55,14 @@ const json = (): Format<string> => ({
   },
 });
 /**
- * Plain MessagePack with msgpackr. It validates nothing, writes the names of all fields, and shares
- * no state with the other end.
+ * A baseline that uses msgpackr directly. It skips validation, writes out every field name, and
+ * doesn't share any state with the receiver.
  */
 const bare = (): Format<Uint8Array> => new Packr({ useRecords: false });
 
 /**
- * A codec that costs nothing: every message has the same bytes. With it, the transport alone is
- * measured.
+ * A no-op codec that returns the same bytes for every message, so that the transport can be
+ * measured in isolation.
  */
 const free: Codec = {
   name: "free",
@@ -91,8 +91,8 @@ export const codecBenchmarks: readonly Benchmark[] = [
 ].map((row) => ({ ...row, unit: "entries/s" }));
 
 /**
- * Compares two transports in one process with bare sockets. The difference is the cost of framing,
- * checksums, codec, lanes and encryption.
+ * Compares a pair of transports in a single process with a pair of bare sockets. The difference is
+ * the overhead of framing, checksums, the codec, lanes and encryption.
  */
 export const transportBenchmarks: readonly Benchmark[] = [
   { name: "tcp-socket", open: sockets },
@@ -102,8 +102,8 @@ export const transportBenchmarks: readonly Benchmark[] = [
 ].map((row) => ({ ...row, unit: "messages/s" }));
 
 function encoding<Encoded>(format: Format<Encoded>): Sampler {
-  // Each call gets a new array. The codec caches the bytes of an array for the next peer, and would
-  // otherwise have nothing to do.
+  // Pass a fresh array each time. The codec caches an array's encoding to reuse for the next peer,
+  // so with the same array we'd only be measuring cache hits.
   return repeating(entries.length, () =>
     format.encode({ ...envelope, message: { ...append, entries: [...entries] } }),
   );
@@ -115,8 +115,8 @@ function decoding<Encoded>(format: Format<Encoded>): Sampler {
 }
 
 /**
- * Returns a sampler that keeps `WINDOW` messages in flight. The receiver calls `onArrival` with the
- * number of messages that it has received.
+ * Returns a sampler that keeps `WINDOW` messages in flight. The receiver must call `onArrival` with
+ * the number of messages that have just arrived.
  */
 function flow(send: () => void): {
   readonly sampler: Sampler;
@@ -145,13 +145,13 @@ function flow(send: () => void): {
 }
 
 /**
- * Sends the same bytes over a bare socket, with one write for each message. The receiver only
- * counts bytes.
+ * Sends the encoded payload over a bare socket, with one write per message. The receiver just
+ * counts bytes instead of parsing them.
  */
 async function sockets(resources: AsyncDisposableStack): Promise<Sampler> {
   const server = resources.use(createServer({ noDelay: true }).listen(0, "127.0.0.1"));
   await once(server, "listening");
-  // A TCP server that listens has an address of this type.
+  // The cast is safe because a listening TCP server always returns an `AddressInfo`.
   const { port } = server.address() as AddressInfo;
   const sender = connect({ host: "127.0.0.1", port, noDelay: true });
   const receiver: Socket = (await once(server, "connection"))[0];

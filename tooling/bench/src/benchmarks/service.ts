@@ -1,5 +1,6 @@
-// Compares the built service with etcd and Redis. Each benchmark has a new cluster of its own.
-// Systems that are compared get the same numbers of connections and of requests in flight.
+// Compares the built counter service with etcd and Redis. Every benchmark gets its own fresh
+// cluster, and the systems in a comparison get the same number of connections and in-flight
+// requests.
 import { acrossSnapshot, PATIENCE } from "../across-snapshot.ts";
 import { latencyOf, type Load, oneByOne, type Sequence } from "../load.ts";
 import { type Benchmark, SAMPLE_LENGTH, type Sampler } from "../measure.ts";
@@ -33,7 +34,7 @@ import {
 import { coldStart, failover, type Failure, idle, starved } from "./situations.ts";
 
 type Service = System<ServiceStore>;
-/** How a benchmark starts its servers and its load. */
+/** Describes how a benchmark starts its servers and its load generator. */
 type Setup = Pick<Benchmark, "open" | "needs">;
 type Writer = (cluster: Deployment, sequence: Sequence) => Promise<Load>;
 
@@ -43,7 +44,10 @@ const BATCH = 100;
 const largeValue = "v".repeat(512 * 1024);
 const unit = "writes/s";
 
-/** After a pause, etcd is a fifth slower in its first second, so a short sample would be unfair. */
+/**
+ * etcd is about 20% slower for the first second after being idle, so short samples would be unfair
+ * to it.
+ */
 const length = 5 * SAMPLE_LENGTH;
 const usual: Shape = { inFlight: 256, connections: 4, length };
 const oneConnection: Shape = { inFlight: 256, connections: 1, length };
@@ -70,7 +74,8 @@ export const singleWrites = (shape: Shape) =>
     operation: put,
     fill: (store, sampleMs) => oneByOne((caller) => put(store, caller), warmUpWrites(sampleMs)),
   });
-// Only a long sample has rare stalls in its p99, so both systems get the same length.
+// Use the same long, fixed duration for both systems, because rare stalls only show up in the p99
+// of a long sample.
 const steady = loaded({ ...usual, perSecond: 2000, length: PATIENCE, patience: 0, operation: put });
 const large = loaded({
   ...fewInFlight,
@@ -85,7 +90,8 @@ const batches = loaded<ServiceStore>({
 });
 const million = loaded<ServiceStore>({
   ...usual,
-  // These snapshots are rare and expensive, so an early one would overstate their cost.
+  // With a million keys, snapshots are rare but expensive, so forcing one early would overstate
+  // their cost.
   patience: 20 * PATIENCE,
   operation: (store, caller) => store.put(caller, anyKey(MANY_KEYS), smallValue),
   async fill(store) {
@@ -101,7 +107,10 @@ const reads = loaded<ServiceStore>({
   fill: (store) => store.putAll(0, keysFrom(0), smallValue),
 });
 
-/** Returns the benchmarks. `program` returns the command line that starts the service. */
+/**
+ * Returns the counter service benchmarks. `program` supplies the command line for starting the
+ * service.
+ */
 export function serviceBenchmarks(program = builtCommand): readonly Benchmark[] {
   const ours: Service = {
     ...quorate(program),
@@ -141,7 +150,10 @@ function writeRates(ours: Service): readonly Benchmark[] {
   ];
 }
 
-/** One write in flight: on new servers, on warm servers, and on warm servers with pauses. */
+/**
+ * Measures latency with one write in flight: after a cold start, after warming up, and after
+ * warming up with pauses between the writes.
+ */
 function latencies(ours: Service): readonly Benchmark[] {
   const needs = ["etcd", "h2load"] as const;
   const coldEtcd = { needs, open: separately(etcd, cold(writeToEtcd)) };
@@ -168,7 +180,7 @@ function paced(write: Writer): (cluster: Deployment) => Sampler {
 
 async function writeToService(cluster: Deployment, sequence: Sequence): Promise<Load> {
   using store = await cluster.connect(1);
-  // The first write opens the connection, which h2load does not count either.
+  // Open the connection with an untimed write, since h2load doesn't count connection setup either.
   await put(store, 0);
   return await oneByOne((caller) => put(store, caller), sequence);
 }
@@ -190,9 +202,11 @@ function otherLoads(ours: Service): readonly Benchmark[] {
 }
 
 /**
- * Warms new servers up for each sample. etcd keeps every value in memory, so its three servers grow
- * by 3 MiB with each large write. In a virtual machine, the first use of memory is slow, and would
- * double etcd's CPU time for a write. New servers can reuse the memory of the previous ones.
+ * Starts and warms up fresh servers for every sample.
+ *
+ * etcd keeps every value in memory, so each large write adds 3 MiB across its three servers. In a
+ * VM, touching memory for the first time is slow enough to double etcd's CPU time per write. Fresh
+ * servers avoid that by reusing the memory that the previous ones freed.
  */
 function onNewServers<S extends Store>(
   system: System<S>,
@@ -208,7 +222,7 @@ function onNewServers<S extends Store>(
 function situations(ours: Service): readonly Benchmark[] {
   const both = (group: string, groupUnit: string, open: (system: System) => Benchmark["open"]) =>
     besideEtcd({ group, unit: groupUnit }, open(ours), { open: open(etcd) });
-  // Servers extend their timeouts after a failover, so each sample starts new servers.
+  // Start fresh servers for every sample, because servers lengthen their timeouts after a failover.
   const failovers = Object.entries(failures).flatMap(([name, failure]) =>
     both(`failover-${name}`, "ms", (system) =>
       separately(system, (cluster) => failover(cluster, failure)),
@@ -219,7 +233,7 @@ function situations(ours: Service): readonly Benchmark[] {
     ...both("idle", "% of a core", (system) => on(system, idle)),
     ...failovers,
     { group: "starved", name: "service-starved", unit, open: on(overHttp(ours), starved) },
-    // The name `service` does not select this benchmark, because it takes another minute.
+    // This takes an extra minute, so it's named so that selecting `service` doesn't include it.
     { group: "etcd", name: "etcd-starved", unit, needs: ["etcd"], open: on(etcd, starved) },
   ];
 }

@@ -1,4 +1,4 @@
-// Measures a cluster that starts, idles, loses its leader or lacks processor time.
+// Measures how a cluster behaves at startup, when idle, during failover and when starved of CPU.
 import assert from "node:assert";
 import { spawn } from "node:child_process";
 import { availableParallelism } from "node:os";
@@ -10,17 +10,21 @@ import { Deployment, smallValue, type System } from "../systems/system.ts";
 import { Wire } from "../wire.ts";
 
 /**
- * Beside a loaded cluster, this many busy loops take about 85 % of a core. The report shows the
- * measured share.
+ * This many busy loops use about 85% of a core when competing with a cluster under load. The report
+ * shows the share they actually used.
  */
 const BUSY_LOOPS_PER_CORE = 7;
 
-/** The time from empty directories to the first acknowledged write, in ms. */
+/**
+ * Measures the time from starting with empty data directories to the first acknowledged write, in
+ * ms.
+ */
 export function coldStart(system: System): Sampler {
   return async () => {
     await using cluster = await Deployment.start(system);
     const { members } = cluster;
-    // Waits for open ports first, so that the backoff of a client is not measured.
+    // Wait for the ports to open first, so that the result doesn't include the client's reconnect
+    // backoff.
     for (const { client } of members) {
       const wire = await cluster.retry(() => Wire.open(client, () => true));
       wire.close();
@@ -31,7 +35,9 @@ export function coldStart(system: System): Sampler {
   };
 }
 
-/** The processor time of all servers without clients, in % of a core. */
+/**
+ * Measures the servers' combined CPU usage with no clients connected, as a percentage of one core.
+ */
 export function idle(cluster: Deployment): Sampler {
   return async (sampleMs, isWarmUp) => {
     if (isWarmUp) {
@@ -46,34 +52,37 @@ export function idle(cluster: Deployment): Sampler {
 }
 
 export interface Failure {
-  /** SIGKILL closes the connections. SIGSTOP leaves them open, as a vanished machine does. */
+  /**
+   * SIGKILL closes the leader's connections. SIGSTOP leaves them open, which simulates a host that
+   * suddenly disappears.
+   */
   readonly signal: "SIGKILL" | "SIGSTOP";
   /**
-   * If true, no client writes for about two seconds before the signal, at the default length of a
-   * sample.
+   * Whether to leave the cluster idle before sending the signal. With the default sample length,
+   * the idle period is about two seconds.
    */
   readonly isIdle: boolean;
-  /** Resolves when the cluster can survive the signal. */
+  /** Resolves once the cluster is able to survive losing its leader. */
   readonly untilReady?: () => Promise<void>;
 }
 
 /**
- * The time from a signal to the leader until the next write is acknowledged, in ms. The leader does
- * not come back, so each sample needs new servers.
+ * Measures the time from signalling the leader until the next write is acknowledged, in ms. The
+ * leader is never brought back, so every sample needs fresh servers.
  */
 export function failover(cluster: Deployment, { signal, isIdle, untilReady }: Failure): Sampler {
   return async (sampleMs) => {
     for (;;) {
       const { leader, follower, term } = await cluster.roles();
-      // A client of etcd stays with its first member, so that member must survive.
+      // Connect to a follower, because the etcd client never switches away from its first server.
       using store = await cluster.connect(1, follower);
       const put = () => store.put(0, "key", smallValue);
       await cluster.retry(put);
-      // The random part puts the signal anywhere between two heartbeats.
+      // Add jitter so that the signal can land anywhere between two heartbeats.
       if (isIdle) await delay((7 + 4 * Math.random()) * sampleMs);
       else await closedLoop(put, 1, (3 + Math.random()) * sampleMs);
       await untilReady?.();
-      // After an election, the signal might reach a follower.
+      // Start over if there has been an election, because we might otherwise signal a follower.
       if ((await cluster.roles()).term !== term) continue;
       const start = performance.now();
       void cluster.signal(leader, signal);
@@ -84,8 +93,9 @@ export function failover(cluster: Deployment, { signal, isIdle, untilReady }: Fa
 }
 
 /**
- * Begins an attempt every 20 ms until one succeeds, without waiting for the earlier ones. etcd
- * loses a write that it forwards to a failed leader, and reports that only after seconds.
+ * Starts a new attempt every 20 ms until one succeeds, without waiting for earlier attempts to
+ * finish. When etcd forwards a write to a failed leader, the write is lost, and etcd takes several
+ * seconds to report the error.
  */
 async function firstSuccess(attempt: () => Promise<unknown>): Promise<void> {
   const outcome = Promise.withResolvers<unknown>();
@@ -104,8 +114,8 @@ async function firstSuccess(attempt: () => Promise<unknown>): Promise<void> {
 }
 
 /**
- * Writes with 64 callers while other programs take most of every core. Five samples of the default
- * length take one minute.
+ * Writes from 64 concurrent callers while other processes use up most of every core. At the default
+ * sample length, five samples take one minute.
  */
 export function starved(cluster: Deployment): Sampler {
   return async (sampleMs, isWarmUp) => {
@@ -120,7 +130,7 @@ export function starved(cluster: Deployment): Sampler {
     if (isWarmUp) return sampleOf(await closedLoop(put, 64, sampleMs));
     const cores = availableParallelism();
     const start = performance.now();
-    // The loops end with this process, even if it is killed.
+    // Each loop polls its parent, so that it exits even if this process is killed.
     const loops = Array.from({ length: BUSY_LOOPS_PER_CORE * cores }, () =>
       spawn("sh", ["-c", "while kill -0 $PPID; do :; done"], { stdio: "ignore" }),
     );

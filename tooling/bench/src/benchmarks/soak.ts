@@ -1,9 +1,10 @@
-// Three nodes run for an hour under a light load, and print their memory and disk each minute.
-// Each `growth` compares the last two quarters of the run, at the node that has grown most. The
-// value is the growth of the data in both heaps.
+// Runs three nodes under light load for an hour, printing their memory and disk usage every minute.
+// Each `growth` figure compares the last two quarters of the run, for whichever node grew the most.
+// The main result is the combined growth of the data in the main and worker heaps.
 //
-// To find what grows, send SIGUSR2 to a node at two times. It writes snapshots of both heaps into
-// its working directory. That doubles its resident memory, and may cause an election.
+// To track down a leak, send SIGUSR2 to a node at two different times. Each signal writes snapshots
+// of both heaps to the node's working directory. Note that this doubles the node's resident memory
+// and may trigger an election.
 import assert from "node:assert";
 import { globSync, statSync } from "node:fs";
 import { join } from "node:path";
@@ -18,7 +19,7 @@ import { visit } from "../soak/visitors.ts";
 import { Deployment, type Member, type System } from "../systems/system.ts";
 
 const MiB = 2 ** 20;
-/** The length of a round in multiples of `sampleMs`: by default, one minute. */
+/** The length of a round, as a multiple of `sampleMs`. By default, a round lasts one minute. */
 const ROUND_LENGTH = 200;
 const ask: Ask<Actions> = askForAction;
 
@@ -62,7 +63,7 @@ async function soak({ rounds, roundMs }: Record<"rounds" | "roundMs", number>): 
   return trendsOf([...histories.values()]);
 }
 
-/** The nodes run the sources, so that a snapshot of a heap leads to the right lines. */
+/** Runs the nodes from source, so that heap snapshots point to the right line numbers. */
 function membersWith(archive: string): System {
   const folder = join(import.meta.dirname, "../soak");
   const probe = ["--expose-gc", "--require", join(folder, "heap-probe.ts")];
@@ -98,14 +99,20 @@ async function print(round: number, member: Member, reading: Reading): Promise<v
   console.error(`${round} ${member.id} ${figures.join(" ")} ${raft}`);
 }
 
-/** Nodes that reject their load would level off too. */
+/**
+ * Checks that the workload mostly succeeded, because memory usage would also look flat if the nodes
+ * were rejecting their requests.
+ */
 function checkLoad(tallies: readonly Tally[]): void {
   for (const tally of tallies) console.error(JSON.stringify(tally));
   const failing = tallies.filter(({ completed, failed }) => completed < Math.max(1, failed));
   assert(failing.length === 0, `too little load has succeeded: ${JSON.stringify(failing)}`);
 }
 
-/** Counts a file with several hard links once. Files may vanish meanwhile. */
+/**
+ * Returns a directory's size, counting hard-linked files only once and ignoring files that are
+ * deleted during the scan.
+ */
 function sizeMiBOf(directory: string): number {
   const bytesByInode = new Map<number, number>();
   for (const path of globSync("**", { cwd: directory })) {

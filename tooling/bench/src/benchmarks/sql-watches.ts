@@ -1,5 +1,6 @@
-// The cost that watches on one table add to the writes to another table. A single node with its log
-// in memory has the cheapest writes, so the ratio is an upper bound for a real cluster.
+// Measures how much watches on one table slow down writes to another. Writes are cheapest on a
+// single node with an in-memory log, so the relative overhead here is an upper bound for a real
+// cluster.
 import { openDatabase } from "@quorate/sqlite";
 import { closedLoop } from "../load.ts";
 import type { Benchmark, Sampler } from "../measure.ts";
@@ -33,7 +34,8 @@ async function writesBesideWatches(
     db.watch`select * from messages where room = ${room} order by id desc limit 10`;
   const watches = Array.from({ length: count }, (_, room) => watchRoom(room));
   await Promise.all(watches.map((watch) => watch.next()));
-  // A watch that has ended would cost nothing. So each must still see a write at the end.
+  // Check at the end that every watch still sees writes. A watch that had stopped early would cost
+  // nothing and skew the result.
   resources.defer(async () => {
     await db.sql`update messages set text = 'edited' where id > 99000`;
     const results = await Promise.all(watches.map((watch) => watch.next()));

@@ -1,6 +1,6 @@
-// A large database on three members: it is imported, written, restarted, rewritten in one
-// transaction, sent to an empty member, and backed up. The value is the highest peak of resident
-// memory of any member in any step. The benchmark fails if that peak reaches the limit.
+// Exercises a large database on three nodes: importing it, writing to it, restarting, rewriting it
+// in a single transaction, sending it to an empty node, and backing it up. The result is the peak
+// resident memory of any node in any step, and the benchmark fails if that reaches the limit.
 import assert from "node:assert";
 import { createReadStream, globSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
@@ -16,18 +16,23 @@ import { Deployment, type Member } from "../systems/system.ts";
 const MiB = 2 ** 20;
 const LIMIT_MIB = 512;
 const SMALL_MIB = 10;
-/** Four such rows fill a page. */
+/** Chosen so that four rows fill a database page. */
 const ITEM_BYTES = 1000;
 export const ROWS_PER_MIB = 1024;
 const WRITERS = 64;
-/** The length of a load, as a multiple of `--sample-ms`. */
+/** How long each workload runs, as a multiple of `--sample-ms`. */
 export const LOAD_LENGTH = 10;
-/** The share of the first transfer after which its receiver is killed. */
+/** The fraction of the first snapshot transfer to let through before killing the receiver. */
 const INTERRUPTED_AT = 0.2;
-/** A backup differs from the file of a member only in its journal mode, before this byte. */
+/**
+ * Checksums start at this offset to skip the journal mode, which is the only difference between a
+ * backup and a node's own database file.
+ */
 const FIRST_EQUAL_BYTE = 20;
 
-/** `sqlite-large` is compared with the same steps on a small database. */
+/**
+ * Returns `sqlite-large` along with its baseline, which runs the same steps on a small database.
+ */
 export function largeBenchmarks(sizeMiB: number, { usesSources = false } = {}): Benchmark[] {
   const benchmark = (name: string, size: number): Benchmark => ({
     name,
@@ -76,7 +81,10 @@ export class Steps {
   peakMiB = 0;
   readonly #cluster: Deployment;
   readonly #plan;
-  /** The highest peak that was taken during this step, for example before a kill. */
+  /**
+   * The highest memory reading so far in this step, including readings from nodes that have since
+   * been killed.
+   */
   #takenPeakMiB = 0;
 
   constructor(cluster: Deployment, { rows, forMs }: { rows: number; forMs: number }) {
@@ -84,7 +92,7 @@ export class Steps {
     this.#plan = { inFlight: WRITERS, rows, forMs };
   }
 
-  /** Runs a step until all members have caught up, and records its time and its peak. */
+  /** Runs a step, waits for every node to catch up, and records the duration and peak memory. */
   measure(name: string, step: () => Promise<void>): Promise<void> {
     return this.record(name, async () => {
       this.#takenPeakMiB = 0;
@@ -95,7 +103,7 @@ export class Steps {
     });
   }
 
-  /** Records the time of a step, and the peak in MiB with which the step resolves. */
+  /** Records a step's duration and peak memory. `step` must resolve to that peak, in MiB. */
   async record(name: string, step: () => Promise<number>): Promise<void> {
     const startMs = performance.now();
     const peakMiB = await step();
@@ -117,7 +125,10 @@ export class Steps {
     this.details["writes-longest-pause"] = [longestPauseMs, "ms"];
   }
 
-  /** Without the checkpoint, the start would apply a random length of log. */
+  /**
+   * Restarts a follower. Takes a checkpoint first, because otherwise startup would replay an
+   * unpredictable amount of the log.
+   */
   async restart(): Promise<void> {
     const { follower } = await this.#cluster.roles();
     await ask(follower, "checkpoint");
@@ -145,13 +156,14 @@ export class Steps {
     await ask(leader, "execute", `update orders set ${change} where id <= ${this.#plan.rows / 4}`);
   }
 
-  /** An empty member catches up while the writes continue. */
+  /** Wipes a follower's data and lets it catch up while writes continue. */
   async replaceFollower(): Promise<void> {
     const { leader, follower, term } = await this.#cluster.roles();
     await this.#kill(follower);
     rmSync(join(this.#cluster.folder.path, follower.id), { recursive: true });
     await ask(leader, "checkpoint");
-    // A small database is still in the leader's log, so an empty member gets no transfer.
+    // If the database is small enough to still be in the leader's log, an empty node catches up
+    // without a snapshot transfer.
     const needsTransfer = (await ask(leader, "status")).firstIndex > 1;
     await ask(leader, "beginLoad", this.#plan);
     await this.#launch(follower);
@@ -188,7 +200,10 @@ export class Steps {
     await this.#cluster.signal(member, "SIGKILL");
   }
 
-  /** The peak also counts for the step, although the member no longer reports it. */
+  /**
+   * Reads and resets a node's peak memory. The reading is also added to the current step, since the
+   * node won't report it again.
+   */
   async #takePeakMiB(member: Member): Promise<number> {
     const peakMiB = await ask(member, "takePeakMiB");
     this.#takenPeakMiB = Math.max(this.#takenPeakMiB, peakMiB);
@@ -228,7 +243,7 @@ export function checkBackup(path: string, rows: number): void {
   assert.equal(database.prepare("select count(*) as rows from orders").get()?.["rows"], rows);
 }
 
-/** The name of the file changes with each transfer. */
+/** Finds a node's database file, whose name changes with every snapshot transfer. */
 export function databaseFileOf({ folder }: Deployment, { id }: Member): string {
   const [path, ...others] = globSync(join(folder.path, id, "sqlite/database-*.sqlite"));
   assert(path !== undefined && others.length === 0, `${id} has not exactly one database file`);

@@ -1,5 +1,6 @@
-// A replicated database beside PostgreSQL with synchronous standbys, and beside plain SQLite. The
-// systems stay up and take turns. If their data is wrong at the end, no figure is reported.
+// Compares replicated SQLite with plain SQLite and with PostgreSQL using synchronous standbys. All
+// the systems stay running and take turns under load. Their data is audited at the end, and no
+// results are reported if the audit fails.
 import { latencyOf } from "../load.ts";
 import { type Benchmark, type Sample, SAMPLE_LENGTH } from "../measure.ts";
 import type { Engine } from "../sql/application.ts";
@@ -11,16 +12,16 @@ type Open = (engine: Engine["name"]) => Benchmark["open"];
 type Measure = (installation: Installation, sampleMs: number) => Promise<number | Sample>;
 
 interface Workload extends Calls {
-  /** The engines that run the load in addition to `@quorate/sqlite` and PostgreSQL. */
+  /** An extra engine to run this workload on, in addition to `@quorate/sqlite` and PostgreSQL. */
   readonly also?: "plain" | "driver";
 }
 
-/** How the systems of a group are started. */
+/** Options for starting the systems in a benchmark group. */
 interface Setup {
   readonly usesSources: boolean;
-  /** The number of nodes of Quorate. Default: 3. */
+  /** The number of Quorate nodes. Defaults to 3. */
   readonly nodes?: number;
-  /** If true, single writes warm each system up before its first sample. */
+  /** Whether to warm up each system with sequential writes before its first sample. */
   readonly warmsWrites?: boolean;
 }
 
@@ -46,10 +47,13 @@ const loads: Readonly<Record<string, Workload>> = {
   "tpcb-batch": { operation: "batch", callers: 12, at: "all" },
 };
 
-/** The pause is longer than a lease, so each page must ask for a new lease. */
+/** The pause outlasts the read lease, so every page load has to request a new one. */
 const quietPages: Calls = { operation: "page", callers: 1, at: "follower", pauseMs: 40 };
 const views: Calls = { operation: "view", callers: 1, at: "leader" };
-/** The writer pauses, because a follower that is behind gets no lease. */
+/**
+ * The writer pauses so that the followers can keep up, because a lagging follower isn't granted a
+ * lease.
+ */
 const writesBesideViews: Calls = {
   operation: "insert",
   callers: 1,
@@ -101,7 +105,9 @@ function onOneNode(usesSources: boolean): readonly Benchmark[] {
   return [...beside("plain", row, open), driverBeside("plain", row, open)];
 }
 
-/** Imports have systems of their own, because their rows would slow the other loads. */
+/**
+ * Imports run on separate systems, because the rows they add would slow down the other workloads.
+ */
 function imports(usesSources: boolean): readonly Benchmark[] {
   const shared = sharingSystems({ usesSources });
   const importAt = (at: "leader" | "follower") =>
@@ -115,7 +121,10 @@ function imports(usesSources: boolean): readonly Benchmark[] {
   ];
 }
 
-/** The longest write while a follower with a lease is paused. It must not exceed 100 ms. */
+/**
+ * Measures worst-case write latency while a follower that holds a lease is frozen. The result must
+ * not exceed 100 ms.
+ */
 function pausedFollower(usesSources: boolean): Benchmark {
   const open = sharingSystems({ usesSources })((system, sampleMs) =>
     system.longestWithPausedFollower(writesBesideViews, SAMPLE_LENGTH * sampleMs),
@@ -133,7 +142,7 @@ function onColdSystems(usesSources: boolean): readonly Benchmark[] {
   return beside("postgres", { group: "sqlite-cold", name: "sqlite-cold", unit: "ms" }, cold);
 }
 
-/** The first sample of a group starts each system. The later samples share it. */
+/** Starts each system on its first sample, and reuses it for the rest of the group's samples. */
 function sharingSystems({ warmsWrites = false, ...setup }: Setup): (measure: Measure) => Open {
   const running = new Map<Engine["name"], Installation>();
   return (measure) => (name) => (resources) => async (sampleMs) => {

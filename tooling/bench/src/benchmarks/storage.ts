@@ -1,8 +1,8 @@
-// The cost of durability. The logs in files and in SQLite are compared with the minimum that any
-// log must do: one append and one flush for each write.
+// Measures the cost of durability. The file and SQLite logs are compared with the minimum work that
+// any log has to do, which is one append and one fsync per write.
 //
-// Also the cost of existing data: the time to open a log or a snapshot from the page cache, and the
-// memory for reading a large log.
+// Also measures the cost of loading existing data: how long it takes to open a log or snapshot from
+// the page cache, and how much memory it takes to read a large log.
 import { execFile } from "node:child_process";
 import { open } from "node:fs/promises";
 import { join } from "node:path";
@@ -16,9 +16,9 @@ import type { Benchmark, Sampler } from "../measure.ts";
 
 const GIGABYTE = 1e9;
 const RECOVERED_BYTES = 32 * 2 ** 20;
-/** Bytes that the log adds to an entry. */
+/** The log's per-entry overhead on disk. */
 const OVERHEAD_BYTES = 28;
-/** Shorter samples only test that the benchmark works, so they get a smaller log. */
+/** Samples shorter than this are only smoke tests, so they use a smaller log. */
 const SERIOUS_SAMPLE_MS = 100;
 const data = new Uint8Array(128).fill(1);
 const configuration = { voters: ["n1"], learners: [] };
@@ -54,7 +54,7 @@ function inFolder(prepare: Open): Benchmark["open"] {
   return (resources) => prepare(resources.use(temporaryFolder("bench")).path, resources);
 }
 
-/** Appends the data of the entries as raw bytes, without framing, checksums or index. */
+/** A baseline that appends raw entry data to a file, without any framing, checksums or index. */
 function appendAndFlush(batch: number): Open {
   return async (directory, resources) => {
     const file = resources.use(await open(join(directory, "log"), "a"));
@@ -89,7 +89,10 @@ async function openLog(directory: string): Promise<Sampler> {
   return () => loadSecondsPerGigabyte(fileLogStorage({ directory }));
 }
 
-/** Measures the time to open a snapshot store, which verifies every byte of the latest snapshot. */
+/**
+ * Measures how long it takes to open a snapshot store, which includes verifying every byte of the
+ * latest snapshot.
+ */
 async function openSnapshot(directory: string): Promise<Sampler> {
   const store = fileSnapshotStore({ directory });
   await store.load();
@@ -115,8 +118,7 @@ async function loadSecondsPerGigabyte(store: {
 }
 
 /**
- * Measures the highest growth in memory of a process while it reads a log of one gigabyte in
- * ranges, in MiB.
+ * Measures a process's peak memory growth, in MiB, while it reads a 1 GB log one range at a time.
  */
 function readLargeLog(directory: string): Sampler {
   const args = [
@@ -134,8 +136,8 @@ function readLargeLog(directory: string): Sampler {
 }
 
 /**
- * Writes a log of about `sizeBytes` as fast as the disk allows, with four writes of 2,000 entries
- * in flight.
+ * Writes a log of roughly `sizeBytes` as fast as the disk allows, by keeping four 2,000-entry
+ * writes in flight.
  */
 async function fillLog(directory: string, sizeBytes: number): Promise<void> {
   const storage = fileLogStorage({ directory });

@@ -1,5 +1,5 @@
-// The cost that watches add to writes of keys that they do not watch. A single member without disk
-// and network has the cheapest writes, so the ratio is an upper bound for a real cluster.
+// Measures how much watches slow down writes to unwatched keys. Writes are cheapest on a single
+// node with no disk or network, so the relative overhead here is an upper bound for a real cluster.
 import { memoryDisk, memoryLogStorage, memoryNetwork, memorySnapshotStore } from "@quorate/memory";
 import { startNode } from "@quorate/node";
 import { defineState, table } from "@quorate/state";
@@ -39,7 +39,7 @@ async function writesBesideWatches(
   });
   resources.use(node);
   await node.ready();
-  // The prefixes have four lengths, and are in the table that is written.
+  // Watch the same table that's being written to, using prefixes of four different lengths.
   const watches = Array.from({ length: count }, (_, user) =>
     node.watch.notes.list(`user/${user}/`),
   );

@@ -1,5 +1,5 @@
-// Two nodes with a witness: their failover beside that of three nodes, and their latencies with a
-// slow bucket beside those with a fast bucket.
+// Benchmarks a two-node cluster with a witness. Compares its failover time with a three-node
+// cluster's, and compares its latency with a slow S3 bucket and a fast one.
 import assert from "node:assert";
 import { S3Server, s3Credentials } from "@quorate/testkit/s3-server";
 import { closedLoop, latencyOf, longestMsOf } from "../load.ts";
@@ -8,9 +8,11 @@ import { builtCommand, quorate, type ServiceStore } from "../systems/quorate.ts"
 import { Deployment, smallValue } from "../systems/system.ts";
 import { failover } from "./situations.ts";
 
-/** The usual latency of a request to S3. */
+/** The typical latency of an S3 request. */
 const USUAL_MS = 50;
-/** Far above the noise, so that even one call that waits for the bucket shows as `longest`. */
+/**
+ * Well above the noise, so that even a single call that waits on the bucket shows up in `longest`.
+ */
 const SLOW_MS = 1000;
 
 type Command = () => readonly string[];
@@ -19,7 +21,10 @@ type Operation = (store: ServiceStore) => Promise<unknown>;
 const write: Operation = (store) => store.put(0, "key", smallValue);
 const read: Operation = (store) => store.get(0, "key");
 
-/** `command` returns the command line that starts the service. */
+/**
+ * Returns the witness benchmarks. `command` supplies the command line for starting the counter
+ * service.
+ */
 export function witnessBenchmarks(command: Command = builtCommand): Benchmark[] {
   const latencies = Object.entries({ write, read }).flatMap(([name, operation]) =>
     compared(`witness-${name}`, latency(command, operation, SLOW_MS), {
@@ -44,7 +49,10 @@ function compared(
   ];
 }
 
-/** Each sample has new servers, so there is nothing to warm up. */
+/**
+ * Measures failover after killing the leader. There's no warm-up, because every sample starts fresh
+ * servers.
+ */
 function killedLeader(command: Command, nodes: number): Benchmark["open"] {
   return () => async (sampleMs, isWarmUp) => {
     if (isWarmUp) return Number.NaN;
@@ -62,7 +70,8 @@ function latency(command: Command, operation: Operation, bucketMs: number): Benc
     const { s3, cluster } = await startCluster(resources, command, 2);
     s3.latencyMs = bucketMs;
     return async (sampleMs) => {
-      // A node that runs alone after a stall of this machine would be faster than a pair.
+      // Make sure both nodes are voting. If a host stall had left one node running alone, it would
+      // be faster than the pair we want to measure.
       await untilWhole(cluster);
       using store = await cluster.connect(1);
       await write(store);

@@ -1,10 +1,11 @@
-// The adapters of `member.ts`. Only the chosen ones are imported, because the start is measured.
+// Loads the adapters for `member.ts`. Only the selected adapters are imported, because the
+// benchmarks measure startup time.
 
-/** The differences from files, TCP without TLS, and MessagePack. */
+/** Overrides for the default adapters, which are file storage, TCP without TLS, and MessagePack. */
 export interface Adapters {
   readonly storage?: "sqlite";
   readonly codec?: "json";
-  /** Turns TLS on. */
+  /** Setting a secret enables TLS. */
   readonly secret?: string;
   readonly natsUrl?: string;
 }

@@ -1,4 +1,4 @@
-// Compiles `member.go` against Debian's package of hashicorp/raft. It downloads nothing.
+// Compiles `member.go` against Debian's hashicorp/raft package, without downloading anything.
 import { existsSync, readFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { gunzipSync } from "node:zlib";
@@ -12,7 +12,10 @@ const remedy =
   "golang-github-hashicorp-raft-boltdb-dev\n" +
   "For other systems, see docs/explanation/scaling.md#run-the-benchmarks";
 
-/** Rejects with the remedy if Go or the library is missing or too old. */
+/**
+ * Builds `member.go`. If Go or hashicorp/raft is missing or too old, rejects with installation
+ * instructions.
+ */
 export async function buildHashicorpMember(env = process.env): Promise<Program> {
   const ownFolders = env["GOPATH"]?.split(delimiter) ?? [];
   const goPath = ownFolders.find(hasLibrary) ?? DEBIAN_GOPATH;
@@ -31,7 +34,10 @@ function hasLibrary(goPath: string): boolean {
   return existsSync(join(goPath, "src/github.com/hashicorp/raft"));
 }
 
-/** The library's sources do not contain their version, but the changelog of the package does. */
+/**
+ * Reads the hashicorp/raft version from the Debian changelog, since it isn't recorded in the
+ * library's source.
+ */
 function libraryVersion(goPath: string): string {
   const file = join(goPath, "../doc/golang-github-hashicorp-raft-dev/changelog.Debian.gz");
   const changelog = existsSync(file) ? gunzipSync(readFileSync(file)).toString() : "";

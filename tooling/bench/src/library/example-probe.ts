@@ -1,6 +1,6 @@
-// Reports the role and the term of an example's node on the port CONTROL_PORT. Node loads this file
-// with `--import`, so the example runs unchanged. Its own responses name only the leader, which
-// would hide an election that the same node wins.
+// Serves an example node's role and term on `CONTROL_PORT`. This file is preloaded with `--import`,
+// so that the example can run unmodified. The example's own responses only name the leader, which
+// wouldn't reveal an election that the same node won again.
 import { RaftNode } from "@quorate/raft";
 import { serveActions } from "../control-port.ts";
 

@@ -1,5 +1,7 @@
-// One node of a key-value store on `RaftNode`, with default options: `member SETTINGS_AS_JSON`.
-// It generates its own load. `member.go` is the same program on hashicorp/raft.
+// A key-value store node built on `RaftNode` with the default options, which generates its own
+// load. `member.go` is the equivalent program for hashicorp/raft.
+//
+// Usage: `member SETTINGS_AS_JSON`
 import { buffer } from "node:stream/consumers";
 import { setTimeout as delay } from "node:timers/promises";
 import { type CommittedCommand, RaftNode, type StateMachine } from "@quorate/raft";
@@ -14,7 +16,7 @@ export interface Settings {
   readonly adapters: Adapters;
 }
 
-/** A load ends after `forMs` or after `maxCalls`, whichever comes first. */
+/** Describes a workload, which stops after `forMs` or `maxCalls`, whichever comes first. */
 export interface Plan {
   readonly operation: "write" | "forward" | "read";
   readonly inFlight: number;
@@ -26,7 +28,7 @@ export interface Plan {
 
 export type Actions = typeof actions;
 
-/** Stores each command under its first four bytes. */
+/** Stores each command using its first four bytes as the key. */
 class Store implements StateMachine<number, Uint8Array | undefined, number> {
   #values = new Map<number, Uint8Array>();
 
@@ -65,7 +67,10 @@ function status() {
   return { isLeader: role === "leader", term, lastApplied };
 }
 
-/** Unlike `closedLoop`, this keeps no latencies: sorting them would block the node. */
+/**
+ * Runs a workload. Unlike `closedLoop`, this doesn't record latencies, because sorting them would
+ * block the node's event loop.
+ */
 async function load(plan: Plan) {
   const start = performance.now();
   let calls = 0;

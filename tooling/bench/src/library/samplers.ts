@@ -1,4 +1,4 @@
-// Takes samples from clusters of `member.ts` or `member.go`.
+// Samplers for clusters that run `member.ts` or `member.go`.
 import assert from "node:assert";
 import { type Sample, SAMPLE_LENGTH, type Sampler } from "../measure.ts";
 import { ask } from "../systems/library.ts";
@@ -15,10 +15,10 @@ const defaultPlan: Plan = {
   maxCalls: Number.MAX_SAFE_INTEGER,
 };
 
-/** Several benchmarks share a cluster, which needs its single writes only once. */
+/** Several benchmarks can share a cluster, so track which clusters have already been warmed up. */
 const warmClusters = new WeakSet<Deployment>();
 
-/** Measures the rate of a load on a warm cluster. */
+/** Measures a workload's throughput on a warmed-up cluster. */
 export function steady(plan: Partial<Plan>): (cluster: Deployment) => Sampler {
   return (cluster) => async (sampleMs) => {
     if (!warmClusters.has(cluster)) {
@@ -29,7 +29,10 @@ export function steady(plan: Partial<Plan>): (cluster: Deployment) => Sampler {
   };
 }
 
-/** Measures the time to the first write of a new cluster, and the rate of the following writes. */
+/**
+ * Measures how long a new cluster takes to commit its first write, and the throughput of the writes
+ * that follow.
+ */
 export function firstWrites(cluster: Deployment): Sampler {
   return async (sampleMs) => {
     await cluster.retry(async () => {
@@ -47,7 +50,8 @@ async function runLoad(cluster: Deployment, plan: Partial<Plan>): Promise<Sample
   const { leader, follower, term } = await cluster.roles();
   const caller = plan.operation === "forward" ? follower : leader;
   const { succeeded, failed, elapsedMs } = await ask(caller, "load", { ...defaultPlan, ...plan });
-  // A follower that still catches up would take processor time from the next system's sample.
+  // Wait for the followers to catch up, or they would take CPU time away from the next system's
+  // sample.
   await cluster.retry(async () => {
     const all = await Promise.all(cluster.members.map((member) => ask(member, "status")));
     const indexes = new Set(all.map(({ lastApplied }) => lastApplied));

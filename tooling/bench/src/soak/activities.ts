@@ -1,5 +1,5 @@
-// Repeats the activities of a long run. A failure is only counted, because an election on a busy
-// machine must not end the run.
+// Runs the recurring activities in a soak test. Failures are counted rather than thrown, so that an
+// election on a busy host doesn't abort the run.
 import { setTimeout as delay } from "node:timers/promises";
 
 export type Tally = { name: string; completed: number; failed: number; lastError?: string };
@@ -8,7 +8,10 @@ export class Activities implements Disposable {
   readonly tallies: Tally[] = [];
   #isStopped = false;
 
-  /** Begins `work` every `everyMs`, or as soon as its previous run has ended. */
+  /**
+   * Runs `work` every `everyMs`. If a run takes longer than that, the next one starts as soon as it
+   * finishes.
+   */
   repeat(name: string, everyMs: number, work: () => Promise<unknown>): void {
     const tally = { name, completed: 0, failed: 0 };
     this.tallies.push(tally);
@@ -34,7 +37,7 @@ export class Activities implements Disposable {
   }
 }
 
-/** Returns a function that waits for the next result of one long-lived watch. */
+/** Opens a long-lived watch and returns a function that waits for its next result. */
 export function following(open: () => AsyncIterable<unknown>): () => Promise<void> {
   let watch = open()[Symbol.asyncIterator]();
   return async () => {
@@ -47,7 +50,7 @@ export function following(open: () => AsyncIterable<unknown>): () => Promise<voi
   };
 }
 
-/** Waits for the first result of a watch, and ends the watch. */
+/** Waits for a watch's first result and then closes the watch. */
 export async function watchOnce(watch: AsyncIterable<unknown>): Promise<void> {
   for await (const _ of watch) break;
 }

@@ -22,7 +22,7 @@ if (isMainThread) {
   });
 }
 
-/** Returns what both threads keep after a full garbage collection. */
+/** Returns the memory that each thread retains after a full garbage collection. */
 export async function measureHeaps(): Promise<Record<"main" | "worker", Heap>> {
   channel.postMessage("measure");
   const [response] = await once(channel, "message", { signal: AbortSignal.timeout(120_000) });
@@ -35,8 +35,9 @@ function measureOwnHeap(): Heap {
   let dataBytes = 0;
   let codeBytes = 0;
   for (const { space_name: name, space_used_size: usedBytes } of getHeapSpaceStatistics()) {
-    // V8 optimises a rarely called function late, which would look like a leak. The trusted spaces
-    // hold bytecode, and the tables of optimised code.
+    // Count code separately, because V8 can take a long time to optimize rarely called functions,
+    // and that growth would look like a leak. The trusted spaces hold bytecode and the tables for
+    // optimized code.
     if (/code|trusted/.test(name)) codeBytes += usedBytes;
     else dataBytes += usedBytes;
   }

@@ -1,5 +1,7 @@
-// The application of `soak`: `member SETTINGS_AS_JSON`. It writes and watches a table and a
-// database, whose sizes stay constant.
+// The application that the `soak` benchmark runs. It writes to and watches both a state table and a
+// SQL database, neither of which grows over time.
+//
+// Usage: `member SETTINGS_AS_JSON`
 import { randomBytes, randomInt, randomUUID } from "node:crypto";
 import { readdirSync } from "node:fs";
 import { openDatabase } from "@quorate/sqlite";
@@ -37,7 +39,8 @@ const db = await openDatabase({
   state: { notes },
   admin: { port: 0, client: own.client },
   archive,
-  // With their defaults, these histories would still be filling at the end of the run.
+  // Lower the retention limits. With the defaults, these histories would still be growing at the
+  // end of the run.
   archiveRetentionMs: 7 * 60_000,
   snapshots: { everyEntries: 2000, retainEntries: 1000 },
   stateLimits: { feedBytes: 2 ** 20 },
@@ -57,8 +60,8 @@ const actions = {
     const followTable = following(() => node.watch.notes.get(own.id));
     const followSql = following(() => db.watch`select max(id), sum(unicode(text)) from notes`);
     activities.repeat("command", 1500, () => node.call.notes.put({ key: own.id, text: anyText() }));
-    // A database remembers 16,384 commits and 4,096 transactions. With fewer writes, those
-    // histories would still be filling in the second half of the run, and look like a leak.
+    // The database remembers the last 16,384 commits and 4,096 transactions. Write often enough to
+    // reach those limits in the first half of the run, or their growth would look like a leak.
     activities.repeat("statement", 300, writeWithKey);
     activities.repeat("transaction", 800, writeInTransaction);
     activities.repeat("table watch", 1000, followTable);
@@ -85,7 +88,10 @@ function writeInTransaction(): Promise<unknown> {
   return db.transaction((tx) => tx.sql`replace into notes values (${ROWS}, ${anyText()})`);
 }
 
-/** The text is so long that the log fills and deletes several files in an hour. */
+/**
+ * Returns random text that's long enough for the log to fill and delete several files within an
+ * hour.
+ */
 function anyText(): string {
   return randomBytes(6000).toString("base64");
 }

@@ -1,11 +1,15 @@
-// Shows whether the readings of a long run level off, by comparing its last two quarters.
+// Checks whether resource usage levels off during a soak test by comparing the last two quarters of
+// the run.
 import { median, type Sample } from "../measure.ts";
 
 const peak = (values: readonly number[]): number => Math.max(...values);
 
-/** Disks fill and empty in cycles, so their medians would depend on the phase. */
+/**
+ * Disk usage rises and falls in cycles, so it's summarized by its peak. The median would depend on
+ * where in the cycle each quarter began.
+ */
 const quantities = [
-  /** The data in the heap of each thread. */
+  /** `main` and `worker` are the amount of data in each thread's heap. */
   { name: "main", unit: "MiB", level: median },
   { name: "worker", unit: "MiB", level: median },
   { name: "code", unit: "MiB", level: median },
@@ -17,12 +21,13 @@ const quantities = [
   { name: "archive", unit: "MiB", level: peak },
 ] as const;
 
-/** One node at one time. */
+/** A node's resource usage at a single point in time. */
 export type Reading = Readonly<Record<(typeof quantities)[number]["name"], number>>;
 
 /**
- * Takes at least four readings of each node, oldest first. Returns the highest level of any node in
- * the last quarter, and the highest growth since the quarter before.
+ * For each quantity, returns the highest level that any node had in the last quarter of the run,
+ * and the largest growth since the previous quarter. Requires at least four readings per node,
+ * oldest first.
  */
 export function trendsOf(histories: readonly (readonly Reading[])[]): Sample {
   const details: Record<string, readonly [number, string]> = {};

@@ -1,11 +1,12 @@
-// The load of `soak` from outside: clients and a monitor, with new connections for each visit.
+// Generates external load for the `soak` benchmark by simulating clients and a monitoring system,
+// which open new connections on every visit.
 import assert from "node:assert";
 import { randomUUID } from "node:crypto";
 import { connect } from "@quorate/client";
 import { type Activities, watchOnce } from "./activities.ts";
 import type { SoakState } from "./member.ts";
 
-/** Visits one node at its two addresses, until `activities` is disposed. */
+/** Repeatedly connects to a node over both TCP and HTTP until `activities` is disposed. */
 export function visit(activities: Activities, urls: Record<"http" | "tcp", string>): void {
   activities.repeat("TCP client", 10_000, async () => {
     await using client = connect<SoakState>({ endpoints: [urls.tcp] });

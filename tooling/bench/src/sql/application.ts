@@ -1,4 +1,6 @@
-// One process of an application that generates its own SQL load: `application SETTINGS_AS_JSON`.
+// An application process that generates its own SQL load.
+//
+// Usage: `application SETTINGS_AS_JSON`
 import { setTimeout as delay, setImmediate as nextTurn } from "node:timers/promises";
 import { serveActions } from "../control-port.ts";
 import { closedLoop, oneByOne, type Sequence } from "../load.ts";
@@ -20,7 +22,7 @@ export interface Plan {
   readonly operation: OperationName;
   readonly callers: number;
   readonly forMs: number;
-  /** The time that a caller waits after each operation. It is not a part of the latency. */
+  /** How long each caller waits between operations. The pause doesn't count towards latency. */
   readonly pauseMs: number | undefined;
 }
 
@@ -38,16 +40,20 @@ const actions = {
   takeSnapshot: () => client.takeSnapshot?.(),
   written: () => shop.written,
   audit: (written: Written) => shop.audit(written),
-  /** Waits until stale reads see all acknowledged writes. */
+  /** Waits until all acknowledged writes are visible to stale reads. */
   catchUp: () => shop.operations.read(),
   insertOneByOne: (sequence: Sequence) => oneByOne(shop.operations.insert, sequence),
   importOrders: ({ rows, forMs }: { rows: number; forMs: number }) =>
     closedLoop(() => shop.importOrders(rows), 1, forMs),
 
-  /** Returns every latency, because the percentiles of several processes cannot be merged. */
+  /**
+   * Runs a workload and returns the raw latencies, because percentiles from different processes
+   * can't be merged.
+   */
   async load(plan: Plan) {
     const operation = shop.operations[plan.operation];
-    // A real request comes from the event loop. Calls without IO would keep it from running.
+    // Yield between calls, as a server would between real requests. Otherwise calls that don't do
+    // any I/O would starve the event loop.
     const mustYield = !writes.has(plan.operation) || settings.engine.name === "driver";
     const latenciesMs: number[] = [];
     const request = async (): Promise<void> => {
@@ -63,7 +69,10 @@ const actions = {
   },
 };
 
-/** Loads only one client: with `--against`, the other commit may lack the package `pg`. */
+/**
+ * Imports only the selected client, because with `--against` the other commit might not have the
+ * `pg` package.
+ */
 async function openClient({ engine, id, members, adminPort }: Settings): Promise<SqlClient> {
   switch (engine.name) {
     case "quorate":

@@ -1,5 +1,5 @@
-// A program for better-sqlite3 on a replicated database. Each call blocks, and each statement is
-// prepared once.
+// A SQL client that accesses a replicated database through the better-sqlite3 API. Every call is
+// synchronous, and each statement is only prepared once.
 import { writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Statement as Prepared } from "@quorate/better-sqlite3";
@@ -9,7 +9,7 @@ import type { Row, SqlClient, Statement } from "./shop.ts";
 export interface DriverNode {
   readonly id: string;
   readonly members: Readonly<Record<string, string>>;
-  /** The node runs in another thread, so its role is available only over HTTP. */
+  /** The node runs in another thread, so the only way to find out its role is over HTTP. */
   readonly adminPort: number;
 }
 
@@ -17,7 +17,7 @@ export async function openDriver({ id, members, adminPort }: DriverNode): Promis
   const optionsFile = resolve(`${id}.mjs`);
   const options = { id, members, admin: adminPort, timeoutMs: 240_000 };
   writeFileSync(optionsFile, `export default ${JSON.stringify(options)};`);
-  // The driver reads its variables when it is loaded.
+  // Set this before the import, because the driver reads its environment variables at load time.
   process.env["QUORATE_OPTIONS_FILE"] = optionsFile;
   const { default: Database } = await import("@quorate/better-sqlite3");
   const db = new Database(`${id}.db`);
@@ -33,7 +33,7 @@ export async function openDriver({ id, members, adminPort }: DriverNode): Promis
 
   async function status() {
     const response = await fetch(`http://127.0.0.1:${adminPort}/v1/status`);
-    // These fields are part of the published HTTP API.
+    // The cast is safe because these fields are part of the public HTTP API.
     const { role, term } = (await response.json()) as { role: string; term: number };
     return { isLeader: role === "leader", term };
   }

@@ -1,4 +1,5 @@
-// The running processes of one SQL system: its applications, and the servers that they need.
+// Manages the processes for one SQL system under test: the applications and any database servers
+// they need.
 import { setTimeout as delay } from "node:timers/promises";
 import { acrossSnapshot, PATIENCE } from "../across-snapshot.ts";
 import { type Ask, askForAction } from "../control-port.ts";
@@ -14,19 +15,19 @@ import type { OperationName } from "./shop.ts";
 
 export interface Calls {
   readonly operation: OperationName;
-  /** The number of callers in all processes together. */
+  /** The total number of concurrent callers across all processes. */
   readonly callers: number;
   readonly at: "leader" | "follower" | "all";
-  /** The time that a caller waits after each operation. */
+  /** How long each caller waits between operations. */
   readonly pauseMs?: number;
-  /** Calls that run at the same time, and are not measured. */
+  /** A background workload that runs at the same time but isn't measured. */
   readonly beside?: Calls;
 }
 
 interface Setup {
   readonly name: Engine["name"];
   readonly usesSources: boolean;
-  /** The number of applications. Default: 3. Plain SQLite always has one. */
+  /** The number of application processes. Defaults to 3, but plain SQLite always uses one. */
   readonly nodes?: number;
 }
 
@@ -48,7 +49,10 @@ export class Installation {
     this.#serverPids = serverPids;
   }
 
-  /** Starts a system and fills its tables. Disposing of `resources` audits and stops it. */
+  /**
+   * Starts a system and populates its tables. When `resources` is disposed, the system's data is
+   * audited and its processes are stopped.
+   */
   static async start(
     { name, usesSources, nodes = 3 }: Setup,
     resources: AsyncDisposableStack,
@@ -79,7 +83,10 @@ export class Installation {
     return this.#acrossSnapshot(() => this.insertOneByOne(pacedWrites(sampleMs)), sampleMs);
   }
 
-  /** Repeats an import, and returns its mean time. A median would leave the checkpoint out. */
+  /**
+   * Runs an import repeatedly and returns the mean duration, because the median would hide the cost
+   * of the checkpoint.
+   */
   async importOrders(at: "leader" | "follower", sampleMs: number): Promise<number> {
     const roles = await this.#applications.roles();
     const plan = { rows: importedRows(sampleMs), forMs: SAMPLE_LENGTH * sampleMs };
@@ -94,7 +101,9 @@ export class Installation {
     return reads.has(calls.operation) ? run() : this.#acrossSnapshot(run, sampleMs);
   }
 
-  /** Returns the rate. The detail `cpu` includes the servers and the applications. */
+  /**
+   * Measures throughput. The `cpu` detail covers both the database servers and the applications.
+   */
   async measure(calls: Calls, sampleMs: number): Promise<Sample> {
     const pids = withChildren([...this.#applications.pids, ...this.#serverPids]);
 
@@ -107,7 +116,9 @@ export class Installation {
     return { value, details: { ...details, longest: [longestMsOf(load), "ms"], cpu } };
   }
 
-  /** Pauses a follower during the middle half of the calls. Returns the longest call in ms. */
+  /**
+   * Freezes a follower for the middle half of the run, and returns the worst-case latency in ms.
+   */
   async longestWithPausedFollower(calls: Calls, forMs: number): Promise<number> {
     const roles = await this.#applications.roles();
     const pause = async (): Promise<void> => {

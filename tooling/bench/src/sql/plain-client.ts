@@ -1,10 +1,10 @@
-// `node:sqlite` without replication. Each commit is synced.
+// A SQL client that uses `node:sqlite` without replication, and fsyncs every commit.
 import { DatabaseSync, type StatementSync } from "node:sqlite";
 import type { SqlClient, Statement } from "./shop.ts";
 
 export function openPlain(path: string): SqlClient {
   const database = new DatabaseSync(path);
-  // The cache has the size that a node of Quorate uses.
+  // Use the same cache size as a Quorate node.
   database.exec("pragma journal_mode = wal; pragma synchronous = full; pragma cache_size = -16384");
   const prepared = new Map<string, StatementSync>();
 
@@ -14,7 +14,7 @@ export function openPlain(path: string): SqlClient {
     return statement.all(...values);
   }
 
-  // All callers share the connection, so a transaction must not yield to another caller.
+  // All callers share one connection, so a transaction must run to completion without yielding.
   async function batch(statements: readonly Statement[]): Promise<void> {
     run({ sql: "begin immediate" });
     for (const statement of statements) run(statement);

@@ -1,9 +1,13 @@
-// A pool of connections to PostgreSQL's primary. Each connection prepares each statement once.
+// A SQL client that uses a connection pool to the PostgreSQL primary. Each statement is prepared
+// once per connection.
 import assert from "node:assert";
 import { Pool, type PoolClient } from "pg";
 import type { Row, SqlClient, Statement } from "./shop.ts";
 
-/** One for each caller of the largest load, so that no caller waits for a connection. */
+/**
+ * One connection per caller in the largest workload, so that callers never have to wait for the
+ * pool.
+ */
 const CONNECTIONS = 16;
 const prepared = new Map<string, { readonly name: string; readonly text: string }>();
 
@@ -13,7 +17,8 @@ export function openPostgres(url: string): SqlClient {
   return {
     dialect: "postgres",
     query,
-    // A read at a standby would cost the same round trip.
+    // Stale reads go to the primary too, since reading from a standby would cost the same round
+    // trip.
     staleQuery: query,
     async transaction(statements) {
       const connection = await pool.connect();
@@ -30,7 +35,8 @@ export function openPostgres(url: string): SqlClient {
       const sql = "select pid from pg_stat_replication where sync_state = 'quorum'";
       const standbys = await query({ sql });
       assert(standbys.length === 2, `${standbys.length} of 2 standbys are synchronous`);
-      // All applications are equally far from the primary, so each can stand for the leader.
+      // Every application is the same distance from the primary, so any of them can stand in for
+      // the leader.
       return { isLeader: true, term: 0 };
     },
   };
@@ -48,8 +54,8 @@ async function run(connection: Pool | PoolClient, { sql, values = [] }: Statemen
 }
 
 /**
- * Combines the writes of a transfer into one statement, which PostgreSQL can prepare. The first
- * write returns the new balance, so PostgreSQL is spared the `select`.
+ * Combines a transfer's writes into a single statement that PostgreSQL can prepare. The first write
+ * returns the new balance, so the separate `select` isn't needed.
  */
 function combine(transfer: readonly Statement[]): Statement {
   const writes = transfer.filter(({ sql }) => !sql.startsWith("select"));

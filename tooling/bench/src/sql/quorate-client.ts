@@ -1,4 +1,5 @@
-// A node of a replicated database in the application's process, with files and TCP.
+// A SQL client that embeds a replicated database node in the application's process, using file
+// storage and TCP.
 import { openDatabase, type Transaction } from "@quorate/sqlite";
 import type { SqlClient, Statement } from "./shop.ts";
 
@@ -13,7 +14,8 @@ export async function openQuorate(
     const run = async (tx: Transaction) => {
       for (const { sql, values } of statements) await tx.execute(sql, values);
     };
-    // An election on a busy machine must cost time, but not end the benchmark.
+    // Retry generously, so that an election on a busy host slows the benchmark down instead of
+    // aborting it.
     return db.transaction(run, { retries: 100 });
   }
 

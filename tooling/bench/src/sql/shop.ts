@@ -1,35 +1,37 @@
-// The tables and operations of the SQL benchmarks. Every system runs these statements.
+// Defines the schema and operations for the SQL benchmarks. Every system runs the same statements.
 import assert from "node:assert";
 
 export type Row = Readonly<Record<string, unknown>>;
-/** Each `?` in `sql` stands for one of the `values`. */
+/** A SQL statement, with one entry in `values` for each `?` placeholder. */
 export type Statement = { readonly sql: string; readonly values?: readonly (string | number)[] };
 export type Query = (statement: Statement) => Promise<readonly Row[]>;
 
-/** The connection of one application process to its database. */
+/** An application process's connection to its database. */
 export interface SqlClient {
   readonly dialect: "sqlite" | "postgres";
-  /** Runs a statement in a transaction of its own. It sees every acknowledged write. */
+  /** Runs a statement in its own transaction. The statement sees every acknowledged write. */
   readonly query: Query;
-  /** The fastest read of the system, which may miss the latest writes. */
+  /** Runs a query using the system's fastest read path, which may miss recent writes. */
   readonly staleQuery: Query;
-  /** Runs one transaction, and awaits each statement before it sends the next. */
+  /**
+   * Runs an interactive transaction, waiting for each statement to finish before sending the next.
+   */
   readonly transaction: (statements: readonly Statement[]) => Promise<unknown>;
-  /** Runs one transaction in one round trip. */
+  /** Runs a transaction in a single round trip. */
   readonly batch: (statements: readonly Statement[]) => Promise<unknown>;
-  /** Only Quorate has snapshots. */
+  /** Forces a snapshot. Only the Quorate clients implement this. */
   readonly takeSnapshot?: () => Promise<unknown>;
-  /** Rejects until the database is ready. */
+  /** Returns the node's role and term. Rejects if the database isn't ready yet. */
   readonly status: () => Promise<{ readonly isLeader: boolean; readonly term: number }>;
 }
 
-/** The numbers of acknowledged writes. */
+/** How many writes of each kind have been acknowledged. */
 export type Written = { orders: number; transfers: number };
 export type OperationName = keyof Shop["operations"];
 
 const ORDERS = 50_000;
 const CUSTOMERS = 10_000;
-/** The tables of TPC-B that hold a balance, with their numbers of rows. */
+/** The row count for each TPC-B table that holds balances. */
 const bank = { branches: 10, tellers: 100, accounts: 100_000 };
 const READS_PER_PAGE = 30;
 const item = "v".repeat(100);
@@ -58,13 +60,16 @@ export class Shop {
     for (const sql of schemaFor(this.#client.dialect)) await this.#client.query({ sql });
   }
 
-  /** Inserts orders in one transaction, with one statement for each. */
+  /** Inserts `rows` orders in a single transaction, using one statement per order. */
   async importOrders(rows: number): Promise<void> {
     await this.#client.transaction(Array.from({ length: rows }, newOrder));
     this.written.orders += rows;
   }
 
-  /** Rejects unless each write of all processes took effect exactly once, and completely. */
+  /**
+   * Checks that every process's writes were applied atomically and exactly once, and rejects if
+   * they weren't.
+   */
   async audit(written: Written): Promise<void> {
     const { query, dialect } = this.#client;
     const numberOf = async (expression: string, table: string): Promise<number> => {
@@ -90,14 +95,17 @@ export class Shop {
     this.written.orders += 1;
   }
 
-  /** Every tenth page ends with an insert. */
+  /** Simulates a page load. Every tenth page load ends with an insert. */
   async #page(): Promise<void> {
     await readPage(this.#client.query);
     this.#pages += 1;
     if (this.#pages % 10 === 0) await this.#insertOrder();
   }
 
-  /** The web mix: 70 % reads by key, 20 % short lists and 10 % inserts. */
+  /**
+   * Simulates a web request. The mix is 70% primary key lookups, 20% short list queries and 10%
+   * inserts.
+   */
   #webRequest(query: Query): Promise<unknown> {
     const choice = Math.random();
     if (choice < 0.7) return readOrder(query);
@@ -105,7 +113,7 @@ export class Shop {
     return this.#insertOrder();
   }
 
-  /** The five statements of TPC-B. */
+  /** Runs the five statements that make up a TPC-B transaction. */
   async #transfer(commit: SqlClient["transaction"]): Promise<void> {
     const account = anyUpTo(bank.accounts);
     const teller = anyUpTo(bank.tellers);
@@ -127,7 +135,7 @@ function newOrder(): Statement {
   return { sql, values: [anyUpTo(CUSTOMERS), item] };
 }
 
-/** Each read waits for the previous one. Every fifth read is a list. */
+/** Runs a page's reads sequentially. Every fifth read is a list query. */
 async function readPage(query: Query): Promise<void> {
   for (let read = 1; read <= READS_PER_PAGE; read += 1) {
     await (read % 5 === 0 ? listOrders(query) : readOrder(query));
@@ -156,7 +164,7 @@ function schemaFor(dialect: SqlClient["dialect"]): readonly string[] {
       `${numbersUpTo(rows)} insert into ${table} select n, 0, '${filler}' from numbers`,
     ]),
     "create table history (account integer, teller integer, branch integer, delta integer)",
-    // Without statistics, PostgreSQL might prepare slow plans.
+    // Collect table statistics, or PostgreSQL might choose slow plans for the prepared statements.
     ...(dialect === "postgres" ? ["vacuum analyze"] : []),
   ];
 }

@@ -1,11 +1,11 @@
-// A read-only stand-in for S3 that counts its requests. Its objects are computed on demand, because
-// filling a real server with 600,000 objects would take far longer than the measurement.
+// A read-only fake S3 server that counts requests. It generates objects on demand, because loading
+// 600,000 objects into a real server would take far longer than the benchmark itself.
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { s3Credentials } from "@quorate/testkit/s3-server";
 
-/** Objects by their position, from 0, in the order of their keys. */
+/** A list of objects, sorted by key and indexed from 0. */
 export type ComputedObjects = {
   readonly count: number;
   describe(position: number): { readonly key: string; readonly sizeBytes: number };
@@ -15,7 +15,10 @@ export type ComputedObjects = {
 const BUCKET = "bench";
 const PAGE_KEYS = 1000;
 
-/** Child processes inherit the credentials for the returned URL. */
+/**
+ * Starts the fake server. Its credentials are added to the environment, so that child processes can
+ * use the returned URL.
+ */
 export async function serveObjects(objects: ComputedObjects) {
   Object.assign(process.env, s3Credentials);
   const requests = { listings: 0, downloads: 0 };
@@ -36,7 +39,7 @@ export async function serveObjects(objects: ComputedObjects) {
     }
   });
   await once(server.listen(0, "127.0.0.1"), "listening");
-  // The server listens on TCP.
+  // The cast is safe because a listening TCP server always returns an `AddressInfo`.
   const { port } = server.address() as AddressInfo;
   const url = `s3://${BUCKET}?endpoint=http://127.0.0.1:${port}`;
   return { url, requests, [Symbol.asyncDispose]: () => server[Symbol.asyncDispose]() };
@@ -62,7 +65,7 @@ function pageOf(objects: ComputedObjects, query: URLSearchParams): string {
   );
 }
 
-/** A binary search. Returns `count` if no key matches. */
+/** Binary searches for the first key that matches. Returns `objects.count` if there isn't one. */
 function firstPosition(objects: ComputedObjects, matches: (key: string) => boolean): number {
   let low = 0;
   let high = objects.count;

@@ -1,4 +1,4 @@
-// An HTTP server that stores nothing.
+// Runs the echo server, an HTTP baseline that doesn't store anything.
 import { join } from "node:path";
 import { Wire } from "../wire.ts";
 import type { System } from "./system.ts";

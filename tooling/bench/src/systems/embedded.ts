@@ -1,4 +1,5 @@
-// Applications that embed a member with `startNode`. The load is generated inside one of them.
+// Runs applications that each embed a node using `startNode`. One of the applications generates the
+// load in-process.
 import { join } from "node:path";
 import { type Ask, askForAction } from "../control-port.ts";
 import type { Actions, Settings } from "../embedded-member.ts";
@@ -6,18 +7,21 @@ import { build } from "./quorate.ts";
 import type { System } from "./system.ts";
 
 export interface EmbeddedOptions {
-  /** The number of keys that the state must have room for. */
+  /** How many keys the state must be able to hold. */
   readonly keys: number;
   readonly measuresStalls: boolean;
-  /** Runs the sources instead of the built packages. Only for tests: it changes the figures. */
+  /**
+   * Whether to run from source instead of using the built packages. This affects the results, so
+   * only use it in tests.
+   */
   readonly usesSources: boolean;
-  /** Runs Raft in a worker thread. Default false. */
+  /** Whether to run Raft in a worker thread. Defaults to false. */
   readonly usesWorker?: boolean;
 }
 
 /**
- * An upper bound for the size of a key with a value of 128 bytes, both in the state's quota and in
- * the heap.
+ * An upper bound on the space that a key with a 128-byte value takes up, both in the state quota
+ * and on the heap.
  */
 const BYTES_PER_KEY = 400;
 const MiB = 2 ** 20;

@@ -1,7 +1,8 @@
-// etcd with its default configuration, and two clients.
+// Runs etcd with its default configuration, and provides two clients for it.
 //
-// Rates are measured with h2load. A client in Node takes so much of the shared processors that
-// etcd reaches about half of its rate. The client on node:http2 is for light loads and failovers.
+// Throughput is measured with h2load, because a Node.js client uses so much of the shared CPU that
+// etcd only reaches about half of its normal throughput. The `node:http2` client is used for light
+// workloads and failover tests.
 import { type ClientHttp2Session, connect, type IncomingHttpHeaders } from "node:http2";
 import type { Load, Sequence } from "../load.ts";
 import { h2load, h2loadOneByOne, type NativeClient } from "../native-load.ts";
@@ -19,7 +20,7 @@ export const etcd: System = {
     `--listen-peer-urls=${url(peer)}`,
     `--initial-advertise-peer-urls=${url(peer)}`,
     `--initial-cluster=${members.map((member) => `${member.id}=${url(member.peer)}`).join(",")}`,
-    // etcd keeps old values, so large values would reach the default quota.
+    // Raise the quota. etcd keeps old revisions, so writing large values would exceed the default.
     `--quota-backend-bytes=${8 * 2 ** 30}`,
     "--logger=zap",
     "--log-level=error",
@@ -29,7 +30,8 @@ export const etcd: System = {
     return { isLeader: leader === header.member_id, term: Number(raftTerm) };
   },
   connect({ client }, _members, connections) {
-    // Each request of a session reports the session's error.
+    // It's safe to ignore session errors here, because each request on the session reports them
+    // too.
     const open = () => connect(url(client), { maxSessionMemory: 1000 }).on("error", () => {});
     const sessions = Array.from({ length: connections }, open);
     const of = (caller: number) => (sessions[caller % sessions.length] ??= open());
@@ -40,13 +42,16 @@ export const etcd: System = {
   },
 };
 
-/** Returns a client in C that writes `value`. h2load repeats one request, so there is one key. */
+/**
+ * Returns a native client that writes `value`. Every write goes to the same key, because h2load can
+ * only repeat a single request.
+ */
 export function etcdWrites(value: string): NativeClient {
   return (member, plan) =>
     countFailures(member, () => h2load(grpcRequest(member, "Put", [KEY, value]), plan));
 }
 
-/** Writes small values with the client in C. Rejects if any write fails. */
+/** Writes small values one at a time with h2load. Rejects if any write fails. */
 export async function etcdWritesOneByOne(member: Member, sequence: Sequence): Promise<Load> {
   const request = grpcRequest(member, "Put", [KEY, smallValue]);
   const load = await countFailures(member, () => h2loadOneByOne(request, sequence));
@@ -54,7 +59,10 @@ export async function etcdWritesOneByOne(member: Member, sequence: Sequence): Pr
   return load;
 }
 
-/** gRPC reports errors with the HTTP status 200, so the revision counts the successful writes. */
+/**
+ * Counts failed writes by checking how far etcd's revision advanced, because gRPC returns HTTP
+ * status 200 even for errors.
+ */
 async function countFailures(member: Member, write: () => Promise<Load>): Promise<Load> {
   const before = await statusOf(member);
   const load = await write();
@@ -63,12 +71,13 @@ async function countFailures(member: Member, write: () => Promise<Load>): Promis
   return { ...load, failed: Math.max(0, load.completed - written) };
 }
 
-/** A client in C that sends linearizable reads of one key. */
+/** A native client that sends linearizable reads for a single key. */
 export const etcdReads: NativeClient = async (member, plan) => {
   using store = await etcd.connect(member, [], 1);
   await store.put(0, KEY, smallValue);
   const load = await h2load(grpcRequest(member, "Range", [KEY]), plan);
-  // An error has the HTTP status 200 too, but no body.
+  // Errors also have HTTP status 200, but their bodies are empty, so count successes by the bytes
+  // received.
   const responded = Math.floor(load.bodyBytes / smallValue.length);
   return { ...load, failed: Math.max(0, load.completed - responded) };
 };
@@ -86,7 +95,7 @@ async function statusOf({ client }: Member) {
     method: "POST",
     body: "{}",
   });
-  // The StatusResponse of etcd's API.
+  // These fields come from `StatusResponse` in etcd's API.
   return (await response.json()) as {
     header: { member_id: string; revision: string };
     leader?: string;
@@ -102,7 +111,8 @@ function put(session: ClientHttp2Session, message: Buffer): Promise<void> {
       "content-type": "application/grpc",
     };
     let last: IncomingHttpHeaders = {};
-    // The status is in the trailers, or in the headers if the response has no body.
+    // The gRPC status arrives in the trailers, or in the headers if the response doesn't have a
+    // body.
     const keep = (received: IncomingHttpHeaders) => {
       last = received;
     };
@@ -120,10 +130,10 @@ function put(session: ClientHttp2Session, message: Buffer): Promise<void> {
 }
 
 /**
- * Returns a gRPC message whose Protobuf fields 1, 2, … are these ASCII strings.
+ * Encodes a gRPC message with the given ASCII strings as Protobuf fields 1, 2 and so on.
  *
- * The message begins with five bytes that hold its length. Each field consists of a tag, its length
- * as a varint, and its bytes.
+ * The message starts with a five-byte length prefix. Each field is then encoded as a tag, a varint
+ * length and the string's bytes.
  */
 function messageOf(fields: readonly string[]): Buffer {
   const bytes = Buffer.allocUnsafe(fields.reduce((sum, { length }) => sum + 6 + length, 5));

@@ -1,5 +1,5 @@
-// The same key-value store on `RaftNode` and on hashicorp/raft. Each generates its load inside a
-// node, so neither has a client.
+// Runs the same key-value store on both `RaftNode` and hashicorp/raft. Load is generated inside the
+// nodes, so neither system has a client.
 import assert from "node:assert";
 import { join } from "node:path";
 import { type Ask, askForAction } from "../control-port.ts";
@@ -16,7 +16,10 @@ const control: Pick<System, "status" | "connect"> = {
   connect: () => assert.fail("this system has no client"),
 };
 
-/** Returns the command line that starts Node. Tests pass one that runs the packages' sources. */
+/**
+ * Returns the command line for starting Node.js. Tests override this to run the packages from
+ * source.
+ */
 export type NodeCommand = () => readonly string[];
 
 export function withBuiltPackages(): readonly string[] {
@@ -36,7 +39,10 @@ export function raftNode(node: NodeCommand, adapters: Adapters = {}): System {
   };
 }
 
-/** The default of `electionTimeoutMs` is the library's own. */
+/**
+ * Runs the store on hashicorp/raft. `electionTimeoutMs` defaults to the value that hashicorp/raft
+ * itself uses.
+ */
 export function hashicorp({ cachedEntries = 8192, electionTimeoutMs = 1000 } = {}): System {
   return {
     ...control,
@@ -49,7 +55,7 @@ export function hashicorp({ cachedEntries = 8192, electionTimeoutMs = 1000 } = {
   };
 }
 
-/** Starts a NATS broker that ends with `resources`, and returns its URL. */
+/** Starts a NATS broker and returns its URL. The broker is stopped when `resources` is disposed. */
 export async function startBroker(resources: AsyncDisposableStack): Promise<string> {
   const system: System = {
     ...control,

@@ -1,5 +1,6 @@
-// The archive of a small database with one write a second. It repeats one *cycle* that a real node
-// has recorded: a snapshot, and the segments up to the next snapshot.
+// Synthesizes the archive of a small database that receives one write per second. The archive
+// repeats a single *cycle* recorded from a real node, which consists of a snapshot and all the
+// segments up to the next snapshot.
 import assert from "node:assert";
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
@@ -15,16 +16,22 @@ import type { ComputedObjects } from "./computed-s3.ts";
 
 export type Cycle = Awaited<ReturnType<typeof recordCycle>>;
 
-/** A leader uploads a snapshot of a small state after this many segments. */
+/** When the state is small, the leader uploads a new snapshot after this many segments. */
 export const CYCLE_SEGMENTS = 2048;
-/** The listed sizes are estimates. A restore uses them only for its progress and its prefetch. */
+/**
+ * An estimate is good enough here, because a restore only uses the listed sizes for progress
+ * reporting and prefetching.
+ */
 const HEADER_BYTES = 400;
 
 export function timeMsOf(index: number): number {
   return Date.UTC(2027, 0, 15) + index * 1000;
 }
 
-/** After the few entries of a start, each entry inserts one row into the table `orders`. */
+/**
+ * Records one cycle from a real node. Apart from a few entries written at startup, each entry
+ * inserts one row into the `orders` table.
+ */
 export async function recordCycle() {
   using folder = temporaryFolder("bench");
   const options = {
@@ -32,7 +39,7 @@ export async function recordCycle() {
     snapshots: { retainEntries: 0 },
     onEvent() {},
   };
-  // The archive of a compacted log begins with a snapshot.
+  // Compact the log first, so that the archive starts with a snapshot.
   await using empty = await openDatabase(options);
   await empty.migrate(["create table orders (item)"]);
   await empty.node.raft.takeSnapshot();
@@ -54,7 +61,10 @@ export async function recordCycle() {
   return { data, snapshot, segments: entries.map((entry) => encodeSegment([entry])) };
 }
 
-/** Its snapshots are at the multiples of `CYCLE_SEGMENTS`. The retention has deleted cycle 0. */
+/**
+ * Builds an archive with a snapshot at every multiple of `CYCLE_SEGMENTS`. Cycle 0 is left out, as
+ * though the retention policy had already deleted it.
+ */
 export function longArchive(cycle: Cycle, lastIndex: number): ComputedObjects {
   const { clusterId, cluster, node, configuration, last } = cycle.data;
   const writer = { term: last.term, inheritedIndex: 0, id: "0123456789abcdef" };

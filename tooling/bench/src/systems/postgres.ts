@@ -1,5 +1,6 @@
-// A PostgreSQL primary with two standbys. A commit waits until the primary and one standby have
-// synced it, as a write of Quorate does. Nothing here replaces a failed primary.
+// Runs a PostgreSQL primary with two standbys. To match Quorate's durability, each commit waits
+// until the primary and one standby have flushed it to disk. There's no automatic failover in this
+// setup.
 import { spawn } from "node:child_process";
 import { chownSync, realpathSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
@@ -16,21 +17,25 @@ const settings = [
   "--listen_addresses=127.0.0.1",
   "--unix_socket_directories=",
   `--synchronous_standby_names=ANY 1 (${standbys.join(", ")})`,
-  // All data fits into the cache, and no checkpoint falls into a run.
+  // Make sure that all the data fits in the cache and that no checkpoint happens during a run.
   "--shared_buffers=256MB",
   "--checkpoint_timeout=1h",
   "--max_wal_size=8GB",
-  // A standby that starts before the primary would otherwise wait for five seconds.
+  // Retry quickly, or a standby that starts before the primary would wait five seconds to
+  // reconnect.
   "--wal_retrieve_retry_interval=100ms",
 ];
 
-/** Starts the servers without waiting for them. `url` is the address of the primary. */
+/**
+ * Starts the servers without waiting for them to be ready. The returned `url` points to the
+ * primary.
+ */
 export async function startPostgres(
   resources: AsyncDisposableStack,
 ): Promise<{ readonly url: string; readonly pids: readonly number[] }> {
   const { path: cwd } = resources.use(temporaryFolder("postgres"));
   const found = await foreignProgram("postgres");
-  // PostgreSQL does not run as root.
+  // PostgreSQL refuses to run as root.
   const isRoot = process.getuid?.() === 0;
   const { path, env } = isRoot ? await handToNobody(found, cwd) : found;
   const place = { cwd, env, ...(isRoot ? { uid: NOBODY, gid: NOBODY } : {}) };
@@ -42,7 +47,8 @@ export async function startPostgres(
     await execute("cp", ["-Rp", "primary", name], place);
     writeFileSync(join(cwd, name, "standby.signal"), "");
   }
-  // Otherwise the kernel would write these files during a sample, and delay its syncs.
+  // Flush these files now. Otherwise the kernel would write them back during a sample and slow down
+  // that sample's fsyncs.
   await execute("sync", ["-f", cwd]);
 
   const ports = await findFreePorts(3);
@@ -52,7 +58,7 @@ export async function startPostgres(
     const args = ["-D", name, ...own, ...settings];
     const server = spawn(path, args, { ...place, stdio: ["ignore", "ignore", "pipe"] });
     const log = text(server.stderr);
-    // SIGKILL would leave the server's shared memory behind.
+    // Use SIGQUIT, because SIGKILL would leak the server's shared memory.
     const stop = cleanUp(() => server.kill("SIGQUIT"));
     resources.defer(async () => {
       const hasFailed = server.exitCode !== null;
@@ -66,8 +72,9 @@ export async function startPostgres(
 }
 
 /**
- * Gives the folder to the user `nobody`. An unpacked program is copied into it, because the cache
- * may be in root's home, which other users cannot enter.
+ * Makes the `nobody` user the owner of the directory. If PostgreSQL was unpacked into the cache,
+ * it's copied into the directory too, because the cache may be under root's home directory, which
+ * other users can't access.
  */
 async function handToNobody(program: Program, folder: string): Promise<Program> {
   chownSync(folder, NOBODY, NOBODY);

@@ -1,4 +1,5 @@
-// The service with its default configuration, called by the binary client or over HTTP.
+// Runs the counter service with its default configuration, and provides binary and HTTP clients for
+// it.
 import assert from "node:assert";
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
@@ -11,7 +12,7 @@ import { httpCallers, jsonRequest } from "../wire.ts";
 import { type Member, smallValue, type Store, type System } from "./system.ts";
 
 export interface ServiceStore extends Store {
-  /** A linearizable read. */
+  /** Performs a linearizable read. */
   readonly get: (caller: number, key: string) => Promise<unknown>;
   readonly increment: (caller: number, name: string) => Promise<unknown>;
   readonly putAll: (caller: number, keys: readonly string[], value: string) => Promise<void>;
@@ -19,7 +20,9 @@ export interface ServiceStore extends Store {
 
 let isBuilt = false;
 
-/** Builds the service, the packages for SQLite and the packages that they use, once. */
+/**
+ * Builds the counter service, the SQLite packages and their dependencies. Later calls do nothing.
+ */
 export function build(): void {
   if (isBuilt) return;
   const turbo = join(root, "node_modules/.bin/turbo");
@@ -29,15 +32,15 @@ export function build(): void {
   isBuilt = true;
 }
 
-/** Builds the service, and returns its command as users run it. */
+/** Builds the counter service and returns the same command line that users would run. */
 export function builtCommand(): readonly string[] {
   build();
   return [process.execPath, join(root, "apps/counter/dist/bin.js")];
 }
 
 /**
- * Describes the service. `program` returns the command line that starts it. `settings` are added to
- * the configuration of each node.
+ * Returns a `System` for the counter service. `program` supplies the command line for starting it,
+ * and `settings` is merged into each node's configuration.
  */
 export function quorate(
   program: () => readonly string[],
@@ -56,7 +59,7 @@ export function quorate(
     },
     async status({ http }) {
       const response = await fetch(`http://127.0.0.1:${http}/v1/status`);
-      // These fields are part of the published HTTP API.
+      // The cast is safe because these fields are part of the public HTTP API.
       const { role, term } = (await response.json()) as { role: string; term: number };
       return { isLeader: role === "leader", term };
     },
@@ -81,7 +84,9 @@ export function quorate(
   };
 }
 
-/** The same servers with one HTTP connection for each caller. A failed write is not retried. */
+/**
+ * Wraps a system so that each caller uses its own HTTP connection. Failed writes aren't retried.
+ */
 export function overHttp(system: System): System {
   return {
     ...system,
@@ -96,7 +101,10 @@ export function overHttp(system: System): System {
   };
 }
 
-/** A client in C that writes one key over HTTP/1.1. Each request needs its own connection. */
+/**
+ * A native client that writes a single key over HTTP/1.1. Each in-flight request needs its own
+ * connection.
+ */
 export const httpWrites: NativeClient = ({ http }, plan) => {
   const request = {
     url: `http://127.0.0.1:${http}/v1/registers/key-0`,

@@ -1,8 +1,9 @@
-// A Redis primary with two replicas and `appendfsync always`, and two clients.
+// Runs a Redis primary with two replicas and `appendfsync always`, and provides two clients for it.
 //
-// `put` sends SET and WAIT 1: the write is on the primary's disk and in the memory of a replica.
-// That is less than consensus guarantees. WAIT blocks its connection, so each caller needs one.
-// redis-benchmark is faster, but it cannot send WAIT, so its writes do not wait for a replica.
+// `put` sends SET followed by WAIT 1, which ensures that the write is on the primary's disk and in
+// one replica's memory. That's a weaker guarantee than consensus provides. WAIT blocks the
+// connection, so every caller needs its own. redis-benchmark is faster but can't send WAIT, so its
+// writes don't wait for replication.
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import { type NativeClient, redisBenchmark } from "../native-load.ts";
@@ -28,7 +29,7 @@ export const redis: System = {
     return { isLeader: info.match(/state=online/g)?.length === 2, term: 0 };
   },
   async connect({ client }, _members, connections) {
-    // A write has two replies of one line each: for SET and for WAIT.
+    // Each write gets two single-line replies, one for SET and one for WAIT.
     const open = () => Wire.open(client, (replies) => /\n.*\r\n$/.test(replies));
     const wires = await Promise.all(Array.from({ length: connections }, open));
     return {
@@ -44,12 +45,12 @@ export const redis: System = {
   },
 };
 
-/** Returns a client in C that writes `keys` random keys. */
+/** Returns a native client that writes to keys chosen at random from a set of `keys` keys. */
 export function redisWrites(keys: number): NativeClient {
   return redisBenchmark(["-r", `${keys}`, "SET", "key-__rand_int__", smallValue]);
 }
 
-/** Encodes an ASCII string in the protocol of Redis. */
+/** Encodes an ASCII string as a Redis bulk string. */
 function bulkString(text: string): string {
   return `$${text.length}\r\n${text}\r\n`;
 }

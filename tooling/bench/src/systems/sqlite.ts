@@ -1,4 +1,4 @@
-// Applications with a database. The load is generated inside them.
+// Runs applications that use a SQL database and generate their own load in-process.
 import { join } from "node:path";
 import { type Ask, askForAction } from "../control-port.ts";
 import type { Engine } from "../sql/application.ts";
@@ -7,13 +7,16 @@ import { build } from "./quorate.ts";
 import type { System } from "./system.ts";
 
 export interface MemberOptions {
-  /** Runs the sources instead of the built packages. Only for tests: it changes the figures. */
+  /**
+   * Whether to run from source instead of using the built packages. This affects the results, so
+   * only use it in tests.
+   */
   readonly usesSources: boolean;
-  /** The SQLite file with which the cluster begins. Only the first member reads it. */
+  /** An existing SQLite file to seed the cluster from. Only the first node reads it. */
   readonly from?: string;
-  /** The URL of an archive. */
+  /** The URL of the archive to upload to, if any. */
   readonly archive?: string | undefined;
-  /** The database of `sql/application`. */
+  /** The database engine that `sql/application` should use. */
   readonly engine?: Engine;
 }
 

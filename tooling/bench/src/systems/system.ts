@@ -1,5 +1,5 @@
-// The interface of a system under measurement (Quorate, etcd, Redis), and the processes of its
-// servers on this machine.
+// Defines the interface for a system under test (such as Quorate, etcd or Redis), and manages the
+// system's server processes on the local host.
 import { type ChildProcess, spawn } from "node:child_process";
 import { join } from "node:path";
 import { setTimeout as delay } from "node:timers/promises";
@@ -14,7 +14,7 @@ import { latestSnapshotIn } from "./snapshots.ts";
 
 export const smallValue: string = "v".repeat(128);
 
-/** A server with its ports on 127.0.0.1. */
+/** A server and the ports it listens on at 127.0.0.1. */
 export type Member = {
   readonly id: string;
   readonly peer: number;
@@ -24,30 +24,33 @@ export type Member = {
 
 export interface Roles {
   readonly leader: Member;
-  /** The first of the followers. */
+  /** The first follower in the member list. */
   readonly follower: Member;
   readonly term: number;
 }
 
-/** Connections to a system. The callers are numbered, and spread evenly over the connections. */
+/**
+ * A set of client connections to a system. Callers are numbered and distributed evenly across the
+ * connections.
+ */
 export interface Store extends Disposable {
-  /** Resolves when the write is acknowledged. */
+  /** Writes a value, and resolves once the write has been acknowledged. */
   readonly put: (caller: number, key: string, value: string) => Promise<unknown>;
 }
 
 export interface System<S extends Store = Store> {
-  /** The server, if it is the program of another project. */
+  /** The name of the server binary, if it's a third-party program. */
   readonly program?: ForeignName;
   /**
-   * Returns the command of a server, which runs in `directory`. With `program`, it returns only the
-   * arguments.
+   * Returns the command line for a server that will run in `directory`. If `program` is set,
+   * returns only the arguments.
    */
   readonly command: (
     member: Member,
     members: readonly Member[],
     directory: string,
   ) => readonly string[];
-  /** Rejects if the server does not respond. */
+  /** Returns a server's role and term. Rejects if the server doesn't respond. */
   readonly status: (
     member: Member,
   ) => Promise<{ readonly isLeader: boolean; readonly term: number }>;
@@ -56,9 +59,9 @@ export interface System<S extends Store = Store> {
     members: readonly Member[],
     connections: number,
   ) => S | Promise<S>;
-  /** Present if a sample of writes must include a snapshot of each server. */
+  /** If set, write samples keep running until every server has taken a snapshot. */
   readonly snapshots?: {
-    /** Relative to the directory in which the server runs. */
+    /** Returns the server's data directory, relative to its working directory. */
     readonly directoryOf: (member: Member) => string;
     readonly request: (member: Member) => Promise<unknown>;
   };
@@ -69,7 +72,7 @@ type Open<S extends Store> = (
   resources: AsyncDisposableStack,
 ) => Sampler | Promise<Sampler>;
 
-/** Opens a benchmark on new servers of a system. */
+/** Opens a benchmark on its own freshly started servers. */
 export function on<S extends Store>(
   system: System<S>,
   open: Open<S>,
@@ -79,8 +82,9 @@ export function on<S extends Store>(
 }
 
 /**
- * Returns a function that opens benchmarks on shared servers. The first benchmark of a group starts
- * the servers. As a function, `system` can first start what the servers need, such as a broker.
+ * Returns a function that opens benchmarks on a shared set of servers, which the first benchmark in
+ * the group starts. Pass a function as `system` if something else has to start before the servers,
+ * such as a broker.
  */
 export function sharing<S extends Store>(
   system: System<S> | ((resources: AsyncDisposableStack) => Promise<System<S>>),
@@ -98,7 +102,9 @@ export function sharing<S extends Store>(
   };
 }
 
-/** Takes each sample on new servers, so there is nothing to warm up. */
+/**
+ * Starts fresh servers for every sample, and skips the warm-up since there's nothing to keep warm.
+ */
 export function separately<S extends Store>(
   system: System<S>,
   open: (servers: Deployment<S>) => Sampler,
@@ -110,11 +116,11 @@ export function separately<S extends Store>(
   };
 }
 
-/** The running servers of a system, with their data in a temporary folder. */
+/** A system's running servers, which keep their data in a temporary directory. */
 export class Deployment<S extends Store = Store> implements AsyncDisposable {
   readonly members: readonly Member[];
   readonly folder = temporaryFolder("bench");
-  /** The time at which the processes were started, by `performance.now()`. */
+  /** When the processes were spawned, according to `performance.now()`. */
   readonly startedAtMs: number;
   readonly #system: System<S>;
   readonly #commands: ReadonlyMap<Member, readonly string[]>;
@@ -137,7 +143,7 @@ export class Deployment<S extends Store = Store> implements AsyncDisposable {
     for (const member of members) this.launch(member);
   }
 
-  /** Starts the processes without waiting for them. */
+  /** Spawns the servers without waiting for them to be ready. */
   static async start<S extends Store>(system: System<S>, servers = 3): Promise<Deployment<S>> {
     const program = system.program && (await foreignProgram(system.program));
     const ports = await findFreePorts(3 * servers);
@@ -162,7 +168,7 @@ export class Deployment<S extends Store = Store> implements AsyncDisposable {
     };
   }
 
-  /** The processor time of a member's running process, in ms; NaN if it is unknown. */
+  /** Returns the CPU time used by a server's current process in ms, or NaN if it can't be read. */
   cpuMsOf(member: Member): number {
     const pid = this.#running.get(member)?.child.pid;
     return pid === undefined ? Number.NaN : cpuMs([pid]);
@@ -186,14 +192,14 @@ export class Deployment<S extends Store = Store> implements AsyncDisposable {
     });
   }
 
-  /** Sends a signal. After SIGKILL, resolves when the process has ended. */
+  /** Sends a signal to a server. For SIGKILL, also waits for the process to exit. */
   async signal(member: Member, signal: NodeJS.Signals): Promise<void> {
     const running = this.#running.get(member);
     running?.child.kill(signal);
     if (signal === "SIGKILL") await running?.closed;
   }
 
-  /** Resolves when all servers respond, are in the same term, and one of them is the leader. */
+  /** Waits until every server responds with the same term and one of them is the leader. */
   leader(): Promise<{ readonly member: Member; readonly term: number }> {
     return this.retry(async () => {
       const all = await Promise.all(
@@ -213,12 +219,12 @@ export class Deployment<S extends Store = Store> implements AsyncDisposable {
     return { leader, follower: followers[0] ?? leader, term };
   }
 
-  /** Connects to `first`, by default to the leader. */
+  /** Connects to the `first` server, or to the leader if none is given. */
   async connect(connections: number, first?: Member): Promise<S> {
     return this.#system.connect(first ?? (await this.leader()).member, this.members, connections);
   }
 
-  /** Repeats an attempt every 20 ms until it succeeds, for at most `forMs`. */
+  /** Retries `attempt` every 20 ms until it succeeds, giving up after `forMs`. */
   async retry<T>(attempt: () => Promise<T>, { forMs = 60_000 } = {}): Promise<T> {
     for (const deadline = performance.now() + forMs; ; await delay(20)) {
       try {

@@ -1,4 +1,5 @@
-// The program behind `pnpm create-quorate`: `npm create quorate` with the packages of this clone.
+// Implements `pnpm create-quorate`, which works like `npm create quorate` but uses the packages
+// from this clone.
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "@quorate/repo/workspace";
@@ -33,16 +34,20 @@ async function create(wanted: NewPackage): Promise<void> {
   editDockerfile(folder, "RUN npm ci", `COPY ${VENDOR} ${VENDOR}\nRUN npm ci`);
   if (isTooOld(hostVersion(), selection)) {
     project = withOwnNode(folder, project);
-    // The image has a Node already.
+    // The Docker image already includes Node.js, so it doesn't need the project's copy.
     const prune = "npm pkg delete devDependencies";
     editDockerfile(folder, prune, `${prune} optionalDependencies.${nodePackage.name}`);
   }
-  // If the build is interrupted, `pack-all` can complete this project.
+  // Write package.json first, so that `pack-all` can finish setting up the project if the build is
+  // interrupted.
   writeProject(folder, project);
   await vendor(folder, project, selection);
 }
 
-/** Replaces the ranges that mean something only in this workspace, as a release does. */
+/**
+ * Reads package.json, replacing `workspace:` and `catalog:` ranges with ordinary ones as a release
+ * would.
+ */
 function readWithOrdinaryRanges(folder: string): Project {
   const { catalog } = parse(readFileSync(join(root, "pnpm-workspace.yaml"), "utf8"));
   return JSON.parse(readFileSync(join(folder, "package.json"), "utf8"), (name, value) => {
@@ -52,7 +57,7 @@ function readWithOrdinaryRanges(folder: string): Project {
   });
 }
 
-/** Does nothing for an adapter, which has no image. */
+/** Does nothing for adapter projects, which don't have a Dockerfile. */
 function editDockerfile(folder: string, before: string, after: string): void {
   const path = join(folder, "Dockerfile");
   if (existsSync(path)) writeFileSync(path, readFileSync(path, "utf8").replace(before, after));

@@ -1,4 +1,5 @@
-// The program behind `pnpm pack-all`: puts packages of this clone into a new or existing project.
+// Implements `pnpm pack-all`, which vendors packages from this clone into a new or existing
+// project.
 import { parseArgs } from "node:util";
 import { reject, reportError } from "create-quorate/workspace";
 import { hasOwnNode, hostVersion, isTooOld, nodePackage, withOwnNode } from "./host-node.ts";
@@ -40,7 +41,7 @@ async function main(): Promise<void> {
   await vendor(folder, project, selection);
 
   console.log(`Packed into ${VENDOR}. Next, with npm or pnpm:\n\n  cd ${path}\n  npm install`);
-  // Another Node could break an existing project, so its owner decides.
+  // Switching Node.js versions could break an existing project, so leave that decision to the user.
   if (needsNode && existing !== undefined) {
     const flag = isAdapter(existing) ? "--save-dev" : "--save-optional";
     console.log(

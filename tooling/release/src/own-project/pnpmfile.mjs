@@ -1,7 +1,9 @@
-// A hook of `pnpm pack`: turns the dependencies between our packages into optional peers.
+// A `pnpm pack` hook that turns dependencies between Quorate packages into optional peer
+// dependencies.
 //
-// A package manager would look for a dependency in the registry. It takes an optional peer only
-// from the project, which lists our files. So no package manager needs overrides.
+// Package managers would try to fetch a regular dependency from the registry. An optional peer is
+// only ever resolved from the project, which lists the vendored tarballs, so there's no need for
+// overrides.
 
 export const hooks = { beforePacking };
 
@@ -12,7 +14,8 @@ function beforePacking(manifest) {
     for (const name of Object.keys(ranges ?? {})) {
       if (name !== "quorate" && !name.startsWith("@quorate/")) continue;
       delete ranges[name];
-      // All files come from one commit. A range could only conflict while they are replaced.
+      // All the tarballs come from the same commit, so a stricter range would only cause conflicts
+      // while they're being updated.
       peerDependencies[name] = "*";
       peerDependenciesMeta[name] = { optional: true };
     }

@@ -1,4 +1,4 @@
-// The folder and the package.json of a user's project.
+// Locates a user's project directory, and reads and writes its package.json.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { type Manifest, root } from "@quorate/repo/workspace";
@@ -7,16 +7,18 @@ import { reject } from "create-quorate/workspace";
 export type Project = Partial<Manifest>;
 
 /**
- * Returns true for a package that others install beside Quorate. Its `dependencies` and
- * `optionalDependencies` reach its consumers, so they must name nothing of this machine.
+ * Returns true if the project is an adapter, meaning a package that other people install alongside
+ * Quorate. They'll also get its `dependencies` and `optionalDependencies`, so those must not refer
+ * to anything specific to this host.
  */
 export function isAdapter({ peerDependencies = {} }: Project): boolean {
   return "@quorate/contracts" in peerDependencies;
 }
 
-/** Returns the absolute path of a folder that the user has named. Rejects one inside the clone. */
+/** Resolves a directory given by the user to an absolute path. Throws if it's inside this clone. */
 export function projectFolder(path: string): string {
-  // pnpm runs a script in the root. INIT_CWD is the folder in which the user typed the command.
+  // pnpm runs scripts from the workspace root, so use INIT_CWD to find where the user ran the
+  // command.
   const folder = resolve(process.env["INIT_CWD"] ?? ".", path);
   if (`${folder}/`.startsWith(`${root}/`)) {
     reject(
@@ -27,7 +29,7 @@ export function projectFolder(path: string): string {
   return folder;
 }
 
-/** Returns `undefined` if the folder has no package.json. */
+/** Returns `undefined` if the directory doesn't contain a package.json. */
 export function readProject(folder: string): Project | undefined {
   const path = join(folder, "package.json");
   if (!existsSync(path)) return undefined;
@@ -38,7 +40,7 @@ export function readProject(folder: string): Project | undefined {
   }
 }
 
-/** Keeps the indentation of an existing file. */
+/** Writes package.json, preserving the existing file's indentation. */
 export function writeProject(folder: string, project: Project): void {
   const path = join(folder, "package.json");
   const before = existsSync(path) ? readFileSync(path, "utf8") : "";

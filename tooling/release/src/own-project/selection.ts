@@ -1,27 +1,35 @@
-// Decides which of our packages a project needs, and where its package.json lists them.
+// Works out which Quorate packages a project needs, and which package.json field each one belongs
+// in.
 import { type Manifest, publishedPackages } from "@quorate/repo/workspace";
 import { reject } from "create-quorate/workspace";
 import { isAdapter, type Project } from "./project.ts";
 
-/** Our published packages, by name. */
+/** The manifests of all published Quorate packages, keyed by name. */
 export const ours: ReadonlyMap<string, Manifest> = new Map(
   publishedPackages().map(({ manifest }) => [manifest.name, manifest]),
 );
 
-/** A package that several fields need goes into the first, so that production has it too. */
+/**
+ * In priority order. A package needed by several fields goes in the first of them, so that
+ * production installs still include it.
+ */
 const fields = ["dependencies", "optionalDependencies", "devDependencies"] as const;
 
-/** The field of package.json for each package. */
+/** Maps each package name to the package.json field that it belongs in. */
 export type Selection = ReadonlyMap<string, (typeof fields)[number]>;
 
-/** Selects the `added` packages, those that the project lists, and all that these depend on. */
+/**
+ * Selects the `added` packages, the Quorate packages that the project already uses, and their
+ * transitive dependencies.
+ */
 export function select(
   project: Project,
   added: readonly string[],
   { isDev = false } = {},
 ): Selection {
   if (isAdapter(project)) {
-    // A path in another field would break the installation of the published adapter.
+    // Adapters can only list vendored files in `devDependencies`. A local path anywhere else would
+    // make the published adapter impossible to install.
     const listed = [...fields, "peerDependencies" as const].map((field) => project[field]);
     const names = withDependencies([...added, ...listed.flatMap(ourNamesIn)]);
     return new Map([...names].map((name) => [name, "devDependencies"]));
@@ -38,7 +46,10 @@ export function select(
   return selection;
 }
 
-/** Adds peer ranges to an adapter, for the `added` packages and for its `dependencies` on ours. */
+/**
+ * Adds peer dependencies to an adapter for the `added` packages and any Quorate packages it already
+ * depends on.
+ */
 export function withPeers(adapter: Project, added: readonly string[]): Project {
   const listed = ourNamesIn({ ...adapter.dependencies, ...adapter.optionalDependencies });
   const peerDependencies = { ...adapter.peerDependencies };
@@ -48,7 +59,7 @@ export function withPeers(adapter: Project, added: readonly string[]): Project {
   return { ...adapter, peerDependencies };
 }
 
-/** Returns the project with each selected package in its field, as a dependency on its file. */
+/** Returns a copy of the project with a `file:` dependency for each selected package. */
 export function withFiles(
   project: Project,
   selection: Selection,
@@ -68,7 +79,8 @@ export function withFiles(
 
 function withDependencies(names: readonly string[]): ReadonlySet<string> {
   const needed = new Set(names);
-  // The loop also visits the names that it adds.
+  // Iterating over a Set also visits items added along the way, so this finds transitive
+  // dependencies too.
   for (const name of needed) {
     const manifest = ours.get(name);
     if (manifest === undefined) {

@@ -1,4 +1,5 @@
-// Builds and packs our packages into a project, which then installs them without the clone.
+// Builds Quorate packages and copies their tarballs into a project, so that it can be installed
+// without access to this clone.
 import { execFileSync } from "node:child_process";
 import { hash } from "node:crypto";
 import { cpSync, globSync, mkdirSync, readFileSync, rmSync } from "node:fs";
@@ -9,12 +10,15 @@ import { temporaryFolder } from "@quorate/testkit/clean-up";
 import { type Project, writeProject } from "./project.ts";
 import { type Selection, withFiles } from "./selection.ts";
 
-/** The place of the files in a project. */
+/** Where the tarballs are stored, relative to the project directory. */
 export const VENDOR = "vendor/quorate";
 
 type Packed = { readonly name: string; readonly filename: string };
 
-/** Replaces the files in the project, and writes its package.json. Exits if the build fails. */
+/**
+ * Replaces the project's vendored tarballs and updates its package.json. Exits the process if the
+ * build fails.
+ */
 export async function vendor(
   folder: string,
   project: Project,
@@ -30,7 +34,8 @@ export async function vendor(
   const outdated = new Set(globSync(`${VENDOR}/*quorate-*.tgz`, { cwd: folder }));
   const files = new Map<string, string>();
   for (const { name, filename } of pack(filters)) {
-    // Commits share a version. Under the old file name, npm would keep the old content.
+    // Put a content hash in the file name. Different commits can have the same version number, and
+    // npm would keep using the old contents if the name didn't change.
     const digest = hash("sha256", readFileSync(filename)).slice(0, 8);
     const file = `${VENDOR}/${basename(filename, ".tgz")}-${digest}.tgz`;
     cpSync(filename, join(folder, file));
@@ -41,12 +46,12 @@ export async function vendor(
   for (const file of outdated) rmSync(join(folder, file));
 }
 
-/** The files exist until this process ends. */
+/** Packs into a temporary directory that's deleted when the process exits. */
 function pack(filters: readonly string[]): readonly Packed[] {
   const hook = `--config.pnpmfile=${join(import.meta.dirname, "pnpmfile.mjs")}`;
   const destination = `--pack-destination=${temporaryFolder("pack").path}`;
   const args = [hook, ...filters, "pack", "--json", destination];
   const output = execFileSync("pnpm", args, { cwd: root, encoding: "utf8", maxBuffer: Infinity });
-  // For a single package, pnpm prints no array.
+  // pnpm prints an object instead of an array when there's only one package.
   return [JSON.parse(output)].flat();
 }

@@ -1,9 +1,10 @@
-// Runs checks, prints the result of each, and counts them. A check fails by throwing.
+// A minimal test runner that prints and counts the result of each check. A check fails if it
+// throws.
 import { availableParallelism } from "node:os";
 
 export const counts = { passed: 0, failed: 0 };
 
-/** Resolves with whether the check passed. */
+/** Runs a check and resolves to true if it passed. */
 export async function check(title: string, body: () => unknown): Promise<boolean> {
   const startMs = performance.now();
   try {
@@ -20,8 +21,9 @@ export async function check(title: string, body: () => unknown): Promise<boolean
 }
 
 /**
- * Works on up to four items at a time. Rejects after the last item, with the errors of all items.
- * An empty list is an error too, because it would check nothing.
+ * Processes up to four items concurrently, and rejects with all of their errors once every item has
+ * finished. An empty list is also an error, because the check would otherwise pass without testing
+ * anything.
  */
 export async function forAll<T>(
   items: readonly T[],

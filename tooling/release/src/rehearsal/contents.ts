@@ -1,4 +1,4 @@
-// The stage `contents`: downloads each package from the local registry, and checks its files,
+// The `contents` stage downloads each package from the local registry and checks its files,
 // manifest, links, imports and types.
 import assert from "node:assert/strict";
 import { mkdtempSync, writeFileSync } from "node:fs";
@@ -18,14 +18,16 @@ import { assertNone, check, forAll } from "./checks.ts";
 import { brokenLinks, type Host } from "./links.ts";
 import { lookUp, readText, type Rehearsal, testRepository } from "./rehearsal.ts";
 
-/** A downloaded package. The paths in `files` are relative to the folder `unpacked`. */
+/** A downloaded package. The paths in `files` are relative to the `unpacked` directory. */
 type Packed = {
   readonly tarball: string;
   readonly unpacked: string;
   readonly files: readonly string[];
 };
 
-/** A package may contain code, and documents whose names are in capitals. */
+/**
+ * Packages may only contain code and top-level documents with upper-case names, such as README.md.
+ */
 const allowed = /^((dist|src|templates)\/.+|[A-Z]+\.md|LICENSE|package\.json)$/;
 const unwanted = /\.tsbuildinfo$|\.test\.[cm]?[jt]s$|(^|\/)\.[^/]+$/;
 const required = ["README.md", "CHANGELOG.md", "LICENSE", "package.json"];
@@ -103,7 +105,7 @@ export async function download(rehearsal: Rehearsal, { name, version }: Manifest
   };
 }
 
-/** Suggestions and warnings of publint count as errors. */
+/** Runs publint, treating its suggestions and warnings as errors. */
 export async function assertPublint({ unpacked }: Pick<Packed, "unpacked">): Promise<void> {
   const { messages, pkg } = await publint({ pkgDir: unpacked, strict: true, pack: false });
   assertNone(
@@ -112,8 +114,8 @@ export async function assertPublint({ unpacked }: Pick<Packed, "unpacked">): Pro
 }
 
 /**
- * Describes each import of a package that is not among the `declared` ones. Such an import can work
- * inside the workspace and still fail for users.
+ * Returns a message for each imported package that isn't in `declared`. Undeclared imports can
+ * happen to work inside the workspace, but will fail for users.
  */
 export function undeclaredImports(
   file: string,
@@ -148,7 +150,8 @@ export function manifestProblems(manifest: Manifest): readonly string[] {
       problems.push(`the script "${name}" would run at install`);
     }
   }
-  // The other scripts concern only contributors, so they may refer to the workspace.
+  // The remaining scripts are only run by contributors, so they're allowed to refer to the
+  // workspace.
   const text = JSON.stringify({ ...manifest, scripts: {} });
   for (const part of ["workspace:", "catalog:", "quorate-source"]) {
     if (text.includes(part)) problems.push(`"${part}" means nothing outside of this workspace`);

@@ -1,5 +1,5 @@
-// The stage `hosts`: runs the package `quorate` inside the programs that bundle, serve and test
-// applications.
+// The `hosts` stage checks that the `quorate` package works under popular bundlers, web frameworks
+// and test runners.
 import assert from "node:assert/strict";
 import { cpSync } from "node:fs";
 import { join } from "node:path";
@@ -20,11 +20,11 @@ const hosts = [
   "webpack-cli@7.3.3",
 ];
 
-/** The result of `hosts/trial.mjs`. */
+/** The expected output of `hosts/trial.mjs`. */
 const success = /^tea 97 200 200 200$/m;
 
 const esbuild = "esbuild main.mjs --bundle --minify --platform=node";
-/** The command of each bundler, and the file that it writes. */
+/** The command line and output file for each bundler. */
 const bundlers = {
   "esbuild, as CommonJS": [`${esbuild} --format=cjs --outfile=out/es.cjs`, "out/es.cjs"],
   "esbuild, as an ES module": [`${esbuild} --format=esm --outfile=out/es.mjs`, "out/es.mjs"],

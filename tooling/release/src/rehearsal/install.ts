@@ -1,5 +1,5 @@
-// The stage `install`: each package manager installs all packages from the local registry into a
-// new project. That project runs the first example of every README, and every command.
+// The `install` stage uses each package manager to install all the packages from the local registry
+// into a new project. It then runs every CLI, and the first example from every README.
 import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { cpSync, mkdtempSync, readdirSync } from "node:fs";
@@ -15,11 +15,14 @@ import { runRestores } from "./restores.ts";
 export interface Manager {
   readonly name: string;
   readonly add: Command;
-  /** Updates one package within its range, also for the packages that depend on it. */
+  /**
+   * Updates a package to the latest version in its range, including where it's a transitive
+   * dependency.
+   */
   readonly update: Command;
-  /** Runs a command of an installed package. */
+  /** Runs a binary from an installed package. */
   readonly exec: Command;
-  /** Starts Node so that it finds the installed packages. */
+  /** Starts Node.js in a way that lets it resolve the installed packages. */
   readonly node: Command;
 }
 
@@ -35,7 +38,8 @@ export const npm: Manager = {
 export const managers: readonly Manager[] = [
   npm,
   { name: "pnpm", add: ["pnpm", "add"], update: ["pnpm", "update"], exec: ["pnpm", "exec"], node },
-  // Yarn uses its default, Plug'n'Play. There is no node_modules, and an undeclared import fails.
+  // Yarn runs in its default Plug'n'Play mode, so there's no node_modules directory and undeclared
+  // imports fail.
   {
     name: "yarn",
     add: [...yarn, "add"],
@@ -51,7 +55,10 @@ export const managers: readonly Manager[] = [
     node,
   },
 ];
-/** Whole clusters take a minute or two for each manager, and run the same files with each. */
+/**
+ * The cluster checks take a minute or two per package manager and run the same code each time, so a
+ * normal run only uses npm.
+ */
 const managersOfClusters = byDepth({ normal: [npm], deep: managers });
 
 const compilerOptions = {
@@ -127,8 +134,8 @@ async function checkClusters(rehearsal: Rehearsal, manager: Manager): Promise<vo
 }
 
 /**
- * Runs the first example in the README of the service: a configuration file and a shell script. The
- * ports are replaced. The script ends before its call of curl, which may not be installed.
+ * Runs the first example in the counter service's README (a config file and a shell script) on free
+ * ports. The script is cut off before it calls curl, which might not be installed.
  */
 async function runServiceExample({ cwd }: Place): Promise<void> {
   let readme = readText(cwd, "node_modules/@quorate/counter/README.md");
@@ -146,8 +153,8 @@ async function runServiceExample({ cwd }: Place): Promise<void> {
 }
 
 /**
- * Starts one node with `quorate-counter`, writes to it, and inspects it with `quorate`. The first
- * is a bundle, so the demo does not cover it.
+ * Starts a single node with `quorate-counter`, writes to it, and inspects it with the `quorate`
+ * CLI. `quorate-counter` ships as a bundle, so running the demo doesn't test it.
  */
 async function runService({ exec }: Manager, project: Place, storage: string): Promise<void> {
   const n1 = { peer: await freeAddress(), http: await freeAddress() };
@@ -170,8 +177,8 @@ async function runService({ exec }: Manager, project: Place, storage: string): P
 }
 
 /**
- * Returns the project of a package manager. Its folder `out` has the compiled examples and
- * programs. The first call installs the project.
+ * Returns the test project for a package manager, installing it on the first call. The compiled
+ * examples and test programs are in its `out` directory.
  */
 export function install(rehearsal: Rehearsal, manager: Manager): Promise<Place> {
   const project = projects.get(manager) ?? createProject(rehearsal, manager);
@@ -179,7 +186,7 @@ export function install(rehearsal: Rehearsal, manager: Manager): Promise<Place> 
   return project;
 }
 
-/** Runs the compiled examples, without the files in `except`. */
+/** Runs all the compiled examples other than those listed in `except`. */
 export function runExamples(
   runtime: Command,
   project: Place,
@@ -190,17 +197,17 @@ export function runExamples(
   return forAll(wanted, (file) => runExample(runtime, project, file));
 }
 
-/** Runs one example in a new folder, and resolves with its output. */
+/** Runs one example in a fresh directory and resolves to its output. */
 export function runExample(runtime: Command, project: Place, file: string): Promise<string> {
   const place = { ...project, cwd: mkdtempSync(join(project.cwd, "run-")), deadlineMs: 120_000 };
-  // The example of @quorate/cli is a command line, which fails without arguments.
+  // The @quorate/cli example is a command-line tool, so it would fail if run without arguments.
   const args = file === "cli.js" ? ["--help"] : [];
   return run([...runtime, join(project.cwd, "out/examples", file), ...args], place);
 }
 
 /**
- * Runs the first example in the README of the locks in three processes, until one of them is
- * elected. Only the ports are replaced.
+ * Runs the first example from the @quorate/locks README in three processes, and waits for one of
+ * them to be elected. The example is unmodified apart from its ports.
  */
 async function runLocksExample(rehearsal: Rehearsal, manager: Manager): Promise<void> {
   const project = await install(rehearsal, manager);
@@ -218,8 +225,8 @@ async function runLocksExample(rehearsal: Rehearsal, manager: Manager): Promise<
 }
 
 /**
- * Runs the first program in the README of `quorate` as one cluster, with an instance in each
- * runtime. The program does not end by itself.
+ * Runs the first example from the `quorate` README as a cluster with one node per runtime. The
+ * example never exits, so the processes are stopped once one of them has run the job.
  */
 export async function runTenLines(
   rehearsal: Pick<Rehearsal, "checkout">,
@@ -249,8 +256,8 @@ export async function runTenLines(
 }
 
 /**
- * Installs only `quorate`, and starts a node with it. It uses pnpm, which does not let a project
- * import the dependencies of its dependencies.
+ * Checks that installing `quorate` alone is enough to start a node. This uses pnpm because it
+ * doesn't let a project import its transitive dependencies.
  */
 async function runWithQuorateAlone(rehearsal: Rehearsal): Promise<void> {
   const cwd = join(rehearsal.projects, "quorate-alone");
@@ -264,14 +271,15 @@ async function runWithQuorateAlone(rehearsal: Rehearsal): Promise<void> {
       await node.close();`,
   });
   await run(["pnpm", "add", specifierOf(rehearsal, "quorate")], { cwd });
-  // Only the users of @quorate/archive-s3 may get the SDK, which is larger than all of Quorate.
+  // The AWS SDK is larger than all of Quorate, so only users of @quorate/archive-s3 should have to
+  // install it.
   assert.doesNotMatch(readText(cwd, "pnpm-lock.yaml"), /@aws-sdk/);
   assert.match(await run([...node, "app.mjs"], { cwd, deadlineMs: 120_000 }), /^import$/m);
 }
 
 /**
- * Returns the argument that installs a package from the local registry. Only a scope can have a
- * registry of its own, so a package without a scope is installed by the URL of its tarball.
+ * Returns the specifier that installs a package from the local registry. Registries can only be
+ * overridden per scope, so unscoped packages are installed from their tarball URL.
  */
 export function specifierOf({ checkout, registry }: Rehearsal, name: string): string {
   if (name.startsWith("@")) return name;
@@ -279,7 +287,7 @@ export function specifierOf({ checkout, registry }: Rehearsal, name: string): st
   return `${name}@${registry}${name}/-/${name}-${found?.manifest.version}.tgz`;
 }
 
-/** Rejects unless the project loads exactly one copy of each package, in the latest version. */
+/** Rejects unless the project loads exactly one copy of each package, at its latest version. */
 export async function assertVersions(rehearsal: Rehearsal, manager: Manager): Promise<void> {
   const project = await install(rehearsal, manager);
   const output = await run([...manager.node, "--no-warnings", "out/installed.js"], project);
@@ -290,8 +298,8 @@ export async function assertVersions(rehearsal: Rehearsal, manager: Manager): Pr
 }
 
 /**
- * Returns an `.npmrc` that takes Quorate from the local registry, and everything else from the
- * user's registry.
+ * Returns an `.npmrc` that installs Quorate from the local registry and everything else from the
+ * user's usual registry.
  */
 export function npmSettings({ registry, upstream, projects: folder }: Rehearsal): string {
   const lines = [
@@ -300,7 +308,8 @@ export function npmSettings({ registry, upstream, projects: folder }: Rehearsal)
     `cache=${folder}/npm-cache`,
     "audit=false",
     "fund=false",
-    // By default, npm waits five minutes for a stalled request, and two of them fail a stage.
+    // By default npm waits five minutes for a stalled request, so two stalls would be enough to
+    // time out the stage.
     "fetch-timeout=60000",
     "fetch-retries=5",
     "fetch-retry-mintimeout=1000",
@@ -312,8 +321,8 @@ export function npmSettings({ registry, upstream, projects: folder }: Rehearsal)
 async function createProject(rehearsal: Rehearsal, manager: Manager): Promise<Place> {
   const { registry, upstream, checkout } = rehearsal;
   const cwd = join(rehearsal.projects, manager.name);
-  // Each rehearsal publishes different files under the same versions, so a cache must not outlive
-  // its rehearsal.
+  // Every rehearsal publishes different contents under the same version numbers, so it needs a
+  // fresh cache.
   const cache = join(rehearsal.projects, `${manager.name}-cache`);
   const project = {
     cwd,
@@ -324,8 +333,9 @@ async function createProject(rehearsal: Rehearsal, manager: Manager): Promise<Pl
       DO_NOT_TRACK: "1",
     },
   };
-  // Other packages depend on `quorate`, which has no scope. npm shares the project's copy with
-  // them, but the other managers would look for it in the user's registry.
+  // Some of our packages depend on the unscoped `quorate` package. npm reuses the project's copy
+  // for them, but without an override the other package managers would look for it in the user's
+  // registry.
   const overrides = { quorate: specifierOf(rehearsal, "quorate").replace("quorate@", "") };
   writeFiles(cwd, {
     "package.json": { name: "consumer", private: true, type: "module", resolutions: overrides },
@@ -345,12 +355,12 @@ async function createProject(rehearsal: Rehearsal, manager: Manager): Promise<Pl
       enableTelemetry: false,
     },
   });
-  // Without its own lockfile, Yarn would search the parent folders for a project.
+  // Without a lockfile here, Yarn would search the parent directories for the project root.
   if (manager.name === "yarn") writeFiles(cwd, { "yarn.lock": "" });
   const wanted = publishedPackages(checkout).map(({ manifest }) =>
     specifierOf(rehearsal, manifest.name),
   );
-  // The example in the README of @quorate/server imports Hono.
+  // Hono is needed by the example in the @quorate/server README.
   await run([...manager.add, ...wanted, "hono@4"], project);
   if (manager === npm) {
     await compile(checkout, cwd);
@@ -362,8 +372,8 @@ async function createProject(rehearsal: Rehearsal, manager: Manager): Promise<Pl
 }
 
 /**
- * Compiles the examples of the installed READMEs and of the repository's own README against the
- * installed types.
+ * Compiles the examples from the package READMEs and the top-level README against the installed
+ * type declarations.
  */
 async function compile(checkout: string, cwd: string): Promise<void> {
   const names = publishedPackages(checkout).map(({ manifest }) => manifest.name);
@@ -373,8 +383,8 @@ async function compile(checkout: string, cwd: string): Promise<void> {
   }));
   const introduction = { name: "README.md", path: join(checkout, "README.md") };
   for (const { name, path } of [...readmes, introduction]) {
-    // A package that has nothing to import may lack an example. `tooling/repo` requires one of all
-    // other packages.
+    // Packages that don't export anything may not have an example. `tooling/repo` checks that all
+    // the others do.
     const example = firstExample(readText(path));
     if (example !== undefined) {
       writeFiles(cwd, { [`src/examples/${basename(name, ".md")}.ts`]: example });
@@ -396,8 +406,8 @@ async function compile(checkout: string, cwd: string): Promise<void> {
 }
 
 /**
- * Returns the errors in the compiler's output. Ignores errors in the declarations of other
- * libraries, which are not written for these strict options.
+ * Extracts the errors from the compiler's output. Errors in third-party type declarations are
+ * ignored, because they weren't written for such strict compiler options.
  */
 export function compileProblems({ exitCode, output }: Ended): readonly string[] {
   const errors = output.split(/\n(?! )/).filter((text) => text.includes("error TS"));

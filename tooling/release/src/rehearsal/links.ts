@@ -1,17 +1,17 @@
-// Follows the links of a published document as the host of the repository would: to a file in a
-// commit, and to a heading in that file.
+// Checks the links in a published document by resolving them the way the Git host would, down to
+// the commit, file and heading.
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { linkTargets } from "@quorate/repo/markdown-links";
 import { isPicture } from "../repository.ts";
 import { readText, testRepository } from "./rehearsal.ts";
 
-/** The folder of the repository, and the hashes of its commits. */
+/** The repository's directory and its commit hashes. */
 export type Host = { readonly checkout: string; readonly commits: readonly string[] };
 
 /**
- * Returns the targets of the links that do not resolve. A link to another site must use HTTPS. It
- * is not fetched, so that the check does not depend on that site.
+ * Returns the targets of any broken links. External links must use HTTPS, but they aren't fetched,
+ * so that an outage elsewhere can't fail the check.
  */
 export function brokenLinks(markdown: string, host: Host): readonly string[] {
   return linkTargets(markdown).filter((target) => !resolves(target, markdown, host));

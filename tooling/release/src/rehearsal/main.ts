@@ -1,6 +1,6 @@
-// The program behind `pnpm release-check`. It releases a copy of the working tree to a local
-// registry, and uses the packages as users would. It prints one line for each check, and then the
-// counts.
+// Implements `pnpm release-check`, which publishes a copy of the working tree to a local registry
+// and then tries out the packages the way a user would. It prints one line per check, followed by
+// the totals.
 import { mkdirSync, realpathSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { describeCounts, nothing } from "@quorate/repo/report";
@@ -16,7 +16,7 @@ import { type Rehearsal, startRehearsal } from "./rehearsal.ts";
 import { checkClient, checkRuntimes } from "./runtimes.ts";
 import { checkTemplates } from "./templates.ts";
 
-/** The stages after `publish`, which always runs. */
+/** The optional stages. The `publish` stage always runs before them. */
 const stages: Readonly<Record<string, (rehearsal: Rehearsal) => Promise<void>>> = {
   contents: checkContents,
   install: checkInstalls,

@@ -1,5 +1,5 @@
-// The stage `mix`: `pnpm mix` installs the published node from the local registry, and simulates
-// clusters of that node and the working tree.
+// The `mix` stage runs `pnpm mix` to simulate mixed-version clusters, in which some nodes run the
+// release from the local registry and others run the working tree.
 import { join } from "node:path";
 import { root } from "@quorate/repo/workspace";
 import { run } from "@quorate/testkit/processes";

@@ -1,5 +1,5 @@
-// The stage `clone`: `create-quorate` and `pack-all` give projects that need neither the clone nor
-// the local registry. The stage `templates` covers the code of the other templates.
+// The `clone` stage checks that projects set up by `create-quorate` and `pack-all` work without the
+// clone or the local registry. The remaining templates are tested by the `templates` stage.
 import assert from "node:assert/strict";
 import { cpSync, renameSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
@@ -27,19 +27,19 @@ export async function checkOwnProjects(rehearsal: Rehearsal): Promise<void> {
 async function tryApplication(rehearsal: Rehearsal): Promise<void> {
   const created = join(rehearsal.projects, "own-app");
   await inClone(rehearsal, ["create-quorate", created]);
-  // No path may lead out of the project.
+  // Move the project to check that it doesn't depend on its original location.
   const project = `${created}-moved`;
   renameSync(created, project);
   await installAndTest(project);
 
-  // The build of the image installs with only the files that it has copied so far.
+  // Mimic the Docker build, where `npm ci` only sees the files that have been copied so far.
   const cwd = `${created}-image`;
   const [beforeInstall = ""] = readText(project, "Dockerfile").split("RUN npm ci");
   const copies = beforeInstall.match(/(?<=^COPY ).+(?= )/gm) ?? [];
   for (const path of copies.flatMap((line) => line.split(" "))) {
     cpSync(join(project, path), join(cwd, path), { recursive: true });
   }
-  // A filled cache would hide a missing file.
+  // Use an empty cache, since a cached tarball would hide a missing file.
   const flags = ["--omit=dev", "--omit=optional", "--no-audit", `--cache=${cwd}/cache`];
   await run(["npm", "ci", "--ignore-scripts", ...flags], { cwd });
   assert.match(await run([join(cwd, "node_modules/.bin/quorate"), "--help"]), /usage/i);
@@ -62,7 +62,7 @@ async function tryPackages(rehearsal: Rehearsal): Promise<void> {
   }
   await add("@quorate/raft");
 
-  // As after `git pull`, a package has new content under the same version.
+  // Simulate a `git pull` that changes a package's contents without changing its version.
   const readme = join(rehearsal.checkout, "packages/core/README.md");
   const original = readText(readme);
   writeFileSync(readme, "changed");
@@ -79,7 +79,10 @@ function inClone({ checkout }: Rehearsal, args: readonly string[]): Promise<stri
   return run(["pnpm", ...args], { cwd: checkout, env });
 }
 
-/** Runs without the Node and the compiler of the workspace. */
+/**
+ * Removes the workspace's Node.js and compiler from the PATH, so that the project can't rely on
+ * them.
+ */
 async function installAndTest(cwd: string): Promise<void> {
   const folders = (process.env["PATH"] ?? "").split(delimiter);
   const env = { PATH: folders.filter((folder) => !folder.startsWith(root)).join(delimiter) };

@@ -1,6 +1,6 @@
-// The two releases of a rehearsal. The stage `publish` releases all packages, and the stage `patch`
-// releases one adapter and the service that bundles it. Both run `pnpm release` in a copy of the
-// repository.
+// A rehearsal makes two releases. The `publish` stage releases every package, and the `patch` stage
+// releases one adapter along with the counter service that bundles it. Both run `pnpm release` in a
+// copy of the repository.
 import assert from "node:assert/strict";
 import { appendFileSync, cpSync, existsSync } from "node:fs";
 import { join } from "node:path";
@@ -12,7 +12,10 @@ import { download } from "./contents.ts";
 import { assertVersions, install, managers } from "./install.ts";
 import { lookUp, readText, type Rehearsal, testRepository, writeFiles } from "./rehearsal.ts";
 
-/** Releases all packages. Rejects if the release fails, because every other stage needs it. */
+/**
+ * Releases every package. Rejects if the release fails, because none of the other stages can run
+ * without it.
+ */
 export async function publish(rehearsal: Rehearsal): Promise<void> {
   const { checkout } = rehearsal;
   if (existsSync(checkout)) {
@@ -55,7 +58,7 @@ export async function publish(rehearsal: Rehearsal): Promise<void> {
   );
 }
 
-/** Releases a patch of one adapter, and updates the project of each package manager to it. */
+/** Releases a patch version of one adapter, and upgrades each package manager's project to it. */
 export async function checkPatch(rehearsal: Rehearsal): Promise<void> {
   const { checkout } = rehearsal;
   const name = "@quorate/storage-file";
@@ -138,8 +141,8 @@ async function copyRepository(checkout: string): Promise<void> {
 }
 
 /**
- * Turns the waiting changesets into versions and commits them, as the pull request of a release
- * does.
+ * Applies any pending changesets and commits the new versions, just as a release pull request
+ * would.
  */
 async function commitVersions(checkout: string): Promise<void> {
   if (waitingChangesets(checkout).length > 0) {
@@ -148,13 +151,13 @@ async function commitVersions(checkout: string): Promise<void> {
   await commit(checkout);
 }
 
-/** Resolves with `name@version` of each package that npm published. */
+/** Runs `pnpm release` and resolves to the `name@version` of each package that was published. */
 async function release(
   { checkout, publisher }: Rehearsal,
   more: NodeJS.ProcessEnv = {},
 ): Promise<readonly string[]> {
-  // Reuses the builds of the workspace. Installs nothing, because the local registry has no
-  // third-party libraries.
+  // Reuse the workspace's build cache, and stop pnpm from reinstalling dependencies, since the
+  // local registry doesn't have any third-party packages.
   const reuse = {
     TURBO_CACHE_DIR: join(root, ".turbo/cache"),
     pnpm_config_verify_deps_before_run: "false",
@@ -175,7 +178,8 @@ async function commit(checkout: string): Promise<void> {
 }
 
 function git(cwd: string, ...args: readonly string[]): Promise<string> {
-  // Inside a git hook, these variables would direct every command to the real repository.
+  // Git sets these variables when it runs a hook, and they would redirect our commands to the real
+  // repository.
   return run(["git", ...args], {
     cwd,
     env: { GIT_DIR: undefined, GIT_WORK_TREE: undefined, GIT_INDEX_FILE: undefined },

@@ -1,5 +1,5 @@
-// Sets up a rehearsal of a release: its tools, its folders, and a registry on loopback that
-// forwards nothing to other registries.
+// Sets up the tools and directories for a release rehearsal, and starts a local registry that never
+// forwards requests to other registries.
 import { randomInt } from "node:crypto";
 import { once } from "node:events";
 import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from "node:fs";
@@ -9,22 +9,22 @@ import { type Manifest, root } from "@quorate/repo/workspace";
 import { type Command, run, start } from "@quorate/testkit/processes";
 
 export interface Rehearsal extends AsyncDisposable {
-  /** The copy of the repository that is released. */
+  /** The copy of the repository to release from. */
   readonly checkout: string;
-  /** An empty folder for the projects of this run. */
+  /** An initially empty directory for this run's test projects. */
   readonly projects: string;
-  /** The URL of the local registry, with a final slash. */
+  /** The local registry's URL, including a trailing slash. */
   readonly registry: string;
-  /** The registry in the user's npm configuration. It provides the third-party libraries. */
+  /** The registry from the user's npm configuration, which is used for third-party packages. */
   readonly upstream: string;
   /**
-   * The environment of every command that publishes. It names the local registry, and removes the
-   * user's npm settings and tokens.
+   * The environment for any command that publishes. It points npm at the local registry and clears
+   * the user's npm settings and tokens.
    */
   readonly publisher: NodeJS.ProcessEnv;
 }
 
-/** The value of `"repository"` in the root's package.json during a rehearsal. */
+/** The `repository` URL that's written to the root package.json during a rehearsal. */
 export const testRepository = "https://git.example/owner/quorate";
 
 const toolsFolder = join(import.meta.dirname, "../../tools");
@@ -43,14 +43,14 @@ export async function startRehearsal(folder: string): Promise<Rehearsal> {
   await run(["pnpm", "install", "--frozen-lockfile"], { cwd: toolsFolder });
   const getRegistry: Command = ["npm", "config", "get", "registry", "--loglevel=error"];
   const upstream = (await run(getRegistry, { cwd: root })).trim();
-  // npx and pnpm put their own state into the environment, such as the folder of the workspace. It
-  // must not reach other projects.
+  // npx and pnpm store internal state, such as the workspace directory, in environment variables.
+  // Clear these so that they don't leak into the test projects.
   for (const name of Object.keys(process.env)) {
     if (/^npm_(?!config_)|^npm_config_(local_prefix|package|call|user_agent)$/.test(name)) {
       delete process.env[name];
     }
   }
-  // npm and Yarn start about a hundred times, so a cache of their compiled code saves time.
+  // npm and Yarn are launched about a hundred times, so it's worth caching their compiled code.
   process.env["NODE_COMPILE_CACHE"] = join(folder, "compiled");
   process.env["npm_config_update_notifier"] = "false";
 
@@ -90,28 +90,29 @@ export async function startRehearsal(folder: string): Promise<Rehearsal> {
   };
 }
 
-/** The registry's record of a package. */
+/** The registry's metadata for a package. */
 export interface Published {
   readonly versions: Readonly<
     Record<string, Manifest & { readonly dist: { readonly tarball: string } }>
   >;
-  /** The time of each version, in ISO format. */
+  /** When each version was published, as an ISO 8601 timestamp. */
   readonly time: Readonly<Record<string, string>>;
 }
 
 export async function lookUp({ registry }: Rehearsal, name: string): Promise<Published> {
-  // An idle connection could time out while this process computes.
+  // Don't use keep-alive, because an idle connection could time out while this process is busy.
   const response = await fetch(registry + name, { headers: { connection: "close" } });
   if (!response.ok) throw new Error(`${name} is not in the registry: status ${response.status}`);
   return JSON.parse(await response.text());
 }
 
 /**
- * Each port is used once. All are below the range that the system uses for outgoing connections.
+ * Ports are never reused, and are taken from below the ephemeral range so that they can't collide
+ * with outgoing connections.
  */
 let nextPort = randomInt(10_000, 30_000);
 
-/** Returns `host:port` of a loopback port that nothing listens on. */
+/** Returns an unused loopback address as `host:port`. */
 export async function freeAddress(): Promise<string> {
   const port = nextPort++;
   const server = createServer().listen(port, "127.0.0.1");
@@ -124,7 +125,10 @@ export async function freeAddress(): Promise<string> {
   return `127.0.0.1:${port}`;
 }
 
-/** Writes strings as they are, and objects as JSON, which is also valid YAML. */
+/**
+ * Writes strings verbatim and objects as JSON. That works for YAML files too, since JSON is valid
+ * YAML.
+ */
 export function writeFiles(folder: string, files: Readonly<Record<string, string | object>>): void {
   for (const [path, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });

@@ -1,5 +1,5 @@
-// Saves and restores a database in each way. Yarn's Plug'n'Play replaces the functions of `node:fs`
-// with versions that accept fewer arguments, so the tests of the sources do not cover it.
+// Tests every way of backing up and restoring a database. Yarn Plug'n'Play patches `node:fs` with
+// functions that accept fewer arguments, and the unit tests don't run in that environment.
 import assert from "node:assert/strict";
 import { type Command, type Place, run } from "@quorate/testkit/processes";
 import { forAll } from "./checks.ts";

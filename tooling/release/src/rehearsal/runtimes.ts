@@ -1,5 +1,5 @@
-// The stages `runtimes` and `client`: run the installed packages in the oldest supported Node, Bun,
-// Deno and a browser.
+// The `runtimes` and `client` stages run the installed packages on the oldest supported version of
+// Node.js, on Bun and Deno, and in a browser.
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { type Command, type Place, run, start } from "@quorate/testkit/processes";
@@ -17,7 +17,7 @@ const runtimes = Object.entries<Command>({
 });
 
 const demo = "node_modules/@quorate/demo/dist/main.js";
-/** The packages whose examples run only in Node 24 and later. */
+/** Packages whose examples require Node.js 24 or later. */
 const withDatabase = ["sqlite", "better-sqlite3"];
 const rejection = /QUORATE_RUNTIME_UNSUPPORTED/;
 
@@ -43,12 +43,14 @@ export async function checkRuntimes(rehearsal: Rehearsal): Promise<void> {
       /demo: --app sqlite needs Node \^24/,
     ),
   );
-  // Each runtime has its own TLS, and must derive the same certificate from the secret.
+  // Each runtime has its own TLS implementation, but they must all derive the same certificate from
+  // the shared secret.
   const commands = runtimes.map(([, command]) => command);
   await check("the README's ten lines bootstrap one cluster of Node, Bun and Deno", () =>
     runTenLines(rehearsal, project, commands),
   );
-  // Node's TLS and SQLite differ between its versions.
+  // The built-in TLS and SQLite modules differ between Node.js versions, so test both on the
+  // oldest.
   for (const storage of ["file", "sqlite"]) {
     await check(
       `the demo loses nothing in the oldest supported Node, with TLS and ${storage} storage`,
@@ -103,7 +105,10 @@ async function tryClient(
   assert.match(await Promise.race([use(endpoints), crash]), /^NEGATIVE aborted 125 125 125$/m);
 }
 
-/** Bundles the client as an application would, and runs it in a page of the first member. */
+/**
+ * Bundles the client the way an application would, and runs it in a browser on the first node's
+ * origin.
+ */
 async function useInBrowser({ cwd }: Place, endpoints: readonly string[]): Promise<string> {
   const { output } = await build({
     input: join(cwd, "out/client.js"),

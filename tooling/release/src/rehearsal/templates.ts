@@ -1,5 +1,6 @@
-// The stage `templates`: every template of `npm create quorate` installs, builds, passes its suite,
-// and can be published without a change if it is an adapter, or operated if it is an application.
+// The `templates` stage checks that every `npm create quorate` template installs, builds and passes
+// its tests. Adapter templates must also be publishable as they are, and application templates must
+// start and serve requests.
 import assert from "node:assert/strict";
 import { randomBytes, randomUUID } from "node:crypto";
 import { readdirSync } from "node:fs";
@@ -10,7 +11,7 @@ import { npmSettings, specifierOf } from "./install.ts";
 import { assertPublint, download } from "./contents.ts";
 import { freeAddress, type Rehearsal, writeFiles } from "./rehearsal.ts";
 
-/** The templates that are services. They depend on `quorate`, and book seats. */
+/** The application templates. Each is a seat-booking service that depends on `quorate`. */
 const applications = ["app", "sqlite"];
 
 export async function checkTemplates(rehearsal: Rehearsal): Promise<void> {
@@ -19,7 +20,7 @@ export async function checkTemplates(rehearsal: Rehearsal): Promise<void> {
     (name) => name !== "common",
   );
   const prefix = `rehearsal-${randomUUID()}-`;
-  // The templates are created one at a time, because they share npm's copy of the command.
+  // Create the projects one at a time, because they share npm's cached copy of `create-quorate`.
   for (const template of templates) {
     const options = ["--template", template, "--name", prefix + template];
     const place = { cwd: projects, env: publisher };
@@ -38,7 +39,7 @@ export async function checkTemplates(rehearsal: Rehearsal): Promise<void> {
         assert.match(await run(["npm", "test"], { cwd }), /pass [1-9]\d*\n. fail 0/);
         return;
       }
-      // Publishing runs the build and the tests.
+      // `npm publish` also runs the build and the tests.
       const place = { cwd, env: publisher };
       const output = await run(["npm", "publish", `--registry=${registry}`], place);
       assert.match(output, /pass [1-9]\d*\n. fail 0/);

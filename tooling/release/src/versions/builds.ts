@@ -1,5 +1,5 @@
-// The two builds of a mixed cluster: another version, which is installed in a folder, and this
-// working tree.
+// Loads the two builds for a mixed-version cluster: the working tree, and another version that has
+// been installed in a directory.
 
 import { copyFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,20 +8,22 @@ import { messageOf } from "@quorate/contracts";
 import { type Build, registers, simulate } from "@quorate/simulator";
 import * as parts from "./parts.ts";
 
-/** The build of this working tree. */
 export const presentBuild: Build = { name: "present", ...parts };
 
-/** A version of the packages. Files in `folder` import them by their names. */
+/** An installed version of Quorate. Modules in `folder` can import its packages by name. */
 export type Installed = { readonly name: string; readonly folder: string };
 
 export type Mix = {
-  /** The other version, then this working tree. */
+  /** The other version first, followed by the working tree. */
   readonly builds: readonly [Build, Build];
-  /** A module that exports `builds`, for `quorate-simulate --builds`. */
+  /** The path of a module that exports `builds`, to pass to `quorate-simulate --builds`. */
   readonly file: string;
 };
 
-/** Loads another version. Rejects if a cluster of that version alone fails in the simulator. */
+/**
+ * Loads another version of Quorate. Rejects if the simulator can't run a cluster made up of that
+ * version alone.
+ */
 export async function mixWith({ name, folder }: Installed): Promise<Mix> {
   const file = join(folder, "builds.js");
   const lines = [
@@ -48,8 +50,8 @@ export async function mixWith({ name, folder }: Installed): Promise<Mix> {
 }
 
 /**
- * Simulates a cluster of one build. Without this check, a changed port would look like an
- * incompatibility between the members.
+ * Simulates a single-version cluster first. Otherwise a change to an adapter interface would be
+ * misreported as an incompatibility between nodes.
  */
 async function checkAlone(build: Build): Promise<void> {
   await simulate({ seed: 1, builds: [build], faults: "none", shrinkRuns: 0, ...registers() });

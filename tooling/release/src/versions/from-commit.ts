@@ -1,4 +1,5 @@
-// Takes the packages from a commit. They run as sources, so they need no install and no build.
+// Extracts the Quorate packages from a Git commit. They're run directly from source, so there's no
+// install or build step.
 
 import { mkdirSync, readdirSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
@@ -7,13 +8,16 @@ import { run, start } from "@quorate/testkit/processes";
 import type { Installed } from "./builds.ts";
 
 export type Commit = {
-  /** The root of a git repository. */
+  /** The root directory of a Git repository. */
   readonly repository: string;
-  /** Any name that git accepts for a commit. */
+  /** Any Git revision, such as a hash, branch or tag. */
   readonly commit: string;
 };
 
-/** Fills the empty `folder`. Rejects if the repository lacks the commit. */
+/**
+ * Extracts the commit's packages into `folder`, which must be empty. Rejects if the commit doesn't
+ * exist.
+ */
 export async function installCommit(source: Commit, folder: string): Promise<Installed> {
   const hash = await shortHashOf(source);
   const archive = join(folder, "packages.tar");
@@ -21,13 +25,13 @@ export async function installCommit(source: Commit, folder: string): Promise<Ins
   await run(["tar", "-xf", archive], { cwd: folder });
   rmSync(archive);
 
-  // The packages are linked, because Node refuses to run TypeScript files inside node_modules.
+  // Use symlinks, because Node.js refuses to run TypeScript files from inside node_modules.
   const scope = join(folder, "node_modules/@quorate");
   mkdirSync(scope, { recursive: true });
   for (const name of readdirSync(join(folder, "packages"))) {
     symlinkSync(join(folder, "packages", name), join(scope, name));
   }
-  // The sources of the codec import this library. The commit uses the version of the working tree.
+  // The codec imports msgpackr, so let it use the working tree's copy.
   const msgpackr = fileURLToPath(new URL(".", import.meta.resolve("msgpackr")));
   symlinkSync(msgpackr, join(folder, "node_modules/msgpackr"));
   return { name: hash, folder };

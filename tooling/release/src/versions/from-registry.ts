@@ -1,4 +1,4 @@
-// Takes published packages from the registry in npm's configuration.
+// Installs published Quorate packages from the configured npm registry.
 
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -7,13 +7,14 @@ import { start } from "@quorate/testkit/processes";
 import type { Installed } from "./builds.ts";
 
 /**
- * Installs `versions` into the empty `folder`. `dependenciesOf` describes their syntax. Rejects if
- * npm fails.
+ * Installs `versions` into `folder`, which must be empty. See `dependenciesOf` for the syntax.
+ * Rejects if npm fails.
  */
 export async function installPublished(versions: string, folder: string): Promise<Installed> {
   const manifest = { dependencies: dependenciesOf(versions) };
   writeFileSync(join(folder, "package.json"), JSON.stringify(manifest));
-  // Without --prefix, npm installs into the workspace if npx has started this process.
+  // If this process was started by npx, npm would install into the workspace unless we pass
+  // --prefix.
   const flags = ["--prefix", folder, "--ignore-scripts", "--no-audit", "--loglevel=error"];
   const { exitCode, output } = await start(["npm", "install", ...flags], { cwd: folder }).ended;
   if (exitCode !== 0) {
@@ -27,8 +28,8 @@ export async function installPublished(versions: string, folder: string): Promis
 }
 
 /**
- * Parses a list such as `0.2.0,core@0.2.1`. The first version is that of the node and the codec.
- * The further items set the versions of single packages.
+ * Parses a version list such as `0.2.0,core@0.2.1`. The first item is the version of both
+ * @quorate/raft and the codec, and any others pin individual packages.
  */
 export function dependenciesOf(versions: string): Readonly<Record<string, string>> {
   const [first = "", ...further] = versions.split(",");
@@ -43,7 +44,7 @@ export function dependenciesOf(versions: string): Readonly<Record<string, string
   return Object.fromEntries(entries);
 }
 
-/** Returns the packages that npm chose, each as `NAME@VERSION`. */
+/** Returns the `NAME@VERSION` of each Quorate package that npm installed. */
 export function installedVersions(folder: string): readonly string[] {
   const scope = join(folder, "node_modules/@quorate");
   return readdirSync(scope).map((name) => {

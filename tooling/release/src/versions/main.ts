@@ -1,5 +1,5 @@
-// The program behind `pnpm mix`: simulates clusters that roll from another version to this working
-// tree and back.
+// Implements `pnpm mix`, which simulates a rolling upgrade from another version to the working
+// tree, followed by a rollback.
 
 import { join } from "node:path";
 import { messageOf } from "@quorate/contracts";
@@ -18,7 +18,7 @@ The options are those of quorate-simulate, such as --seeds 200. See tooling/rele
 
 Exit code: 0 every property held, 1 a property did not hold, 2 the versions could not be mixed.`;
 
-// The default handler of a signal would leave the temporary folder behind.
+// Exit explicitly, because the default signal handlers would leave the temporary directory behind.
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit(2));
 
 process.exitCode = await main(process.argv.slice(2)).catch((error: unknown) => {

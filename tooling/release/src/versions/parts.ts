@@ -1,5 +1,5 @@
-// The parts of a build. A copy of this file in the folder of another version imports the packages
-// of that version.
+// The exports that the simulator needs from a build. This file is copied into the other version's
+// directory, where the same imports resolve to that version's packages.
 
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import type { Codec } from "@quorate/contracts";

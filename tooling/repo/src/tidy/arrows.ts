@@ -1,16 +1,13 @@
-// Which package may depend on which. These arrows are the design: a change here is a change of
-// architecture. `.oxlintrc.json` adds which packages may use Node's modules, and that contracts
-// takes only types from the core.
+// Defines which packages are allowed to depend on which. This graph is the project's architecture,
+// so treat any edit as a design change. In addition, `.oxlintrc.json` restricts which packages can
+// use Node.js built-ins, and only lets `contracts` import types from `core`.
 
 export interface Arrows {
-  /** Packages of this workspace, by folder name, that the sources may import. */
+  /** The workspace packages that this package's source can import, by directory name. */
   readonly mayImport: readonly string[];
-  /** More packages that only the tests may import. */
+  /** Additional packages that only the tests can import. */
   readonly testsMayImport?: readonly string[];
-  /**
-   * Development dependencies that the sources may import, because the build leaves no import of
-   * them.
-   */
+  /** Dev dependencies that the source can import because they're bundled at build time. */
   readonly bundles?: readonly string[];
 }
 
@@ -70,7 +67,8 @@ const table: Readonly<Record<string, Arrows>> = {
   "packages/quorate": {
     mayImport: [
       "archive-directory",
-      // An optional peer. The packages above declare it too, only to pass it on under Yarn.
+      // This is an optional peer dependency. Packages that depend on `quorate` also declare it, but
+      // only so that Yarn passes it through.
       "archive-s3",
       "client",
       "codec-msgpack",
@@ -102,8 +100,8 @@ const table: Readonly<Record<string, Arrows>> = {
   "packages/better-sqlite3": {
     mayImport: ["archive-s3", "contracts", "locks", "sqlite", "storage-file"],
   },
-  // It writes its ranges of these packages into new projects. All but `contracts` are optional
-  // peers, so that it is released when a range changes.
+  // `create-quorate` writes its version ranges for these packages into new projects. All except
+  // `contracts` are optional peers, so that it gets a new release whenever a range changes.
   "packages/create-quorate": {
     mayImport: ["cli", "conformance", "contracts", "quorate", "sqlite"],
   },
@@ -126,7 +124,7 @@ const table: Readonly<Record<string, Arrows>> = {
       "transport-nats",
     ],
   },
-  // Its libraries are bundled into the page.
+  // The dashboard bundles its libraries into the page.
   "packages/dashboard": {
     mayImport: [],
     bundles: ["preact", "rolldown"],
@@ -137,7 +135,8 @@ const table: Readonly<Record<string, Arrows>> = {
 };
 
 /**
- * The arrows of the package in a folder; `undefined` if the folder has no place in the design yet.
+ * Returns the allowed dependencies for the package in `folder`, or `undefined` if none have been
+ * defined yet.
  */
 export function arrowsOf(folder: string, packageNames: readonly string[]): Arrows | undefined {
   if (folder === "packages/transport-tcp") {

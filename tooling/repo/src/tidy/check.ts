@@ -1,12 +1,15 @@
-// Applies the house rules and their exceptions. An exception needs a reason, and is reported when
-// it no longer applies.
+// Applies the repository's lint rules and their exceptions. Every exception must give a reason, and
+// unused exceptions are reported.
 import type { Finding, Rule } from "./repository.ts";
 import * as errorCodeRules from "./rules/error-codes.ts";
 import * as evidenceRules from "./rules/evidence.ts";
 import * as packageRules from "./rules/packages.ts";
 import * as textRules from "./rules/texts.ts";
 
-/** The house rules that oxlint cannot check, by name. Every export of these files is a rule. */
+/**
+ * The rules that oxlint can't check, keyed by name. Every export from these modules is treated as a
+ * rule.
+ */
 export const allRules: Readonly<Record<string, Rule>> = {
   ...packageRules,
   ...errorCodeRules,
@@ -16,13 +19,13 @@ export const allRules: Readonly<Record<string, Rule>> = {
 
 export interface Allowance extends Pick<Finding, "path" | "subject"> {
   readonly rule: string;
-  /** Why the rule does not apply to this file. */
+  /** Why the rule doesn't apply to this file. */
   readonly reason: string;
 }
 
 /**
- * Returns the findings of a rule that no allowance covers, and its allowances that cover no
- * finding.
+ * Returns a rule's findings that aren't covered by an exception, along with any exceptions that
+ * went unused.
  */
 export function judge(
   rule: string,
@@ -40,7 +43,7 @@ export function judge(
   };
 }
 
-/** Returns the problems of the list itself: empty reasons, unknown rules. */
+/** Validates the allow list itself, reporting empty reasons and unknown rules. */
 export function checkAllowances(
   allowances: readonly Allowance[],
   ruleNames: readonly string[],
@@ -53,12 +56,12 @@ export function checkAllowances(
   ]);
 }
 
-/** Returns a line that editors and terminals link to its place. */
+/** Formats a finding with a `path:line` prefix, which editors and terminals turn into a link. */
 export function describeFinding({ path, line = 1, message }: Finding): string {
   return `${path}:${line} ${message}`;
 }
 
-/** Throws with all lines if there are any. */
+/** Throws an error listing all of the lines, unless there are none. */
 export function expectNone(lines: readonly string[]): void {
   if (lines.length > 0) throw new Error(`\n${lines.join("\n")}\n`);
 }

@@ -1,46 +1,52 @@
-// The input of the rules: the paths and contents of all files. The tests of the rules build small
-// repositories from strings.
+// An in-memory view of the repository's files for the lint rules to check. This lets the rules' own
+// tests build small repositories from strings.
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Manifest } from "../workspace.ts";
 import { isSourcePath, lineAt, parseSource, type SourceFile } from "./source.ts";
 
-/** A house rule: it checks the whole repository. */
+/** A lint rule that checks the whole repository. */
 export type Rule = (repository: Repository) => Findings;
 export type Findings = Iterable<Finding>;
 
 export interface Finding {
   readonly path: string;
-  /** Default: 1. */
+  /** Defaults to 1. */
   readonly line?: number;
-  /** The problem and its remedy. */
+  /** Describes the problem and how to fix it. */
   readonly message: string;
-  /** The function or name that breaks the rule. An exception can be limited to this subject. */
+  /**
+   * The function or name that breaks the rule, which lets an exception be narrower than a whole
+   * file.
+   */
   readonly subject?: string;
 }
 
 export interface Repository {
   /**
-   * The text of each file, sorted by path. Paths are relative to the root, with forward slashes.
+   * The contents of each file, sorted by path. Paths are relative to the root and use forward
+   * slashes.
    */
   readonly files: ReadonlyMap<string, string>;
   readonly sources: readonly SourceFile[];
   readonly packages: readonly Package[];
-  /** The packages that users install. */
+  /** The packages that are published to npm. */
   readonly published: readonly Package[];
 }
 
 export interface Package {
-  /** Relative to the root: `packages/core`. */
+  /** Relative to the repository root, for example `packages/core`. */
   readonly folder: string;
   readonly manifest: Manifest & Readonly<Record<string, unknown>>;
   readonly sources: readonly SourceFile[];
-  /** Returns a finding at the line of a dependency in the manifest. */
+  /** Creates a finding that points to the dependency's line in package.json. */
   readonly about: (dependency: string, message: string) => Finding;
 }
 
-/** Reads the working tree: every file that git tracks, and new ones that it does not ignore. */
+/**
+ * Reads every file in the working tree that's either tracked by Git, or untracked but not ignored.
+ */
 export function readRepository(root: string): Repository {
   const args = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
   const paths = execFileSync("git", args, {
@@ -51,7 +57,8 @@ export function readRepository(root: string): Repository {
   const texts = paths
     .filter((path) => path !== "" && existsSync(join(root, path)))
     .map((path) => [path, readFileSync(join(root, path), "utf8")] as const);
-  // A binary file has no text to check, but documents may link to it.
+  // Keep binary files as empty entries. They don't have any text to check, but documents can link
+  // to them.
   return repositoryOf(
     Object.fromEntries(texts.map(([path, text]) => [path, text.includes("\0") ? "" : text])),
   );

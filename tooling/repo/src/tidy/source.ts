@@ -1,12 +1,12 @@
-// A parsed source file: its syntax tree, comments and imports.
+// Parses a source file into its syntax tree, comments and imports.
 import { type Node, type ParseResult, parseSync, visitorKeys } from "oxc-parser";
 
 export interface SourceFile extends Pick<ParseResult, "program" | "module" | "comments"> {
   readonly path: string;
   readonly text: string;
-  /** All nodes of the tree, parents first. */
+  /** Every node in the syntax tree, with parents before their children. */
   readonly nodes: readonly Node[];
-  /** Imports, re-exports, dynamic imports and import types. */
+  /** Includes static imports, re-exports, dynamic imports and `import()` types. */
   readonly imports: readonly { readonly specifier: string; readonly line: number }[];
 }
 
@@ -14,7 +14,7 @@ export function isSourcePath(path: string): boolean {
   return /\.[cm]?[jt]sx?$/.test(path);
 }
 
-/** Throws if the text is not valid TypeScript, because no rule could be checked in it. */
+/** Throws if the text isn't valid TypeScript, since the rules wouldn't be able to check it. */
 export function parseSource(path: string, text: string): SourceFile {
   const { program, module, comments, errors } = parseSync(path, text);
   const [error] = errors;
@@ -33,18 +33,21 @@ export function parseSource(path: string, text: string): SourceFile {
 }
 
 function childrenOf(node: Node): readonly Node[] {
-  // The parser's list of keys names the fields that hold nodes.
+  // `visitorKeys` lists the fields of each node type that contain child nodes.
   return (visitorKeys[node.type] ?? []).flatMap((key) => Reflect.get(node, key)).filter(Boolean);
 }
 
-/** Lines are counted from 1. */
+/** Returns the 1-based line number at `offset`. */
 export function lineAt(text: string, offset: number): number {
   return text.slice(0, Math.max(0, offset)).split("\n").length;
 }
 
-/** Returns the package of a specifier: `@quorate/core` of `@quorate/core/internal`. */
+/**
+ * Returns the package name from an import specifier. For example, `@quorate/core/internal` becomes
+ * `@quorate/core`.
+ */
 export function packageName(specifier: string): string {
-  // Astro provides modules such as `astro:content`.
+  // Virtual modules such as `astro:content` come from the `astro` package.
   if (specifier.startsWith("astro:")) return "astro";
   return /^(@[^/]*\/)?[^/]*/.exec(specifier)?.[0] ?? specifier;
 }

@@ -1,5 +1,5 @@
-// The program behind `pnpm stamp-translations`: marks every translation as up to date with its
-// English source.
+// Implements `pnpm stamp-translations`, which marks every translation as up to date with its
+// English original.
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "../workspace.ts";

@@ -1,5 +1,6 @@
-// Keeps editing one document at the URL in the argument. Each connection begins with an empty copy,
-// because an old copy would send its edits again, and so hide their loss.
+// Continuously edits one document on the server whose URL is given as the argument. Each connection
+// starts from an empty document, because reusing the old copy would resend its edits and hide any
+// that the server had lost.
 import { randomUUID } from "node:crypto";
 import { setTimeout as pause } from "node:timers/promises";
 import { HocuspocusProvider } from "@hocuspocus/provider";

@@ -1,4 +1,5 @@
-// Hocuspocus with its SQLite extension. The trigger and the recorder only collect evidence.
+// Runs Hocuspocus with its SQLite extension. The trigger and the recorder are only there so that
+// the test can check which edits were stored.
 import { appendFileSync } from "node:fs";
 import { SQLite, schema } from "@hocuspocus/extension-sqlite";
 import { Server } from "@hocuspocus/server";
@@ -23,7 +24,7 @@ await new Server({
   address: "127.0.0.1",
   port: Number(process.env.PORT),
   quiet: true,
-  // Longer than the time between two edits, so that a fault finds a write pending.
+  // Longer than the interval between edits, so that a write is pending when a fault is injected.
   debounce: 200,
   maxDebounce: 200,
   extensions: [recorder, new SQLite({ database, schema: `${schema}; ${keepVersions}` })],

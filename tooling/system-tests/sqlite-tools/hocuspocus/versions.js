@@ -1,4 +1,4 @@
-// Prints the edits of each stored version of the document, in the order of the commits.
+// Prints the edits contained in each stored version of the document, in commit order.
 import Database from "@quorate/better-sqlite3";
 import { applyUpdate, Doc } from "yjs";
 

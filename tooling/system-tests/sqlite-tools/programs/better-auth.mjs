@@ -1,4 +1,4 @@
-// better-auth with its migrator, which adds columns but changes none.
+// Exercises better-auth and its migrator, which can add columns but never alters existing ones.
 import { betterAuth } from "better-auth";
 import { getMigrations } from "better-auth/db/migration";
 import Database from "better-sqlite3";

@@ -1,4 +1,4 @@
-// Drizzle on `libsql(db)`, with migrations of drizzle-kit that rebuild the table.
+// Exercises Drizzle through `libsql(db)`, using drizzle-kit migrations that rebuild a table.
 import { openDatabase } from "@quorate/sqlite";
 import { libsql } from "@quorate/sqlite/libsql";
 import { eq } from "drizzle-orm";

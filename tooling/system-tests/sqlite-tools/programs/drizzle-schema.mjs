@@ -1,4 +1,5 @@
-// The tables of both programs for Drizzle, and the migrations that drizzle-kit generates for them.
+// The schema shared by both Drizzle programs, and a helper that generates migrations for it with
+// drizzle-kit.
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { integer, sqliteTable, text } from "drizzle-orm/sqlite-core";
@@ -14,7 +15,7 @@ export const book = sqliteTable("book", {
   authorId: integer().references(() => author.id, { onDelete: "cascade" }),
 });
 
-/** Adds a migration to the folder, and returns the options of `migrate`. */
+/** Generates the next migration and returns the options to pass to `migrate`. */
 export function generate({ nameIsRequired }) {
   const kit = join(import.meta.dirname, "../node_modules/drizzle-kit/bin.cjs");
   const flags = ["--dialect=sqlite", `--schema=${import.meta.filename}`, "--out=drizzle"];

@@ -1,4 +1,5 @@
-// Drizzle on the driver, with migrations of drizzle-kit that rebuild the table.
+// Exercises Drizzle through the better-sqlite3 driver, using drizzle-kit migrations that rebuild a
+// table.
 import Database from "better-sqlite3";
 import { eq } from "drizzle-orm";
 import { drizzle } from "drizzle-orm/better-sqlite3";
@@ -11,7 +12,10 @@ export function createSchema() {
   migrate(orm, generate({ nameIsRequired: false }));
 }
 
-/** A plain file ignores the pragma in the migrator's transaction, and so loses all books. */
+/**
+ * On a plain SQLite file, this deletes all the books, because SQLite ignores the `foreign_keys`
+ * pragma inside the migrator's transaction.
+ */
 export function changeColumn() {
   migrate(orm, generate({ nameIsRequired: true }));
 }

@@ -1,4 +1,4 @@
-// Knex with its migrator. Knex rebuilds the table to change a column.
+// Exercises Knex and its migrator, which alters a column by rebuilding the table.
 import createKnex from "knex";
 
 const knex = createKnex({
@@ -38,7 +38,10 @@ export async function changeColumn() {
   await knex.migrate.latest({ migrationSource, disableTransactions: true });
 }
 
-/** Foreign keys stay on in the migrator's transaction. On a plain file, this deletes all books. */
+/**
+ * Foreign keys stay enabled inside the migrator's transaction, so on a plain SQLite file this
+ * deletes all the books.
+ */
 export async function changeColumnInTransaction() {
   await knex.migrate.latest({ migrationSource });
 }

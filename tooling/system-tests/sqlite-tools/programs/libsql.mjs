@@ -1,4 +1,4 @@
-// The package `libsql` as a client of Hrana. This process is no node.
+// Uses the `libsql` package as a Hrana client. This process isn't a cluster member.
 import Database from "libsql";
 
 export function select({ url, authToken, sql, values }) {

@@ -1,4 +1,4 @@
-// MikroORM with its schema generator, which rebuilds the table to change a column.
+// Exercises MikroORM and its schema generator, which alters a column by rebuilding the table.
 import { EntitySchema, MikroORM } from "@mikro-orm/sqlite";
 
 const id = { type: "integer", primary: true };

@@ -1,5 +1,6 @@
-// Prisma's client, on the driver or over Hrana. `prisma migrate` opens the file with a native
-// program, so it cannot reach a cluster. The client runs the statements of the migrations instead.
+// Exercises Prisma Client, either through the driver or over Hrana. `prisma migrate` opens the
+// database file from a native binary and so can't reach a cluster, which is why the migration
+// statements are run through the client instead.
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { PrismaBetterSqlite3 } from "@prisma/adapter-better-sqlite3";
@@ -8,7 +9,8 @@ import { PrismaLibSql } from "@prisma/adapter-libsql";
 const command = join(import.meta.dirname, "../node_modules/prisma/build/index.js");
 execFileSync(process.execPath, [command, "generate", "--schema=schema.prisma"], {
   cwd: import.meta.dirname,
-  // `generate` does not run the schema engine, but would download it.
+  // Use a dummy schema engine path. Otherwise `generate` downloads the engine despite never using
+  // it.
   env: { ...process.env, PRISMA_SCHEMA_ENGINE_BINARY: process.execPath, CHECKPOINT_DISABLE: "1" },
 });
 const { PrismaClient } = await import("./prisma-client/client.ts");
@@ -16,7 +18,7 @@ const { PrismaClient } = await import("./prisma-client/client.ts");
 const url = process.env.HRANA_URL;
 const prisma = new PrismaClient({
   adapter: url ? new PrismaLibSql({ url }) : new PrismaBetterSqlite3({ url: "file:app.db" }),
-  // A transaction may wait for an election.
+  // Use long timeouts, because a transaction may have to wait for an election.
   transactionOptions: { maxWait: 120_000, timeout: 120_000 },
 });
 await prisma.$connect();

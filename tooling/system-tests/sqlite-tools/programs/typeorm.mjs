@@ -1,4 +1,4 @@
-// TypeORM with `synchronize`, which rebuilds the table to change a column.
+// Exercises TypeORM and its `synchronize` method, which alters a column by rebuilding the table.
 import { DataSource, EntitySchema } from "typeorm";
 
 const id = { type: Number, primary: true, generated: true };
@@ -42,7 +42,7 @@ export async function list() {
   return books.map(({ author, title }) => ({ name: author.name, title }));
 }
 
-/** Leaves a transaction and a nested one open. */
+/** Starts a transaction and a nested transaction, and leaves both open. */
 export async function beginNested({ name }) {
   const runner = source.createQueryRunner();
   await runner.startTransaction();

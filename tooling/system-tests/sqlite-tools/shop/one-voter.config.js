@@ -1,2 +1,2 @@
-// Quorate's options for overlapping deploys.
+// Quorate options for deployments in which the old and new processes overlap.
 export default { voters: 1 };

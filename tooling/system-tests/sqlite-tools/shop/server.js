@@ -1,4 +1,4 @@
-// Stores the path of each request as an order, and responds with the id of its process.
+// A minimal shop that stores each request's path as an order and responds with its process ID.
 import { createServer } from "node:http";
 import createKnex from "knex";
 import * as settings from "./knexfile.js";

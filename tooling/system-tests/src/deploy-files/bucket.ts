@@ -1,9 +1,9 @@
-// A real S3 server on this machine, at an address that containers and pods can reach.
+// Starts a real S3 server on this host, at an address that containers and pods can reach.
 import { s3Credentials, S3Server } from "@quorate/testkit/s3-server";
 import { onTestFinished } from "vitest";
 import type { Shell } from "./shell.ts";
 
-/** `envFile` has the lines that turn on the archive. */
+/** `envFile` contains the environment variables that enable the archive, in .env format. */
 type Bucket = { readonly url: string; readonly envFile: string };
 
 export async function startBucket(shell: Shell): Promise<Bucket> {
@@ -24,6 +24,6 @@ export async function startBucket(shell: Shell): Promise<Bucket> {
 async function gatewayOfBridge(shell: Shell): Promise<string> {
   const [bridge] = JSON.parse(await shell.run("docker network inspect bridge"));
   const [{ Gateway, Subnet }] = bridge.IPAM.Config;
-  // Until its first restart, an engine may report only the subnet.
+  // Docker may not report a gateway until it's first restarted, so derive one from the subnet.
   return Gateway || Subnet.replace(/0\/\d+$/, "1");
 }

@@ -1,29 +1,33 @@
-// A project of Compose that shares neither names nor ports with others on its engine.
+// Helpers for running a Compose project without its names or ports clashing with other projects on
+// the same Docker engine.
 import { randomUUID } from "node:crypto";
 import { createInterface } from "node:readline";
 import { onTestFinished } from "vitest";
 import type { Shell } from "./shell.ts";
 
-/** Returns a shell for the project in the folder of `parent`, which ends with the test. */
+/**
+ * Returns a shell for the Compose project in `parent`'s directory. The project is torn down when
+ * the test ends.
+ */
 export function isolateCompose(parent: Shell): Shell {
   const shell = parent.in(".", { COMPOSE_PROJECT_NAME: `quorate-test-${randomUUID().slice(-8)}` });
   shell.replace("compose.yaml", /"127\.0\.0\.1:\d+:/g, '"127.0.0.1::');
   onTestFinished(async ({ task }) => {
     if (task.result?.state === "fail") console.log(await shell.run("docker compose logs -n 40"));
     await shell.run("docker compose --profile '*' down --volumes --timeout 0");
-    // `down --rmi` removes the images at the same time, which can fail if they share layers.
+    // Avoid `down --rmi`, which removes images concurrently and can fail if they share layers.
     await shell.run(`
       docker images --format '{{.Repository}}' "$COMPOSE_PROJECT_NAME-*" | xargs -r docker rmi`);
   });
   return shell;
 }
 
-/** Returns the command that runs Node in the network of the project. */
+/** Returns a command that runs Node.js in a container on the project's network. */
 export function nodeBeside(image: string): string {
   return `docker run --rm -i --network "$COMPOSE_PROJECT_NAME"_default --entrypoint node ${image}`;
 }
 
-/** Returns a list that grows by lines such as "n1 stop" and "n1 healthy". */
+/** Returns a live array of container events, such as "n1 stop" and "n1 healthy". */
 export function recordRestarts(shell: Shell): readonly string[] {
   const events = shell.start(`exec docker events --since ${Date.now() / 1000} \
     --filter label=com.docker.compose.project="$COMPOSE_PROJECT_NAME" \

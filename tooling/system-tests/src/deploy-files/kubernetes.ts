@@ -1,4 +1,4 @@
-// A namespace for one test, in the cluster that `QUORATE_TEST_KUBECONFIG` names.
+// Gives each test its own namespace in the Kubernetes cluster set by `QUORATE_TEST_KUBECONFIG`.
 import { randomUUID } from "node:crypto";
 import { join } from "node:path";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
@@ -8,7 +8,7 @@ import { required } from "./variables.ts";
 
 type Isolated = { readonly shell: Shell; readonly namespace: string };
 
-/** Resolves with a shell whose `kubectl` uses a new namespace, which ends with the test. */
+/** Returns a shell in which `kubectl` uses a new namespace, which is deleted when the test ends. */
 export async function isolateKubernetes(parent: Shell): Promise<Isolated> {
   const namespace = `quorate-test-${randomUUID().slice(-8)}`;
   const folder = temporaryDirectory();
@@ -29,17 +29,20 @@ export async function isolateKubernetes(parent: Shell): Promise<Isolated> {
   return { shell, namespace };
 }
 
-/** Stands in for `docker push`. */
+/** Loads an image directly into the cluster, in place of `docker push`. */
 export async function loadImage(shell: Shell, image: string): Promise<void> {
   await shell.run(`${required("QUORATE_TEST_LOAD_IMAGE")} ${image}`);
 }
 
-/** Lets five pods of a manifest share a small machine. Their limits stay. */
+/**
+ * Lowers a manifest's resource requests so that five pods fit on a small host. Limits are
+ * unchanged.
+ */
 export function lowerRequests(shell: Shell, manifest: string): void {
   shell.replace(manifest, /requests: \{ cpu.*/g, "requests: { cpu: 200m, memory: 64Mi }");
 }
 
-/** Starts the pod `client`, and resolves with the command that runs Node in it. */
+/** Starts a pod named `client`, and returns a command that runs Node.js inside it. */
 export async function startClientPod(shell: Shell, image: string): Promise<string> {
   const securityContext = {
     runAsNonRoot: true,
@@ -55,7 +58,7 @@ export async function startClientPod(shell: Shell, image: string): Promise<strin
   return "kubectl exec -i client -- node";
 }
 
-/** Resolves when the StatefulSet has exactly that many pods, and all are ready. */
+/** Scales a StatefulSet and waits until it has exactly `replicas` pods, all of them ready. */
 export async function scale(shell: Shell, name: string, replicas: number): Promise<void> {
   await shell.run(`
     kubectl scale statefulset/${name} --replicas ${replicas}
@@ -67,14 +70,14 @@ export function volumeOf(shell: Shell, pod: string): Promise<string> {
   return shell.run(`kubectl get pvc/data-${pod} -o jsonpath={.spec.volumeName}`);
 }
 
-/** Resolves when each of the first three pods has logged the text since its last start. */
+/** Waits until each of the first three pods has logged `text` since it last started. */
 export async function untilLogged(shell: Shell, name: string, text: string): Promise<void> {
   for (const pod of [`${name}-0`, `${name}-1`, `${name}-2`]) {
     await expect.poll(() => shell.run(`kubectl logs ${pod}`), { interval: 5000 }).toContain(text);
   }
 }
 
-/** Resolves with the number of restarts of each node's container, such as "0 1 0". */
+/** Returns the restart count of each node's container, for example "0 1 0". */
 export function countRestarts(shell: Shell): Promise<string> {
   const counts = "{.items[*].status.containerStatuses[0].restartCount}";
   return shell.run(`kubectl get pods -l app.kubernetes.io/name -o jsonpath='${counts}'`);
@@ -87,7 +90,7 @@ function describePods(shell: Shell): Promise<string> {
     kubectl logs -l app.kubernetes.io/name --prefix --tail 20 || true`);
 }
 
-/** Also deletes the volumes that the steps of a guide have retained. */
+/** Deletes the namespace, along with any volumes that a guide's steps marked as retained. */
 async function deleteNamespace({ shell, namespace }: Isolated): Promise<void> {
   const ownVolumes = `{.items[?(@.spec.claimRef.namespace=="${namespace}")].metadata.name}`;
   await shell.run(`

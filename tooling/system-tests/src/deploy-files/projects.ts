@@ -1,5 +1,6 @@
-// The folders that users deploy: a copy of `deploy`, and the generated applications. They get the
-// packages of the working tree, as docs/install.md describes.
+// Prepares the projects that users deploy: a copy of the `deploy` directory, or an application
+// generated from a template. Each one uses packages from the working tree, as described in
+// docs/install.md.
 import { cpSync, existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { root } from "@quorate/repo/workspace";
@@ -10,7 +11,7 @@ import { Shell, type Variables } from "./shell.ts";
 type Template = "app" | "sqlite";
 export type Kind = "service" | Template;
 
-/** Resolves with a shell in a new copy of the project. Each project is packed only once. */
+/** Returns a shell in a fresh copy of the project. Each project is packed once and then cached. */
 export async function copyProject(kind: Kind, variables: Variables = {}): Promise<Shell> {
   const folder = temporaryFolder(kind);
   onTestFinished(() => folder[Symbol.dispose]());
@@ -25,7 +26,7 @@ export async function copyProject(kind: Kind, variables: Variables = {}): Promis
   return shell;
 }
 
-/** Resolves with the name of the image. Later builds of the project reuse its layers. */
+/** Builds the project's image and returns its name. Later builds reuse the cached layers. */
 export async function buildImage(shell: Shell, kind: Kind): Promise<string> {
   const image = `quorate-test-${kind}:0.1.0`;
   await shell.run(`docker build --build-arg VERSION=0.1.0 --tag ${image} .`);
@@ -42,7 +43,8 @@ export function readmeOf(template: Template): string {
 
 async function packService(shell: Shell): Promise<void> {
   const clone = shell.in(root, { FOLDER: shell.folder });
-  // The ignored files are the keys and the data of a user who has followed a guide in the clone.
+  // Skip files that Git ignores, since they may be the keys and data of someone who followed a
+  // guide in this clone.
   await clone.in("deploy").run(`
     git ls-files --cached --others --exclude-standard | xargs cp --parents -t "$FOLDER"`);
   await clone.run('pnpm pack-all "$FOLDER" @quorate/counter @quorate/archive-s3');

@@ -1,5 +1,5 @@
-// A program that sends the requests of a test from a container, where the names of the nodes
-// resolve. It reads one request from each line of its input, and prints each response as a line.
+// Relays a test's HTTP requests from inside a container, where the nodes' hostnames can be
+// resolved. It reads one request per line from stdin and writes one response per line to stdout.
 import { createInterface } from "node:readline";
 import { setDefaultCACertificates } from "node:tls";
 
@@ -16,7 +16,9 @@ for await (const line of createInterface({ input: process.stdin })) {
   console.log(JSON.stringify(reply));
 }
 
-/** Follows redirects itself, because `fetch` would not send the token to the leader. */
+/**
+ * Follows redirects manually, because `fetch` would drop the token when redirected to the leader.
+ */
 async function send(url: string, request: RequestInit): Promise<object> {
   const response = await fetch(url, { ...request, redirect: "manual" });
   const text = await response.text();

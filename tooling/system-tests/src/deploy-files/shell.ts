@@ -1,4 +1,5 @@
-// The terminal in which a reader follows a guide. It reaches only the engine of the tests.
+// Simulates the terminal of someone following a guide. Commands can only reach the Docker engine
+// that was configured for the tests.
 import { type ChildProcessWithoutNullStreams, spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
@@ -10,7 +11,10 @@ import { required } from "./variables.ts";
 
 export type Variables = Readonly<Record<string, string>>;
 
-/** These variables could lead a command to the user's own cluster, bucket or engine. */
+/**
+ * Environment variables to drop, as they could point at the user's own cluster, bucket or Docker
+ * engine.
+ */
 const usersOwn = /^(QUORATE_|AWS_|DOCKER_CONTEXT$|BUILDX_BUILDER$|COMPOSE_(?!BAKE$))/;
 const cli = [
   process.execPath,
@@ -32,7 +36,10 @@ export class Shell {
     return new Shell(resolve(this.folder, subfolder), { ...this.#variables, ...variables });
   }
 
-  /** Resolves with the standard output. Rejects with all output at the first failed command. */
+  /**
+   * Runs a script and returns its stdout. If any command fails, rejects with the script's full
+   * output.
+   */
   async run(script: string): Promise<string> {
     const child = this.start(script);
     child.stdin.end();
@@ -61,7 +68,10 @@ export class Shell {
     writeFileSync(join(this.folder, file), content);
   }
 
-  /** Replaces each occurrence of a string, or the matches of a pattern. Throws without any. */
+  /**
+   * Replaces every occurrence of a string, or whatever a pattern matches. Throws if there's no
+   * match.
+   */
   replace(file: string, before: string | RegExp, after: string): void {
     const old = this.read(file);
     if (old.split(before).length === 1) throw new Error(`${file} lacks ${String(before)}`);

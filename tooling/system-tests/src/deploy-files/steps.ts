@@ -1,9 +1,9 @@
-// Takes commands from a guide, so that the tests run what a reader copies.
+// Extracts commands from a guide, so that the tests run exactly what a reader would copy.
 import { readSnippets } from "../guides/snippets.ts";
 
 /**
- * Returns the only block of code in `document` that contains `text`. `replacements` has the values
- * that a reader would fill in.
+ * Returns the code block in `document` that contains `text`, and throws unless there's exactly one.
+ * `replacements` supplies the values that a reader would fill in.
  */
 export function step(
   document: string,

@@ -1,5 +1,6 @@
-// The variables that name the engine and the cluster of `test:deploy`. They have no defaults: the
-// tests delete volumes, and the user's current context may be production.
+// The environment variables that tell `test:deploy` which Docker engine and Kubernetes cluster to
+// use. They deliberately have no defaults, because the tests delete volumes and the user's current
+// context could be production.
 
 const meanings = {
   QUORATE_TEST_DOCKER_HOST: "a Docker engine on this machine, such as unix:///var/run/docker.sock",

@@ -1,4 +1,4 @@
-// Keeps writing to a deployed cluster, and finds the acknowledged writes that it has lost.
+// Writes continuously to a deployed cluster, then checks whether any acknowledged writes were lost.
 import type { ChildProcessWithoutNullStreams } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
@@ -9,16 +9,16 @@ import type { Shell } from "./shell.ts";
 
 type Target = {
   readonly kind: Kind;
-  /** A command that runs Node in the network of the cluster, and passes its input on. */
+  /** A command that runs Node.js on the cluster's network and forwards stdin to it. */
   readonly node: string;
-  /** The requests go to these addresses in turn. */
+  /** Requests are sent to these URLs in round-robin order. */
   readonly urls: readonly string[];
   readonly token?: string;
-  /** The certificate of the authority, as PEM. */
+  /** The CA certificate, in PEM format. */
   readonly ca?: string;
 };
 
-/** The status is 0 if no response has arrived. */
+/** `status` is 0 if the request failed without a response. */
 type Reply = { readonly status: number; readonly text: string };
 
 const WRITE_INTERVAL_MS = 100;
@@ -29,13 +29,13 @@ export class Writer {
   readonly failures: string[] = [];
   readonly #target: Target;
   readonly #relay: ChildProcessWithoutNullStreams;
-  /** The relay responds in the order of the requests. */
+  /** Callbacks for pending requests. A queue is enough because the relay responds in order. */
   readonly #waiting: ((reply: Reply) => void)[] = [];
   #requests = 0;
   #isPaused = true;
   #writing = Promise.resolve();
 
-  /** Begins to write, until the test ends. */
+  /** Starts writing immediately, and stops when the test ends. */
   constructor(shell: Shell, target: Target) {
     this.#target = target;
     const RELAY = readFileSync(new URL("relay.ts", import.meta.url), "utf8");
@@ -59,13 +59,13 @@ export class Writer {
     this.#writing = this.#writeUntilPaused();
   }
 
-  /** Resolves when no write is in flight. */
+  /** Stops writing and waits for any in-flight write to finish. */
   async pause(): Promise<void> {
     this.#isPaused = true;
     await this.#writing;
   }
 
-  /** Resumes, and resolves when the cluster has acknowledged `count` further writes. */
+  /** Resumes writing and waits until the cluster has acknowledged `count` more writes. */
   async progress(count = 10): Promise<void> {
     const wanted = this.acknowledged.length + count;
     this.resume();
@@ -75,7 +75,7 @@ export class Writer {
     }, patience);
   }
 
-  /** Pauses, and resolves with the acknowledged keys whose values the cluster lacks. */
+  /** Pauses writing and returns the keys of any acknowledged writes that the cluster has lost. */
   async lost(): Promise<string[]> {
     await this.pause();
     const lost: string[] = [];
@@ -86,7 +86,7 @@ export class Writer {
     return lost;
   }
 
-  /** Sends a request to the next address, with `body` as JSON. */
+  /** Sends a request to the next URL in the rotation, encoding `body` as JSON. */
   request(
     path: string,
     { method, body }: { method?: string; body?: unknown } = {},

@@ -1,5 +1,5 @@
-// A cluster of three members, each in a process of its own. A test can replace any member with
-// another release of the application.
+// A three-member cluster in which each member runs in its own process, so that a test can switch
+// any member to a different release of the application.
 
 import { join } from "node:path";
 import { until } from "@quorate/demo/wait";
@@ -16,7 +16,7 @@ export type Id = (typeof ids)[number];
 type Machine = { readonly flags?: readonly string[]; readonly processBytes?: number };
 
 export class Cluster {
-  /** Every process that was started, oldest first. */
+  /** Every process started so far, oldest first. */
   readonly processes: ReleaseProcess[] = [];
   readonly #members: Readonly<Record<string, string>>;
   readonly #directory: string;
@@ -28,7 +28,7 @@ export class Cluster {
     this.#machine = machine;
   }
 
-  /** Starts a cluster that ends with the test. */
+  /** Starts a cluster, which is shut down when the test ends. */
   static async start(release: Release, machine: Machine = {}): Promise<Cluster> {
     const directory = temporaryDirectory();
     const cluster = new Cluster(await findFreePorts(ids.length), directory, machine);
@@ -39,7 +39,7 @@ export class Cluster {
     return cluster;
   }
 
-  /** The ids of the members whose process has ended without `stop` or `kill`. */
+  /** The IDs of members whose process exited without `stop` or `kill` being called. */
   get deaths(): string[] {
     return this.processes.filter(({ hasDied }) => hasDied).map((each) => each.id);
   }
@@ -50,7 +50,7 @@ export class Cluster {
     return member;
   }
 
-  /** Starts a member, and waits until it is ready. */
+  /** Starts a member and waits until it's ready. */
   async launch(id: Id, release: Release): Promise<void> {
     const { flags = [], processBytes } = this.#machine;
     const directory = join(this.#directory, id);
@@ -61,7 +61,7 @@ export class Cluster {
     await member.call("ready");
   }
 
-  /** Closes the node and then ends the process, as a graceful deploy does. */
+  /** Closes the node before killing its process, to simulate a graceful shutdown. */
   async stop(id: Id): Promise<void> {
     const member = this.member(id);
     member.isWanted = false;
@@ -69,7 +69,7 @@ export class Cluster {
     await member.kill();
   }
 
-  /** Replaces one member after the other. */
+  /** Performs a rolling deployment, replacing one member at a time. */
   async deploy(release: Release, members: readonly Id[] = ids): Promise<void> {
     for (const id of members) {
       await this.stop(id);
@@ -77,7 +77,7 @@ export class Cluster {
     }
   }
 
-  /** Stops all members before it starts any, so that the state comes from the files alone. */
+  /** Stops every member before restarting any, so that the state has to be recovered from disk. */
   async restartAll(release: Release): Promise<void> {
     await Promise.all(ids.map((id) => this.member(id).kill()));
     await Promise.all(ids.map((id) => this.launch(id, release)));
@@ -85,14 +85,15 @@ export class Cluster {
 
   async elect(id: Id): Promise<void> {
     await until({ what: `${id} to lead`, withinMs: 60_000 }, async () => {
-      // Only the leader accepts the request.
+      // Ask every member and ignore failures, since only the current leader will accept the
+      // request.
       await Promise.allSettled(ids.map((each) => this.member(each).call("transferTo", id)));
       const { role } = await this.member(id).call("status");
       return role === "leader" ? true : undefined;
     });
   }
 
-  /** Waits until all members hold the same records. */
+  /** Waits until all members have identical state. */
   async converge(): Promise<void> {
     await until({ what: "equal hashes", withinMs: 60_000 }, async () => {
       const statuses = await Promise.all(ids.map((id) => this.member(id).call("status")));

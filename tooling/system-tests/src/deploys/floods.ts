@@ -1,5 +1,5 @@
-// Loads with which an application can use up the memory of its member. They run in the process of
-// that member.
+// Workloads ("floods") that try to make a member run out of memory. They run inside the member's
+// own process, as application code would.
 
 import { codeOf } from "@quorate/contracts";
 import type { StateNode } from "@quorate/node";
@@ -8,7 +8,7 @@ import { unwrap, encodeRequest } from "@quorate/state/protocol";
 import type { store } from "./releases.ts";
 
 type Node = StateNode<{ app: typeof store }>;
-/** Returns a whole number from 0 up to, but not including, `end`. */
+/** Returns a random integer in the range [0, end). */
 type Draw = (end: number) => number;
 type Step = (node: Node, draw: Draw, count: number) => Promise<unknown>;
 
@@ -16,16 +16,21 @@ export type Flood = {
   readonly kind: keyof typeof steps;
   readonly seed: number;
   readonly inFlight: number;
-  /** The limit for the calls of all callers together. A caller also stops at its first error. */
+  /** The maximum number of calls across all callers. Each caller also stops at its first error. */
   readonly maxCalls: number;
 };
 
 const KiB = 1024;
 const patient = { timeoutMs: 60_000 };
-/** A short timeout. While the store of results is full, a call is retried until its timeout. */
+/**
+ * Use a short timeout, because calls are retried until they time out while the result cache is
+ * full.
+ */
 const impatient = { timeoutMs: 2000 };
 
-/** Each function returns a value, and the number of keys under which one call stores that value. */
+/**
+ * Each generator returns a value and the number of keys that a single call should store it under.
+ */
 const shapes: readonly ((draw: Draw) => readonly [Data, number])[] = [
   (draw) => [Array.from({ length: draw(20_000) }, () => null), 20],
   (draw) => [Array.from({ length: draw(5000) }, () => ({})), 20],
@@ -43,8 +48,8 @@ const steps = {
     return node.call.app.put({ keys, value, ttlMs }, patient);
   },
   /**
-   * These keys come last in a snapshot, so a snapshot in progress must keep their old values in
-   * memory.
+   * Overwrites the keys that are written last in a snapshot, which forces a snapshot in progress to
+   * keep their old values in memory.
    */
   overwrites(node, draw, count) {
     const value = new Uint8Array(400 * KiB).fill(draw(256));
@@ -65,8 +70,8 @@ const steps = {
 const largeValue = new Uint8Array(400 * KiB).fill(1);
 
 /**
- * Runs a flood. Returns the number of calls for each error code, and the number of successful calls
- * as `ok`.
+ * Runs a flood and returns the number of calls that failed with each error code. Successful calls
+ * are counted under `ok`.
  */
 export async function flood(node: Node, plan: Flood): Promise<Record<string, number>> {
   const ends: Record<string, number> = {};
@@ -75,7 +80,7 @@ export async function flood(node: Node, plan: Flood): Promise<Record<string, num
   };
   const step: Step = steps[plan.kind];
   let state = plan.seed;
-  // The Lehmer generator, so that a seed repeats its flood.
+  // Use a seeded Lehmer generator so that floods are reproducible.
   const draw: Draw = (end) => {
     state = (state * 48_271) % 2_147_483_647;
     return Math.floor((state / 2_147_483_647) * end);

@@ -1,4 +1,5 @@
-// Keeps calling every command of each member's release, and records the outcomes.
+// Generates load by repeatedly calling every command in each member's release, and records the
+// outcomes.
 
 import { setTimeout } from "node:timers/promises";
 import { until } from "@quorate/demo/wait";
@@ -11,14 +12,14 @@ const commands: Partial<Record<Release, readonly string[]>> = {
   third: ["charge", "donate"],
 };
 const CALLERS_PER_MEMBER = 3;
-/** Leaves CPU for the members that are starting. */
+/** Throttles the workload to leave some CPU for members that are starting up. */
 const PACE_MS = 10;
-/** A command that the leader lacks is retried for this long. */
+/** How long to keep retrying a command that the leader's release doesn't define. */
 const TIMEOUT_MS = 300;
 
 export class Load {
   readonly acknowledged = new Map<string, Payment>();
-  /** The ids of calls that were reported to have no effect. */
+  /** The IDs of calls that failed with an error guaranteeing that they had no effect. */
   readonly rejected: string[] = [];
   readonly #cluster: Cluster;
   readonly #callers: Promise<void>[];
@@ -32,7 +33,7 @@ export class Load {
     );
   }
 
-  /** Waits until more than 20 further calls are acknowledged. */
+  /** Waits until more than 20 additional calls have been acknowledged. */
   async acknowledgeMore(): Promise<void> {
     const goal = this.acknowledged.size + 20;
     await until({ what: "more results", withinMs: 60_000 }, () =>
@@ -54,7 +55,7 @@ export class Load {
       if (!member.isWanted || !member.isRunning || name === undefined) continue;
       this.#calls += 1;
       const key = `${name}-${this.#calls}`;
-      // These commands return their payment.
+      // The cast is safe because all of these commands return the payment that they stored.
       await member.call("command", name, key, TIMEOUT_MS).then(
         (payment) => this.acknowledged.set(key, payment as Payment),
         (error: { outcome?: string }) => {

@@ -1,4 +1,5 @@
-// The program of one member, with files and TCP. Its parent calls `methods` by messages.
+// The program that each member runs, using file storage and TCP. The parent process calls the
+// functions in `methods` over IPC.
 
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import { isQuorateError } from "@quorate/contracts";
@@ -17,8 +18,8 @@ export type Settings = {
   readonly directory: string;
   readonly release: Release;
   /**
-   * The memory limit that a container would report. Nothing enforces it, so tests compare it with
-   * `peakBytes`.
+   * A fake container memory limit to report to the node. It isn't enforced, so tests compare it
+   * against `peakBytes` instead.
    */
   readonly processBytes?: number | undefined;
 };
@@ -52,7 +53,7 @@ const methods = {
   migrate: (timeoutMs = 60_000) => node.migrate({ timeoutMs }),
   takeSnapshot: () => node.takeSnapshot(),
   transferTo: (target: string) => node.raft.transferLeadership(target),
-  // The parent floods only the release `store`.
+  // The cast is safe because the parent only runs floods against the `store` release.
   flood: (plan: Flood) => flood(node as unknown as StateNode<{ app: typeof store }>, plan),
   status: () => ({
     role: node.raft.currentStatus().role,
@@ -62,9 +63,7 @@ const methods = {
   close: () => node.close(),
 };
 
-/**
- * Looks up a command or query. Its name comes from the parent process, so it has no static type.
- */
+/** Looks up a command or query dynamically, since its name is supplied by the parent process. */
 function invoke(functions: object, name: string): Functions[string] {
   const found = (functions as Functions)[name];
   if (found === undefined) throw new Error(`the release ${release} has no function ${name}`);

@@ -1,4 +1,5 @@
-// The releases of an application. Each command of the shop writes one record and returns it.
+// Several releases of an example shop application. Each payment command writes one record and
+// returns it.
 
 import {
   type Data,
@@ -16,8 +17,8 @@ type Writable = { payments: WritableTable<Payment>; counts: WritableTable<number
 type Readable = { payments: ReadableTable<Payment>; counts: ReadableTable<number> };
 
 /**
- * Returns a command that stores `payment`. The command also counts its calls, which reveals a call
- * that has taken effect twice.
+ * Returns a command that stores `payment`. The command also increments a counter, so that tests can
+ * detect a call being applied twice.
  */
 const pays = (payment: Payment) => (shop: Writable, id: string) => {
   shop.payments.set(id, payment);
@@ -43,7 +44,7 @@ const first = defineState({
   commands: { charge: pays({ cents: 9900 }), tip: pays({ cents: 100 }), gift: pays({ cents: 0 }) },
 });
 
-/** Edits `charge`, renames `tip` to `donate`, and adds a field with its migration. */
+/** Changes `charge`, renames `tip` to `donate`, and adds a `currency` field with a migration. */
 const second = defineState({
   tables,
   queries,
@@ -55,7 +56,7 @@ const second = defineState({
   migrations: { currency },
 });
 
-/** Removes `gift`, and adds a table. */
+/** Removes the `gift` command and adds a `reviews` table. */
 const third = defineState({
   tables: { ...tables, reviews: table<string>("reviews") },
   queries: { ...queries, review: ({ reviews }, id: string) => reviews.get(id) },
@@ -67,7 +68,7 @@ const third = defineState({
   migrations: { currency },
 });
 
-/** Has a breaking migration. After it has run, the first release must not use the records. */
+/** Includes a breaking migration. Once that has run, the first release must not use the data. */
 const breaking = defineState({
   tables,
   queries,
@@ -75,7 +76,7 @@ const breaking = defineState({
   migrations: { currency: { ...currency, breaking: true } },
 });
 
-// Has commands that stop their process.
+// Includes commands that hang or crash the process.
 const faulty = defineState({
   tables,
   queries,
@@ -85,7 +86,9 @@ const faulty = defineState({
       console.error("looping");
       for (;;);
     },
-    /** Fills a small heap well within the time limit of a retried call. */
+    /**
+     * Allocates fast enough to exhaust a small heap well before a retried call hits its time limit.
+     */
     exhaust() {
       const list = Array.from({ length: 100_000 }, () => 0.5);
       const copies = [];
@@ -94,7 +97,7 @@ const faulty = defineState({
   },
 });
 
-/** Stores any value, and returns a result of any length. The floods use it. */
+/** The release used by floods. It can store arbitrary values and return results of any size. */
 export const store = defineState({
   tables: { values: table<Data>("values") },
   commands: {

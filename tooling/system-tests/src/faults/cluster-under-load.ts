@@ -1,5 +1,5 @@
-// A cluster of real service processes with clients that write continuously. A test injects its
-// fault, and then checks that no acknowledged write was lost or applied twice.
+// A cluster of real counter service processes, with clients that write continuously. Tests inject a
+// fault and then check that no acknowledged write was lost or applied twice.
 
 import { Cluster, Ledger, Observer, proveReplicas, Workload } from "@quorate/demo/fixtures";
 import { serverCommand } from "@quorate/demo/server-command";
@@ -19,13 +19,13 @@ export class ClusterUnderLoad {
     this.observer = new Observer(cluster);
   }
 
-  /** Writes the configuration of three nodes, without starting them. */
+  /** Writes the config for three nodes, but doesn't start them. */
   static async create(): Promise<ClusterUnderLoad> {
     const options = { command: serverCommand(), nodes: 3, transport: "tcp", storage: "file" };
     return new ClusterUnderLoad(await Cluster.create(options));
   }
 
-  /** Starts all nodes, waits for a leader, and lets the clients write. */
+  /** Starts all nodes, waits for a leader and then starts the clients. */
   async start(): Promise<void> {
     await this.cluster.startAll();
     await this.observer.leader();
@@ -38,7 +38,7 @@ export class ClusterUnderLoad {
     });
   }
 
-  /** Resolves when `count` further writes have been acknowledged. */
+  /** Waits until `count` more writes have been acknowledged. */
   async acknowledgeMore(count: number): Promise<void> {
     const goal = this.ledger.acknowledged + count;
     await until(
@@ -48,8 +48,8 @@ export class ClusterUnderLoad {
   }
 
   /**
-   * Stops the clients, compares all replicas with the acknowledged writes, and returns the
-   * differences. All nodes must be running.
+   * Stops the clients, checks every replica against the acknowledged writes, and returns any
+   * discrepancies. All nodes must be running.
    */
   async problems(): Promise<readonly string[]> {
     await this.#workload?.stop(60_000);

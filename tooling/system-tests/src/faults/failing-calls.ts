@@ -1,14 +1,16 @@
-// Uses strace to make the disk writes of a running process fail or stall.
+// Uses strace to make a running process's disk writes fail or stall.
 
 import { spawn } from "node:child_process";
 import { start } from "@quorate/testkit/processes";
 import { getProgram } from "@quorate/testkit/programs";
 import { obstacleOf } from "./obstacle.ts";
 
-/** An error or a delay for `pwrite64`. The log writes and syncs in that one system call. */
+/**
+ * An error or delay to inject into `pwrite64`, the one system call the log uses to write and flush.
+ */
 export type Failure = { readonly error: "EIO" | "ENOSPC" } | { readonly delayMs: number };
 
-/** Returns why strace cannot attach to a process on this machine, or undefined if it can. */
+/** Returns the reason strace can't attach to processes on this host, or undefined if it can. */
 export function whyNoFailingCalls(): Promise<string | undefined> {
   return obstacleOf("strace cannot be used", async () => {
     const { path, env } = await getProgram("strace");
@@ -19,8 +21,8 @@ export function whyNoFailingCalls(): Promise<string | undefined> {
 }
 
 /**
- * Injects the failure into the writes of all threads of a process. Resolves when the injection is
- * active, with a function that ends it.
+ * Injects `failure` into the writes made by every thread of a process. Waits for the injection to
+ * take effect, then returns a function that stops it.
  */
 export async function failCalls(pid: number, failure: Failure): Promise<() => PromiseLike<void>> {
   const { path, env } = await getProgram("strace");

@@ -1,10 +1,10 @@
-// Fills a small file system with one file.
+// Simulates a full disk by filling a small file system with a single file.
 
 import { closeSync, openSync, rmSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import { codeOf } from "@quorate/contracts";
 
-/** Takes all the space that is left. */
+/** Uses up all the free space on the file system that contains `directory`. */
 export function fill(directory: string): void {
   const file = openSync(join(directory, "filler"), "a");
   try {
@@ -14,7 +14,7 @@ export function fill(directory: string): void {
   }
 }
 
-/** Returns the space that `fill` has taken. */
+/** Releases the space used by `fill`. */
 export function free(directory: string): void {
   rmSync(join(directory, "filler"));
 }

@@ -1,5 +1,6 @@
-// A real ext4 file system on a loop device, with a simulated loss of power. After the cut, the
-// kernel writes nothing more to the device. Unsynced data is gone when it is mounted again.
+// Simulates power failures on a real ext4 file system backed by a loop device. Once the power is
+// cut, the kernel stops writing to the device, so any data that wasn't fsynced is gone when the
+// file system is remounted.
 
 import { execFileSync } from "node:child_process";
 import { mkdir, rename, truncate, writeFile } from "node:fs/promises";
@@ -10,14 +11,14 @@ import { getProgram } from "@quorate/testkit/programs";
 import { obstacleOf } from "./obstacle.ts";
 
 /**
- * Calls the ioctl FS_IOC_SHUTDOWN with the flag that skips flushing the journal. Node has no
- * ioctl, and Perl is part of every Debian system.
+ * Calls the FS_IOC_SHUTDOWN ioctl with the flag that skips flushing the journal. It's written in
+ * Perl, which every Debian system has, because Node.js doesn't expose ioctl.
  */
 const cutScript =
   'open(my $f, "<", $ARGV[0]) or die $!; my $flag = pack("L", 2); ' +
   'ioctl($f, 0x8004587d, $flag) or die "ioctl: $!"';
 
-/** Returns why this machine cannot mount a loop device, or undefined if it can. */
+/** Returns the reason this host can't mount a loop device, or undefined if it can. */
 export async function whyNoLoopDisks(): Promise<string | undefined> {
   if (process.platform !== "linux") return `loop devices need Linux, this is ${process.platform}`;
   if (process.getuid?.() !== 0) return "mounting needs root";
@@ -27,7 +28,8 @@ export async function whyNoLoopDisks(): Promise<string | undefined> {
     disk = await LoopDisk.mount({ point: folder.path, mebibytes: 16 });
     await disk.cutPower();
   });
-  // Close outside the trial: a disk that stays mounted must fail the tests, not skip them.
+  // Close the disk outside the probe, so that a failed unmount fails the tests instead of skipping
+  // them.
   await disk?.close();
   return obstacle;
 }
@@ -38,7 +40,10 @@ export class LoopDisk {
   readonly #folder = temporaryFolder("disk");
   readonly #image = join(this.#folder.path, "disk.img");
   #isMounted = false;
-  /** Runs before the folders are removed. It is lazy, because processes may still use the disk. */
+  /**
+   * Unmounts the disk before the temporary directories are removed. The unmount is lazy because
+   * other processes may still be using the disk.
+   */
   readonly #unmountAtEnd = cleanUp(() => {
     if (this.#isMounted) execFileSync("umount", ["--lazy", this.point], { stdio: "ignore" });
   });
@@ -48,7 +53,7 @@ export class LoopDisk {
     this.mebibytes = mebibytes;
   }
 
-  /** Makes an ext4 file system of this size and mounts it at `point`. */
+  /** Creates an ext4 file system of the given size and mounts it at `point`. */
   static async mount({
     point,
     mebibytes,
@@ -71,19 +76,21 @@ export class LoopDisk {
     }
   }
 
-  /** Cuts the power: every later operation on the file system fails, and unsynced data is lost. */
+  /**
+   * Simulates a power failure. Data that wasn't fsynced is lost, and all further operations fail.
+   */
   async cutPower(): Promise<void> {
     await run(["perl", "-e", cutScript, this.point]);
   }
 
-  /** Mounts the file system again after `cutPower`. All its files must be closed first. */
+  /** Remounts the file system after `cutPower`. All files on it must be closed first. */
   async powerUp(): Promise<void> {
     await this.#detach();
     await this.#replaceImage();
     await this.#attach();
   }
 
-  /** Unmounts the file system and deletes its image. May be called more than once. */
+  /** Unmounts the file system and deletes its image. It's safe to call this more than once. */
   async close(): Promise<void> {
     await this.#detach();
     this.#unmountAtEnd[Symbol.dispose]();
@@ -91,11 +98,11 @@ export class LoopDisk {
   }
 
   /**
-   * Replaces the image with a copy, so that the next mount gets another loop device.
+   * Replaces the image with a copy, so that the next mount uses a different loop device.
    *
-   * A process that creates a mount namespace, such as a container, copies all mounts. The file
-   * system then outlives `umount`. For the same file, `mount` would reuse the loop device and its
-   * file system, which is still shut down: every read would fail with EIO.
+   * When a process such as a container creates a mount namespace, it inherits every mount, which
+   * keeps our file system alive after `umount`. Mounting the same image again would then reuse the
+   * old loop device and its shut-down file system, and every read would fail with EIO.
    */
   async #replaceImage(): Promise<void> {
     const copy = `${this.#image}.copy`;

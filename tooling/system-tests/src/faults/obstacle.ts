@@ -1,7 +1,10 @@
-// Some tests need root, loop devices or strace. On a machine without them, these tests are skipped.
-// The reason becomes part of the title, so that it shows in the summary of the run.
+// Helpers for skipping tests that need root, loop devices or strace on hosts where those aren't
+// available. The reason is added to the test's title so that it shows up in the summary.
 
-/** Runs a trial. Returns `problem` with the cause if it fails, and `undefined` if it succeeds. */
+/**
+ * Runs `trial` and returns undefined if it succeeds, or `problem` followed by the error if it
+ * fails.
+ */
 export async function obstacleOf(
   problem: string,
   trial: () => Promise<void>,
@@ -15,7 +18,7 @@ export async function obstacleOf(
 }
 
 /**
- * Returns the suffix for the title of a skipped test, or an empty string if there is no obstacle.
+ * Returns a title suffix explaining why a test is skipped, or an empty string if it isn't skipped.
  */
 export function skipped(obstacle: string | undefined): string {
   return obstacle === undefined ? "" : ` (skipped: ${obstacle})`;

@@ -1,5 +1,5 @@
-// A program with a database whose process uses up its file descriptors, and frees them one by one.
-// So each step that needs a further descriptor meets the shortage.
+// Opens a database, exhausts the process's file descriptors and then frees them one at a time. This
+// makes each operation that needs another descriptor hit the limit in turn.
 
 import assert from "node:assert/strict";
 import { closeSync, openSync } from "node:fs";
@@ -29,7 +29,7 @@ const first = await open();
 await first.migrate(["create table orders (picture)"]);
 await first.close();
 
-// After a restart, the connections of SQLite are not open yet.
+// Reopen the database, because SQLite's connections aren't open yet right after a restart.
 const db = await open();
 await db.node.ready();
 const taken = takeAllDescriptors();
@@ -44,7 +44,7 @@ async function work(): Promise<void> {
 }
 
 await db.sql`delete from orders`.catch(printCode);
-// Some steps wait for a descriptor, so the release cannot wait for them.
+// Free descriptors on a timer, because some operations block until one becomes available.
 const release = setInterval(() => taken.splice(0, 1).forEach(closeSync), 100);
 const remaining = taken.length - 12;
 while (taken.length > remaining) await work();

@@ -1,9 +1,9 @@
-// The entries and snapshots that writer.ts writes. They depend only on the index, so a test can
-// verify them after a crash.
+// Generates the entries and snapshots that writer.ts writes. Their content depends only on the
+// index, so that a test can verify them after a crash.
 
 import type { Entry } from "@quorate/contracts";
 
-/** Returns the term of an entry. Terms are short, so that term and vote are written often. */
+/** Returns an entry's term. Terms are kept short so that the term and vote are persisted often. */
 export function termAt(index: number): number {
   return 1 + Math.floor(index / 20);
 }

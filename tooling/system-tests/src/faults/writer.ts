@@ -1,9 +1,9 @@
-// The program that the tests of power loss crash: `node writer.ts DIRECTORY`. It writes entries and
-// snapshots until the disk fails.
+// The program that the power failure tests crash, run as `node writer.ts DIRECTORY`. It writes
+// entries and snapshots until the disk fails.
 //
-// It acknowledges each durable step with a line on stdout: `entry INDEX`, `snapshot INDEX` or
-// `base INDEX`. Every acknowledged step must survive the crash. The line `warm INDEX` follows the
-// first writes of the process.
+// Once a step is durable, the program acknowledges it by printing `entry INDEX`, `snapshot INDEX`
+// or `base INDEX` to stdout. Every acknowledged step must survive the crash. It also prints `warm
+// INDEX` after its first few writes.
 
 import { writeSync } from "node:fs";
 import { fileLogStorage, fileSnapshotStore } from "@quorate/storage-file";
@@ -15,7 +15,7 @@ const warmAfterWrites = 11;
 const snapshotEvery = 400;
 const configuration = { voters: ["n1"], learners: [] };
 
-// Small segments, so that a short run fills many.
+// Use small segments, so that even a short run rolls over to a new segment many times.
 const log = fileLogStorage({ directory, segmentBytes: 128 * 1024 });
 const snapshots = fileSnapshotStore({ directory });
 const found = await log.load();
@@ -29,7 +29,7 @@ await Promise.all(Array.from({ length: inFlight }, writeForever));
 
 async function writeForever(): Promise<void> {
   for (;;) {
-    // Reserve the indexes before the first await, so that the writes reach the log in order.
+    // Reserve the indexes before the first await, so that concurrent writes reach the log in order.
     const first = next;
     const count = 1 + (first % 3);
     next += count;
@@ -58,7 +58,7 @@ async function snapshotAndCompact(index: number): Promise<void> {
   report("base", index);
 }
 
-/** Prints an acknowledgement synchronously, so that a crash cannot lose it in a buffer. */
+/** Prints an acknowledgement synchronously, so that it can't be lost in a buffer during a crash. */
 function report(what: string, index: number): void {
   writeSync(1, `${what} ${index}\n`);
 }

@@ -1,18 +1,22 @@
-// Parses the calls of `quorate` in documents with the real command line, and runs none of them.
+// Checks the `quorate` commands in the documentation by passing them through the real CLI's
+// argument parser, without running them.
 import { runProgram } from "@quorate/cli/fixtures";
 import { program } from "@quorate/counter/main";
 import type { Command } from "commander";
 import { parse } from "shell-quote";
 import { describeProblem, type Snippet } from "./snippets.ts";
 
-/** The ways in which a document calls the command. `shop.ts` is the example of @quorate/cli. */
+/** Matches the ways that the docs invoke the CLI. `shop.ts` is the example for `@quorate/cli`. */
 const call =
   /(?:^|\s)(?:(?:npx )?quorate(?:-counter)?|npx @quorate\/(?:cli|counter)|node shop\.ts) (?=\S)/;
 
-/** Only `quorate-counter` has these commands. All others are the same in `quorate`. */
+/**
+ * Matches `quorate` being used with a subcommand that only exists in `quorate-counter`. All other
+ * subcommands are the same in both.
+ */
 const serviceCall = /(?<![\w/-])(?:quorate|@quorate\/cli) (?:start|config|counter|register)\b/;
 
-/** Returns the problems of the calls in shell scripts, and of the mentions in sentences. */
+/** Returns the problems with CLI commands in both shell blocks and inline code. */
 export async function commandProblems(snippets: readonly Snippet[]): Promise<readonly string[]> {
   const { command } = await parseOnly(["--version"]);
   const problems: string[] = [];
@@ -35,7 +39,7 @@ async function scriptProblems(script: string): Promise<string[]> {
   return problems;
 }
 
-/** Returns the arguments of each call. Every variable of the shell has the value 1. */
+/** Returns the arguments of each CLI invocation in a script. Shell variables all expand to "1". */
 export function callsIn(script: string): readonly (readonly string[])[] {
   const lines = script.replaceAll("\\\n", " ").split("\n");
   return lines.flatMap((line) => {
@@ -50,11 +54,11 @@ export function callsIn(script: string): readonly (readonly string[])[] {
 }
 
 function argumentsOf(command: readonly string[]): readonly (readonly string[])[] {
-  // `kubectl exec` runs the words after its `--`.
+  // For `kubectl exec`, the command to check is whatever follows `--`.
   if (command[0] === "kubectl" && command.includes("--")) {
     return argumentsOf(command.slice(command.indexOf("--") + 1));
   }
-  // These words may precede the name of a program.
+  // Skip any shell keywords, `sudo` and variable assignments in front of the program name.
   const start = command.findIndex((word) => !/^(do|then|sudo|\w+=.*)$/.test(word));
   const words = command.slice(start);
   const name = call.exec(words.join(" "));
@@ -62,7 +66,7 @@ function argumentsOf(command: readonly string[]): readonly (readonly string[])[]
   return [words.slice(name[0].trim().split(" ").length)];
 }
 
-/** Stops the command after it has checked its arguments, and before its action. */
+/** Parses and validates the arguments, but aborts before the command's action runs. */
 async function parseOnly(words: readonly string[]) {
   const captured = Promise.withResolvers<Command>();
   let isAccepted = false;
@@ -84,7 +88,7 @@ async function parseOnly(words: readonly string[]) {
   return { command: await captured.promise, error };
 }
 
-/** A sentence may omit arguments, so only the names of its commands and options are checked. */
+/** Checks only the command and option names, because inline mentions often omit the arguments. */
 function mentionProblems(root: Command, text: string): readonly string[] {
   const name = call.exec(text);
   if (name?.index !== 0) return [];

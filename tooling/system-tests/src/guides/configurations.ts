@@ -1,5 +1,5 @@
-// Checks the JSON of documents against the schema of the configuration file. A block that shows
-// other JSON is marked as `json data`, and only needs to be valid.
+// Validates the JSON blocks in the documentation against the config file schema. Blocks containing
+// any other kind of JSON are tagged `json data`, and only have to parse.
 import { checkSettings } from "@quorate/cli/fixtures";
 import { adapters } from "@quorate/counter/main";
 import { describeProblem, type Snippet } from "./snippets.ts";

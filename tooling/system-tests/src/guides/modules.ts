@@ -1,26 +1,26 @@
-// Turns each block of TypeScript or JavaScript into a module that the compiler can check.
+// Turns each TypeScript or JavaScript code block into a module that can be type-checked.
 //
-// A block may use names that it does not declare. The module imports each such name from the first
-// of these places that has it:
+// Code blocks often use names that they don't declare. The generated module imports each of those
+// names from the first of these places that defines it:
 //
-// 1. an earlier block of the same document,
-// 2. the context of the document: context/locks/jobs.ts for docs/locks/jobs.md,
-// 3. context/common.ts.
+// 1. An earlier block in the same document.
+// 2. The document's context file, such as guide-context/locks/jobs.ts for docs/locks/jobs.md.
+// 3. guide-context/common.ts.
 import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { root } from "@quorate/repo/workspace";
 import { parseSync } from "oxc-parser";
 import { fileNameOf, type Snippet } from "./snippets.ts";
 
-/** The lines of `text` have the same numbers as those of the document. */
+/** `text` is padded so that its line numbers match the original document. */
 export type Module = { readonly file: string; readonly text: string; readonly snippet: Snippet };
 
-/** For each name, the file that exports it. For a path such as `./state.ts`, the file itself. */
+/** Maps each name to the file that exports it, and paths like `./state.ts` to the actual file. */
 type Scope = Map<string, string>;
 
 export const contextFolder = join(import.meta.dirname, "../../guide-context");
 
-/** A block may show a single option. It is checked inside the call that accepts this option. */
+/** Some blocks show just one option, so they're wrapped in the call that accepts that option. */
 const callsByOption: Readonly<Record<string, string>> = {
   authorize: "serve(node, {",
   members: "start({ ...options,",
@@ -28,7 +28,7 @@ const callsByOption: Readonly<Record<string, string>> = {
   queries: "defineState({ tables, commands: {},",
 };
 
-/** Returns the modules for a folder. `snippets` are in the order of their documents. */
+/** Generates a module in `folder` for each snippet. `snippets` must be in document order. */
 export function modulesOf(snippets: readonly Snippet[], folder: string): readonly Module[] {
   const scopes = new Map<string, Scope>();
   return snippets.map((snippet, position) => {
@@ -63,14 +63,15 @@ function completed({ path, code }: Snippet): string {
     const template = join(root, "packages/create-quorate/templates/storage/src/index.ts");
     return code.replace("./dist/src/index.js", template);
   }
-  // The README of a template imports the package that the template becomes.
+  // A template's README imports the generated package, so point that import at the template's
+  // source.
   return code.replace("PACKAGE_NAME", join(root, dirname(path), "src/index.ts"));
 }
 
 function contextOf(path: string): Scope {
   const name = path.replace(/^docs\//, "").replace(/(\/README)?(\.zh-CN)?\.md$/, "");
   const files = ["common", name].map((each) => join(contextFolder, `${each}.ts`));
-  // A guide may import the state that its reader has defined.
+  // Guides can import "./state.ts", which stands for the reader's own state definition.
   const scope: Scope = new Map([["./state.ts", join(contextFolder, "common.ts")]]);
   for (const file of files.filter(existsSync)) {
     for (const each of exportedNames(readFileSync(file, "utf8"))) scope.set(each, file);
@@ -83,11 +84,12 @@ function exportedNames(code: string): readonly string[] {
   return entries.flatMap(({ exportName }) => exportName.name ?? []);
 }
 
-/** Returns the names that the code imports, or declares at its top level. */
+/** Returns the names that `code` imports or declares at the top level. */
 function declaredNames(code: string): readonly string[] {
   const { module, program } = parseSync("code.ts", code);
   const imports = module.staticImports.flatMap(({ entries }) => entries);
-  // The parser lists the names of exports, even of destructuring. `using` cannot be exported.
+  // Rewrite the declarations as exports so that the parser lists their names, including
+  // destructured ones. `using` declarations can't be exported, so change them to `const`.
   const asExports = program.body
     .filter(({ type }) => /^(Variable|Function|Class|TS\w+)Declaration$/.test(type))
     .map(({ start, end }) => code.slice(start, end).replace(/^(await )?using /, "const "))

@@ -1,5 +1,5 @@
-// Finds syntax and APIs that Node 22 lacks. The workspace runs a later Node, so no other test would
-// notice them.
+// Detects syntax and APIs that aren't available in Node.js 22. The workspace runs on a newer
+// version, so no other test would catch them.
 import { globSync, readFileSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { publishedPackages, root } from "@quorate/repo/workspace";
@@ -8,29 +8,29 @@ import { describeProblem, type Snippet } from "./snippets.ts";
 import { typeProblems } from "./types.ts";
 
 const oldestTypes = join(import.meta.dirname, "../../node_modules/@types/node-oldest");
-/** The parts of the language that Node 22 has. */
+/** The TypeScript libs for the language features that Node.js 22 supports. */
 const lib = ["es2024", "esnext.array", "esnext.collection", "esnext.iterator"];
 const examples = "examples/{.,recipes}/*.ts";
 
-/** The compiler's errors for an unknown export, name, property, option or disposable. */
+/** Matches compiler errors about an unknown export, name, property, option or disposable. */
 const missingApi = /\bTS(2305|2724|2304|2552|2583|2339|2550|2551|2353|2741|2850|2851)\b/;
 
-/** Each matches errors about code that is right. */
+/** Patterns for compiler errors that are known to be false positives. */
 const exceptions = [
-  // This code requires Node 24.
+  // These packages already require Node.js 24.
   /^\S*(packages\/(better-sqlite3|sqlite)|templates\/sqlite|apps\/demo\/src\/sqlite)\//,
-  // The old types do not describe the rows of node:sqlite, or the details of a performance entry.
+  // The Node.js 22 types don't describe node:sqlite rows or performance entry details.
   /does not exist on type '(\{\}|unknown)/,
-  // Node 22 has this option, but its types do not.
+  // Node.js 22 supports this option, but it's missing from the type definitions.
   /'cache' does not exist in type 'RequestInit'/,
-  // An example is a TypeScript file, so it needs Node 22.18, which has `import.meta.main`.
+  // The examples are TypeScript, so they already need Node.js 22.18, which has `import.meta.main`.
   /^\S*examples\/.*'main' does not exist on type 'ImportMeta'/,
 ];
 
-/** The compiler accepts `using` for every target, because it can translate it. */
+/** Checked with a regex, because the compiler can downlevel `using` and so never rejects it. */
 const usingDeclaration = /\busing \w+ =|\((await )?using \w+ of /;
 
-/** Reports each `using` declaration. Readers run this code without a compiler. */
+/** Reports every `using` declaration, since readers run this code without compiling it. */
 export function syntaxProblems(snippets: readonly Snippet[]): readonly string[] {
   const problem = "`using` is a syntax error in Node 22: call close(), if necessary in `finally`";
   const programs = snippets.filter(({ kind }) => kind === "ts" || kind === "js");
@@ -42,7 +42,7 @@ export function syntaxProblems(snippets: readonly Snippet[]): readonly string[] 
     .map((line) => describeProblem(line, problem));
 }
 
-/** Returns the examples, and the doc comments of the published sources. */
+/** Returns the example programs and the doc comments in the published packages, as snippets. */
 export function readUncompiledCode(): readonly Snippet[] {
   const read = (path: string) => readFileSync(join(root, path), "utf8");
   const withoutCode = (path: string) => read(path).replaceAll(/^(?! *\*).*/gm, "");
@@ -54,20 +54,20 @@ export function readUncompiledCode(): readonly Snippet[] {
   return files.map((file) => ({ ...file, line: 1, kind: "ts" }));
 }
 
-/** Returns the absolute paths of the examples, the templates and the published sources. */
+/** Returns the absolute paths of the examples, templates and published source files. */
 export function sourcesForOldestNode(): readonly string[] {
-  // The dashboard's code runs in browsers.
+  // Skip the dashboard, because it runs in the browser.
   const packages = publishedPackages().filter(({ folder }) => folder !== "packages/dashboard");
   const patterns = packages.map(({ folder }) => `${folder}/{src,templates}/**/*.ts`);
   return globSync([examples, ...patterns], { cwd: root }).map((path) => join(root, path));
 }
 
-/** Compiles the snippets and the files with the types of Node 22, and reports what these lack. */
+/** Type-checks the snippets and files against Node.js 22's types, and reports any missing APIs. */
 export function apiProblems(
   snippets: readonly Snippet[],
   files: readonly string[],
 ): readonly string[] {
-  // Libraries refer to the types by the name "node", so the folder must have that name.
+  // The directory has to be called "node", because that's the name libraries use for these types.
   using typeRoot = temporaryFolder("types");
   symlinkSync(oldestTypes, join(typeRoot.path, "node"));
   const options = { lib, typeRoots: [typeRoot.path] };

@@ -1,5 +1,5 @@
-// Recognizes lines that a document quotes from examples/recipes. The tests of the examples compile
-// and run these programs, so a faithful quotation needs no other check.
+// Detects code blocks that are copied verbatim from examples/recipes. Those programs are already
+// compiled and run by the examples' tests, so an exact excerpt doesn't need to be checked again.
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "@quorate/repo/workspace";

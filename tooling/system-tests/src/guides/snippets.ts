@@ -1,5 +1,5 @@
-// Finds the code in documents. Every Markdown file of the repository is read, so a new guide is
-// checked without being listed anywhere.
+// Extracts code snippets from the documentation. It scans every Markdown file in the repository, so
+// new guides are checked automatically.
 import { execFileSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -8,16 +8,16 @@ import { fromMarkdown } from "mdast-util-from-markdown";
 import { visit } from "unist-util-visit";
 
 export interface Snippet {
-  /** The document, relative to the root. */
+  /** The document's path, relative to the repository root. */
   readonly path: string;
-  /** The line of the document on which the code begins. */
+  /** The line number in the document where the code starts. */
   readonly line: number;
-  /** The text after the opening fence, such as `ts`. It is `inline` for code in a sentence. */
+  /** The text after the opening fence, such as `ts`, or `inline` for inline code. */
   readonly kind: string;
   readonly code: string;
 }
 
-/** Tools write these documents. A changelog may also describe an earlier release. */
+/** Generated documents, which aren't checked. Changelogs may also describe older releases. */
 const generated = /(^|\/)(api-report|CHANGELOG)\.md$|^\.changeset\//;
 
 export function readAllSnippets(): readonly Snippet[] {
@@ -47,12 +47,15 @@ export function snippetsOf(path: string, markdown: string): readonly Snippet[] {
   return snippets;
 }
 
-/** A block that the reader saves as a file begins with its name, as in `// shop.ts`. */
+/**
+ * Returns the file name that the reader should save a block as, which is given by a first-line
+ * comment such as `// shop.ts`.
+ */
 export function fileNameOf({ code }: Snippet): string | undefined {
   return /^\/\/ (\w+\.ts)\n/.exec(code)?.[1];
 }
 
-/** Returns a line that editors and terminals link to the snippet. */
+/** Prefixes `problem` with `path:line`, which editors and terminals turn into a link. */
 export function describeProblem({ path, line }: Snippet, problem: string): string {
   return `${path}:${line} ${problem}`;
 }

@@ -1,5 +1,5 @@
-// Follows a tutorial with real processes. Its ports are replaced with free ones, and its packages
-// are linked from the workspace instead of being installed.
+// Runs through a tutorial using real processes. The tutorial's ports are replaced with free ones,
+// and its packages are linked from the workspace instead of being installed.
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, realpathSync, symlinkSync, writeFileSync } from "node:fs";
@@ -15,8 +15,8 @@ export function readBlocks(path: string): readonly Snippet[] {
 }
 
 /**
- * Saves the tutorial's files in a new project, and links the packages that its first shell block
- * installs. Returns the project's directory and the remaining shell blocks.
+ * Writes the tutorial's files to a new project and links the packages that its first shell block
+ * would install. Returns the project directory and the remaining shell blocks.
  */
 export async function setUpTutorial(path: string) {
   const blocks = await withFreePorts(readBlocks(path));
@@ -52,9 +52,11 @@ function terminalIn(cwd: string, env = process.env) {
   return { cwd, env: { ...env, NODE_OPTIONS: "--conditions=quorate-source" } };
 }
 
-/** Runs a script whose last line starts a server, which is stopped when the test ends. */
+/**
+ * Runs a script that starts a server on its last line. The server is stopped when the test ends.
+ */
 export function launch(project: string, script: string) {
-  // Without `exec`, the signal would reach the shell instead of the server.
+  // Use `exec` so that signals go to the server rather than the shell.
   const command = script.replace(/.+$/, "exec env $& 2>&1");
   const child = spawn("sh", ["-c", command], terminalIn(project));
   const closed = once(child, "close");
@@ -65,7 +67,7 @@ export function launch(project: string, script: string) {
     await closed;
   };
   onTestFinished(interrupt);
-  /** Waits for the output to match, and returns the pattern's first group. */
+  /** Waits until the output matches `pattern`, and returns the first capture group. */
   const waitFor = async (pattern: RegExp) => {
     await expect.poll(() => output).toMatch(pattern);
     return pattern.exec(output)?.[1] ?? "";
@@ -73,7 +75,7 @@ export function launch(project: string, script: string) {
   return { script, output: () => output, waitFor, interrupt };
 }
 
-/** Runs a script, and checks that each line prints what its comment says. */
+/** Runs a script and checks that each command prints the output shown in its comment. */
 export async function expectCommentedOutput(
   project: string,
   script: string,

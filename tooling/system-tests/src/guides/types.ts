@@ -1,4 +1,4 @@
-// Compiles the TypeScript and JavaScript of documents against the sources of the packages.
+// Type-checks the TypeScript and JavaScript in the documentation against the packages' source code.
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -6,10 +6,10 @@ import { root } from "@quorate/repo/workspace";
 import { contextFolder, type Module, modulesOf } from "./modules.ts";
 import { describeProblem, type Snippet } from "./snippets.ts";
 
-/** The modules must be inside this package, so that they find its dependencies. */
+/** Generated modules have to live inside this package so that they can resolve its dependencies. */
 const reports = join(import.meta.dirname, "../../reports");
 
-/** As strict as the packages, because their sources are compiled too. */
+/** These match the packages' own strictness settings, because their source is compiled too. */
 const compilerOptions = {
   target: "es2024",
   lib: ["esnext"],
@@ -26,16 +26,16 @@ const compilerOptions = {
   customConditions: ["quorate-source"],
 };
 
-/** A block may show a part of a function, with its `return`. */
+/** This error is ignored because a block may show part of a function, including a `return`. */
 const returnOutsideFunction = "TS1108";
 
-/** JavaScript cannot declare the types of parameters, of caught errors or of global variables. */
+/** Ignored in JavaScript, which can't annotate parameters, caught errors or global variables. */
 const missingAnnotation = /^TS(7006|7017|7031|18046)$/;
 
-/** Another environment than that of the workspace, and more files to compile in it. */
+/** Compiler option overrides for a different runtime, and extra files to check against it. */
 export type Target = { readonly options: object; readonly files: readonly string[] };
 
-/** Returns the errors of the compiler, each with its place in the document. */
+/** Returns the compiler errors, each prefixed with its location in the document. */
 export function typeProblems(snippets: readonly Snippet[], target?: Target): readonly string[] {
   mkdirSync(reports, { recursive: true });
   const folder = mkdtempSync(join(reports, "snippets-"));
@@ -50,7 +50,7 @@ export function typeProblems(snippets: readonly Snippet[], target?: Target): rea
 }
 
 function compile(folder: string, target: Target | undefined): readonly string[] {
-  // With `rootDirs`, a block can import a file of the context as "./routes.ts".
+  // `rootDirs` lets a block import files from guide-context by relative path, like "./routes.ts".
   const options = { ...compilerOptions, ...target?.options, rootDirs: [folder, contextFolder] };
   const include = [folder, contextFolder, ...(target?.files ?? [])];
   const project = { compilerOptions: options, include };

@@ -1,4 +1,4 @@
-// Describes the versioned interface of a package, so that a change of it shows in a review.
+// Generates a report of a package's versioned API, so that API changes are visible in code review.
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseSource, type SourceFile } from "@quorate/repo/source";
@@ -6,7 +6,7 @@ import { publishedPackages, root, type WorkspacePackage } from "@quorate/repo/wo
 import { type Plugin, rolldown } from "rolldown";
 import { dts } from "rolldown-plugin-dts";
 
-/** The names of the `@internal` members that stay in a report. */
+/** The names of the `@internal` members to keep in a report. */
 type SharedNames = ReadonlySet<string>;
 
 const DECLARATIONS = "declarations";
@@ -14,8 +14,8 @@ const RELATIVE_IMPORT = /^import .*"\..*";$/gm;
 const INTERNAL_TAG = /@internal\b/;
 
 /**
- * Returns the contents of a package's `api-report.md`. Packages are released separately, so it
- * includes the internal entry points, and the `@internal` members that other packages use.
+ * Returns the contents of a package's `api-report.md`. Because packages are released separately,
+ * the report also covers internal entry points and any `@internal` members that other packages use.
  */
 export async function apiReport({ folder, manifest }: WorkspacePackage): Promise<string> {
   const sections = [
@@ -27,7 +27,8 @@ export async function apiReport({ folder, manifest }: WorkspacePackage): Promise
   for (const [entry, target] of Object.entries(manifest.exports ?? {})) {
     const isPublished = typeof target === "object" && "types" in target;
     if (!isPublished) continue;
-    // Without the declarations of its dependencies, the inferred types of a package become `any`.
+    // Require a build, because inferred types become `any` if the dependencies' declarations are
+    // missing.
     if (!existsSync(join(root, folder, target["types"] ?? ""))) {
       throw new Error(`${folder} is not built. Run pnpm build first.`);
     }
@@ -42,7 +43,7 @@ export async function apiReport({ folder, manifest }: WorkspacePackage): Promise
   }
   const declarations = files.get(DECLARATIONS);
   if (declarations !== undefined) {
-    // The entry points already list what the bundler exports to them.
+    // Drop the bundler's export list, which would only repeat what the entry points already show.
     const withoutList = declarations.replace(/^export \{.*\};$/m, "");
     sections.push("## Declarations", codeBlock(normalize(withoutList)));
   }
@@ -54,15 +55,16 @@ function codeBlock(code: string): string {
 }
 
 /**
- * Returns a file for each entry point, with its exports. The file `declarations` has everything
- * that they export or refer to, so a type that several of them use appears once.
+ * Bundles a package's type declarations into one file per entry point, listing its exports. The
+ * declarations themselves go in a shared `declarations` file, so that a type used by several entry
+ * points only appears once.
  */
 export async function bundleDeclarations(
   folder: string,
   entryFiles: Record<string, string>,
   shared: SharedNames,
 ): Promise<ReadonlyMap<string, string>> {
-  // Members are removed before the bundling, which then drops the types that only they refer to.
+  // Strip internal members before bundling, so that the bundler drops the types that only they use.
   const handler = (declarations: string) => withoutUnsharedMembers(declarations, shared);
   const stripInternal: Plugin = {
     name: "strip-internal",
@@ -91,8 +93,8 @@ export async function bundleDeclarations(
 }
 
 /**
- * Returns the names of the properties in the sources of the published packages that depend on a
- * package. An unrelated property of the same name only makes a report longer.
+ * Returns every property name used in the published packages that depend on the given package.
+ * Matching by name can give false positives, but those only make the report a little longer.
  */
 function namesInDependents(name: string): SharedNames {
   const dependents = publishedPackages().filter(
@@ -132,8 +134,8 @@ function withoutUnsharedMembers(declarations: string, shared: SharedNames): stri
 }
 
 /**
- * Removes the comments and sorts the statements. Otherwise, a reworded comment or a moved file
- * would change the report.
+ * Strips comments and sorts statements, so that rewording a comment or moving a file doesn't change
+ * the report.
  */
 export function normalize(declarations: string): string {
   let text = declarations;
@@ -144,7 +146,7 @@ export function normalize(declarations: string): string {
 
   const statements = parseSource("api.d.ts", text).program.body.map((statement) => {
     const source = text.slice(statement.start, statement.end);
-    // One name on each line, so that a new export is a new line of the report.
+    // Put each name on its own line, so that adding an export produces a one-line diff.
     if (statement.type === "ExportNamedDeclaration" && statement.declaration === null) {
       return source.replace("{ ", "{\n  ").replaceAll(", ", ",\n  ").replace(" }", ",\n}");
     }
@@ -153,7 +155,7 @@ export function normalize(declarations: string): string {
   return statements.toSorted((a, b) => sortKey(a).localeCompare(sortKey(b), "en")).join("\n");
 }
 
-/** Imports come first, then declarations by name, then the lists of exports. */
+/** Orders imports first, then declarations by name, then export lists. */
 function sortKey(statement: string): string {
   if (statement.startsWith("import ")) return `0 ${statement}`;
   const name = /^(?:export |declare |abstract )*[a-z]+ ([\w$]+)/.exec(statement)?.[1];

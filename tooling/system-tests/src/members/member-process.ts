@@ -1,4 +1,5 @@
-// The test's side of a member that runs in a child process. parent.ts is the other side.
+// Lets a test control a cluster member running in a child process. See parent.ts for the child's
+// side.
 
 import { type ChildProcess, fork } from "node:child_process";
 import { until } from "@quorate/demo/wait";
@@ -8,15 +9,17 @@ import type { AnyMethods, Message, Reply } from "./parent.ts";
 type Launch<Settings> = {
   readonly id: string;
   readonly program: URL;
-  /** The program receives them as JSON, in its only argument. */
+  /** Passed to the program as its only argument, encoded as JSON. */
   readonly settings: Settings;
-  /** Flags of Node. */
+  /** Extra command-line flags for Node.js. */
   readonly flags?: readonly string[];
-  /** They are added to the environment of the test. */
+  /** Environment variables to set in addition to those inherited from the test process. */
   readonly variables?: NodeJS.ProcessEnv;
 };
 
-/** The deadline of every condition. It is long, because a busy machine is many times slower. */
+/**
+ * The timeout for every wait. It's generous because an overloaded host can be many times slower.
+ */
 export const PATIENCE_MS = 240_000;
 
 const ended = { code: "ended", message: "the process has ended", outcome: "unknown" } as const;
@@ -24,11 +27,11 @@ const ended = { code: "ended", message: "the process has ended", outcome: "unkno
 export class MemberProcess<Settings, Methods extends AnyMethods> {
   readonly id: string;
   readonly settings: Settings;
-  /** The events that the program has reported, and the output of the process. */
+  /** The events that the program has reported, interleaved with its output. */
   readonly events: { readonly name: string; readonly text: string }[] = [];
-  /** The exit code or the signal, once the process has ended. */
+  /** The exit code or terminating signal, or undefined while the process is running. */
   exit: number | string | undefined;
-  /** False once the test has begun to end the process. */
+  /** False once the test has started stopping the process, after which an exit isn't a crash. */
   isWanted = true;
   isPaused = false;
   readonly #child: ChildProcess;
@@ -39,7 +42,7 @@ export class MemberProcess<Settings, Methods extends AnyMethods> {
   constructor({ id, program, settings, flags = [], variables }: Launch<Settings>) {
     const execArgv = ["--conditions=quorate-source", ...flags];
     const env = { ...process.env, ...variables };
-    // JSON would drop a `value` that is undefined.
+    // Use advanced serialization, because JSON would drop a reply's `value` if it's undefined.
     const options = { execArgv, env, silent: true, serialization: "advanced" } as const;
     const child = fork(program, [JSON.stringify(settings)], options);
     const killer = cleanUp(() => child.kill("SIGKILL"));
@@ -70,17 +73,19 @@ export class MemberProcess<Settings, Methods extends AnyMethods> {
     return this.exit === undefined;
   }
 
-  /** True if the process has ended while it was wanted. */
+  /** True if the process exited without the test asking it to. */
   get hasDied(): boolean {
     return this.hasReported(/^crashed/);
   }
 
-  /** Standard output and standard error. */
+  /** The process's combined stdout and stderr. */
   get output(): string {
     return this.textsOf("output").join("");
   }
 
-  /** Describes the failure of the node or of its process, if there was one. */
+  /**
+   * A description of the failure if the node failed or its process crashed, otherwise undefined.
+   */
   get failure(): string | undefined {
     if (!this.events.some(({ name }) => name === "failed" || name === "crashed")) return undefined;
     return `${this.id} has stopped by itself:\n${this.lastEvents}`;
@@ -91,7 +96,9 @@ export class MemberProcess<Settings, Methods extends AnyMethods> {
     return lines.join("\n");
   }
 
-  /** Sends a request. Never rejects. */
+  /**
+   * Calls a method in the child process. Errors are returned in the reply, so this never rejects.
+   */
   async ask<Name extends keyof Methods & string>(
     method: Name,
     ...args: Parameters<Methods[Name]>
@@ -101,11 +108,12 @@ export class MemberProcess<Settings, Methods extends AnyMethods> {
     const number = this.#lastNumber;
     const { promise, resolve } = Promise.withResolvers<Reply<unknown>>();
     this.#waiting.set(number, resolve);
-    // The send fails only if the process is ending, which also ends the wait.
+    // Ignore send errors. They only happen when the process is exiting, which settles the reply
+    // anyway.
     this.#child.send({ number, method, args }, () => {});
     const reply = await promise;
     this.#waiting.delete(number);
-    // The program replies with the result of this method.
+    // The cast is safe because the child replies with this method's return value.
     return reply as Reply<Awaited<ReturnType<Methods[Name]>>>;
   }
 
@@ -123,17 +131,20 @@ export class MemberProcess<Settings, Methods extends AnyMethods> {
     throw Object.assign(error, { code, outcome: failure.outcome });
   }
 
-  /** Returns the texts of all events with this name. */
+  /** Returns the text of every event with the given name. */
   textsOf(name: string): readonly string[] {
     return this.events.filter((event) => event.name === name).map(({ text }) => text);
   }
 
-  /** True if an event after the first `after` events matches `NAME TEXT`. */
+  /**
+   * Returns true if `pattern` matches an event, formatted as `NAME TEXT`. The first `after` events
+   * are skipped.
+   */
   hasReported(pattern: RegExp, after = 0): boolean {
     return this.events.slice(after).some(({ name, text }) => pattern.test(`${name} ${text}`));
   }
 
-  /** Resolves when `hasReported` is true. */
+  /** Waits until `hasReported` returns true. */
   async reported(pattern: RegExp, after = 0): Promise<void> {
     await until({ what: `${this.id} to report ${pattern}`, withinMs: PATIENCE_MS }, () => {
       if (this.failure !== undefined) throw new Error(this.failure);

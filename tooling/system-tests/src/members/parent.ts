@@ -1,4 +1,5 @@
-// The member's side of member-process.ts: it runs the requests of the test, and reports events.
+// The child's side of member-process.ts, which handles the test's requests and reports events to
+// it.
 
 import { codeOf, isQuorateError, messageOf, type Outcome, reasonOf } from "@quorate/contracts";
 
@@ -15,7 +16,7 @@ export type Message =
   | { readonly type: "reply"; readonly number: number; readonly reply: Reply<unknown> }
   | { readonly type: "event"; readonly name: string; readonly text: string };
 
-/** Lets the test call these methods. The process ends if the test has gone. */
+/** Exposes `methods` to the test over IPC, and exits if the test process goes away. */
 export function serveParent(methods: AnyMethods): void {
   process.on("message", (request: Request) => void handle(methods, request));
   process.on("disconnect", () => process.exit(1));

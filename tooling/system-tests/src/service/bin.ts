@@ -1,4 +1,4 @@
-// The file that tests start as the command `quorate-counter`.
+// The path of the script that tests run as the `quorate-counter` command.
 
 import { testedCommand } from "@quorate/demo/fixtures";
 

@@ -1,4 +1,4 @@
-// Processes of the service that share one configuration file.
+// Runs several counter service processes that share a single config file.
 
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
@@ -17,8 +17,9 @@ export const soon = <T>(look: () => Promise<T>) =>
   vi.waitFor(look, { timeout: 90_000, interval: 50 });
 
 /**
- * Instances at places such as `n1`, which are not their ids. With a DNS server, each place has its
- * own IP address, and is among the records of one name while its instance runs.
+ * Manages a set of instances. Each one runs in a slot, or "place", with a name like `n1` that's
+ * unrelated to its node ID. If a DNS server is given, each place has its own IP address, which is
+ * published under a shared DNS name while the instance is running.
  */
 export class Instances {
   log = "";
@@ -56,7 +57,7 @@ export class Instances {
     this.#publish();
   }
 
-  /** Resolves with the exit codes. */
+  /** Sends `signal` to the given instances and returns their exit codes. */
   stop(stopped: readonly string[], signal: NodeJS.Signals): Promise<unknown[]> {
     const stop = async (place: string) => {
       const child = this.#running.get(place);
@@ -75,7 +76,7 @@ export class Instances {
     });
   }
 
-  /** Resolves when all are ready, and are the only voters. */
+  /** Waits until all running instances are ready and the voters are exactly those instances. */
   async settled(): Promise<readonly ListedMember[]> {
     const running = [...this.#running.keys()];
     for (const place of running) await this.ready(place);
@@ -85,7 +86,7 @@ export class Instances {
       const voters = members.filter(({ role }) => role === "voter");
       const urls = new Set(running.map((place) => this.urlOf(place)));
       assert.deepEqual(new Set(voters.map(({ http }) => http)), urls);
-      // A former instance at the same address may still be a voter.
+      // Check the IDs too, because a previous instance at the same address may still be a voter.
       for (const { id, http } of voters) {
         const response = await fetch(`${http}/v1/status`);
         assert.equal(((await response.json()) as { id: string }).id, id);
@@ -94,7 +95,7 @@ export class Instances {
     });
   }
 
-  /** With a DNS name, all instances have the same port. */
+  /** Returns the peer address for `host`. With DNS discovery, every instance uses the same port. */
   #peerAt(host: string): string {
     return this.#site.addressOf("n1").peer.replace("127.0.0.1", host);
   }

@@ -1,4 +1,4 @@
-// The accounts of a broker whose users log in with credentials files, as the tool nsc creates them.
+// Creates NATS accounts and user credentials files like the ones that the `nsc` tool generates.
 
 import { nkeys } from "@nats-io/transport-node";
 
@@ -10,7 +10,7 @@ export class NatsAccounts {
   readonly #operator = nkeys.createOperator();
   readonly #account = nkeys.createAccount();
 
-  /** Lines for the configuration of the broker. */
+  /** The lines to add to the NATS server's config file. */
   get config(): string {
     const limits = { ...unlimited, conn: -1 };
     const account = jwtOf(this.#account, this.#operator, { type: "account", limits });
@@ -20,7 +20,7 @@ export class NatsAccounts {
       resolver_preload: { ${this.#account.getPublicKey()}: "${account}" }`;
   }
 
-  /** Returns the credentials file of a new user. */
+  /** Creates a user and returns the contents of its credentials file. */
   credentials(permissions: object = {}): string {
     const user = nkeys.createUser();
     const jwt = jwtOf(user, this.#account, { type: "user", ...unlimited, ...permissions });

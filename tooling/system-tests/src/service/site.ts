@@ -1,5 +1,5 @@
-// The machines of an operator: nodes with files and sockets, and the command line.
-// Every node is a process that can be killed.
+// Simulates an operator's environment: the CLI, plus nodes that use real files and sockets. Each
+// node runs in its own process so that it can be killed.
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -14,16 +14,18 @@ import { bin } from "./bin.ts";
 
 type Stop = (signal: NodeJS.Signals) => Promise<unknown>;
 
-/** Waits for a condition as long as a very busy machine may need. */
+/** Waits until `condition` is true, with a timeout that's long enough for a heavily loaded host. */
 export async function until(condition: () => boolean): Promise<void> {
   await vi.waitUntil(condition, { timeout: 120_000, interval: 20 });
 }
 
-/** Nodes n1 to n9. In commands and paths, `~` is their directory. */
+/**
+ * Manages nodes n1 to n9. In commands and paths, `~` expands to their shared temporary directory.
+ */
 export class Site {
   readonly directory = mkdtempSync(join(tmpdir(), "quorate-site-"));
   readonly env: Record<string, string> = {};
-  /** All commands so far. */
+  /** Every command that has been run so far. */
   readonly commands: string[] = [];
   readonly logs: Record<string, string> = {};
   readonly #running = new Map<string, Stop>();
@@ -38,8 +40,8 @@ export class Site {
   }
 
   /**
-   * Finds 30 free ports below those of other tests and of outgoing connections. The first one stays
-   * in use, and reserves the rest.
+   * Creates a site with a block of 30 free ports, below the ranges used by other tests and by
+   * outgoing connections. The first port stays bound, which reserves the whole block.
    */
   static async create(): Promise<Site> {
     for (let first = 10_200; first < 14_900; first += 30) {
@@ -65,7 +67,7 @@ export class Site {
     return readFileSync(this.path(name), "utf8");
   }
 
-  /** Writes a configuration file: the keys of `base`, with changes. */
+  /** Writes a config file containing `changes`, merged over the `base` file if one is given. */
   configure(file: string, changes: object, base?: string): void {
     writeFileSync(
       this.path(file),
@@ -80,8 +82,8 @@ export class Site {
   }
 
   /**
-   * Runs a command of `quorate`. Returns its output; throws unless it succeeds or prints the
-   * `expected` error.
+   * Runs a `quorate` command and returns its output. Throws if the command fails, unless the output
+   * matches `expected`.
    */
   async quorate(line: string, expected?: RegExp): Promise<string> {
     this.commands.push(line);
@@ -106,7 +108,7 @@ export class Site {
     await Promise.all(ids.map(async (id) => this.#running.get(id)?.(signal)));
   }
 
-  /** Resolves when the node is ready. */
+  /** Starts a node and waits until it's ready. */
   async #start(words: readonly string[], id = ""): Promise<void> {
     let isReady = false;
     const write = (text: string): void => {

@@ -1,4 +1,4 @@
-// Longer timeouts for the nodes of Strapi. On a busy machine, the defaults would fail an edit that
-// is only slow.
+// Longer timeouts for the Strapi nodes. With the defaults, an edit could fail just because the host
+// is overloaded.
 
 export default { timeoutMs: 120_000, raft: { electionTimeoutMs: [2000, 4000] } };

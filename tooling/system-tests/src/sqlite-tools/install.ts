@@ -1,11 +1,12 @@
-// Installs a project of the folder sqlite-tools into a temporary folder, in its pinned versions.
+// Copies one of the sqlite-tools projects to a temporary directory and installs its pinned
+// dependencies.
 
 import { cpSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "@quorate/repo/workspace";
 import { run } from "@quorate/testkit/processes";
 
-/** The value of `NODE_OPTIONS` that preloads the driver from the sources of this workspace. */
+/** The `NODE_OPTIONS` value that preloads the driver from this workspace's source code. */
 export const PRELOAD = "--conditions=quorate-source --import @quorate/better-sqlite3/register";
 
 export async function install(
@@ -13,7 +14,7 @@ export async function install(
   project: string,
 ): Promise<void> {
   cpSync(join(import.meta.dirname, "../..", source), project, { recursive: true });
-  // The manifests link to the packages of the workspace through this folder.
+  // The projects' package.json files refer to the workspace packages through this symlink.
   symlinkSync(join(root, "packages"), join(project, "quorate"));
   await run(["pnpm", "install", "--frozen-lockfile"], { cwd: project });
 }

@@ -1,11 +1,14 @@
-// A client of the API behind Strapi's admin panel, and a user who edits articles with it.
+// A client for the API behind Strapi's admin panel, and a simulated user who edits articles with
+// it.
 
 export type User = { readonly email: string; readonly password: string };
 type Fields = { readonly title?: string; readonly body?: string };
 type Article = Fields & { readonly documentId: string };
 
 const ARTICLES = "content-manager/collection-types/api::article.article";
-/** A change of the leader fails a few edits. After more in a row, the node is stuck. */
+/**
+ * A leader change makes a few edits fail, but more than this many in a row means the node is stuck.
+ */
 const MAX_FAILURES = 10;
 
 export class StrapiClient {
@@ -37,7 +40,9 @@ export class StrapiClient {
 }
 
 export class Editor {
-  /** No edit overwrites a field of another, so each must be found at the end. */
+  /**
+   * Edits never overwrite each other's fields, so all of these must still be present at the end.
+   */
   readonly acknowledged: Article[] = [];
   readonly #client: StrapiClient;
   #attempts = 0;
@@ -46,7 +51,7 @@ export class Editor {
     this.#client = client;
   }
 
-  /** Creates an article and then adds its body, until that has succeeded `count` times. */
+  /** Creates an article and then adds its body, repeating until `count` articles have succeeded. */
   async edit(count: number): Promise<void> {
     let done = 0;
     let failures = 0;
@@ -84,7 +89,7 @@ async function send(
   url: string,
   { method, token, body }: { method: string; token?: string; body?: object },
 ): Promise<unknown> {
-  // Strapi might close an idle connection just when the test sends its next request.
+  // Disable keep-alive, because Strapi could close an idle connection just as the test reuses it.
   const headers = new Headers({ "content-type": "application/json", connection: "close" });
   if (token !== undefined) headers.set("authorization", `Bearer ${token}`);
   const response = await fetch(url, { method, headers, body: JSON.stringify(body) });

@@ -1,4 +1,5 @@
-// Three processes of `npm start` in one project of Strapi. Only variables make them a cluster.
+// Runs three `npm start` processes from the same Strapi project, and turns them into a cluster
+// using only environment variables.
 
 import { cpSync, mkdtempSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -10,7 +11,10 @@ import { PRELOAD } from "./install.ts";
 import type { User } from "./strapi-client.ts";
 import { PATIENCE_MS, prioritize, statusOf, untilLeading } from "./tool-cluster.ts";
 
-/** Returns the folder and the variables of a Strapi that uses a plain file in `.tmp`. */
+/**
+ * Returns the working directory and environment for running Strapi on a plain SQLite file in
+ * `.tmp`.
+ */
 export function withoutQuorate(project: string): Place {
   const env = {
     NODE_ENV: "production",
@@ -28,13 +32,16 @@ export function withoutQuorate(project: string): Place {
   return { cwd: project, env, deadlineMs: 3_600_000 };
 }
 
-/** Runs Strapi's own command, and resolves with its output. */
+/** Creates an admin user with the Strapi CLI, and returns the command's output. */
 export function createUser(place: Place, { email, password }: User): Promise<string> {
   const flags = [`--email=${email}`, `--password=${password}`, "--firstname=Test"];
   return run(["npm", "run", "strapi", "--", "admin:create-user", ...flags], place);
 }
 
-/** Starts three voters. The first imports a copy of the plain file, and stays the leader. */
+/**
+ * Starts three voters. The first imports a copy of the plain SQLite file and is the preferred
+ * leader.
+ */
 export async function startStrapiCluster(project: string) {
   const folder = basename(mkdtempSync(join(project, "run-")));
   cpSync(join(project, ".tmp"), join(project, folder, "0"), { recursive: true });
@@ -72,7 +79,7 @@ export async function startStrapiCluster(project: string) {
 class StrapiNode {
   readonly place: Place;
   readonly url: string;
-  /** Quorate's routes for operators. */
+  /** The address of Quorate's admin API. */
   readonly admin: { readonly url: string };
   #process: Started | undefined;
 
@@ -83,17 +90,20 @@ class StrapiNode {
     this.admin = { url: `http://127.0.0.1:${variables["QUORATE_ADMIN"]}` };
   }
 
-  /** Waits for a line of the log, and so sends no request. */
+  /**
+   * Starts Strapi. Readiness is detected from the log, so that the node doesn't receive any
+   * requests.
+   */
   async start(): Promise<void> {
     const started = start(["npm", "start"], this.place);
     this.#process = started;
     onTestFinished(() => started[Symbol.asyncDispose]());
-    // Strapi reports the cause of a status 500 only in its log.
+    // Print the log on failure, because that's the only place where Strapi explains a 500 response.
     onTestFailed(async () => console.error((await started.ended).output));
     await started.printed("Strapi started successfully");
   }
 
-  /** Sends SIGKILL. */
+  /** Kills the process with SIGKILL. */
   async kill(): Promise<void> {
     await this.#process?.[Symbol.asyncDispose]();
   }

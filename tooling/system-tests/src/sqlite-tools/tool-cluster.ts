@@ -1,4 +1,5 @@
-// Three processes: a leader, a follower, and a second follower that runs the program of a tool.
+// A three-process cluster for testing a third-party tool: a leader, a follower, and a second
+// follower that runs the tool's test program.
 
 import { mkdtempSync } from "node:fs";
 import { join } from "node:path";
@@ -9,12 +10,12 @@ import { type Started, start } from "@quorate/testkit/processes";
 import { onTestFinished } from "vitest";
 import { PRELOAD } from "./install.ts";
 
-/** A process with an HTTP port. */
+/** A child process that serves HTTP. */
 export type Server = { readonly url: string; readonly process: Started };
 
 export type ToolCluster = {
   readonly leader: Server;
-  /** It leads after the loss of the leader. */
+  /** The node that takes over if the leader fails. */
   readonly follower: Server;
   readonly tool: Server;
 };
@@ -25,12 +26,17 @@ type NodeStatus = {
   readonly members: readonly { readonly voter: boolean }[];
 };
 
-/** The deadline of every condition. It is long, because a busy machine is many times slower. */
+/**
+ * The timeout for every wait. It's generous because an overloaded host can be many times slower.
+ */
 export const PATIENCE_MS = 240_000;
 
 const plainNode = join(import.meta.dirname, "plain-node.ts");
 
-/** Starts Node in a new folder of `project`, with a free port as `PORT`. The test kills it. */
+/**
+ * Starts Node.js in a new subdirectory of `project`, with `PORT` set to a free port. The process is
+ * killed when the test ends.
+ */
 export async function startServer(
   project: string,
   args: readonly string[],
@@ -46,7 +52,7 @@ export async function startServer(
   return { url: `http://127.0.0.1:${port}`, process: started };
 }
 
-/** `program` is the name of a file in sqlite-tools/programs. */
+/** Starts the cluster. `program` names a file in sqlite-tools/programs, without its extension. */
 export async function startToolCluster(project: string, program: string): Promise<ToolCluster> {
   const peers = (await findFreePorts(3)).map((port) => `127.0.0.1:${port}`);
   const startNode = (position: number, args: readonly string[], variables = {}) =>
@@ -56,7 +62,7 @@ export async function startToolCluster(project: string, program: string): Promis
       QUORATE_LISTEN: peers[position],
       QUORATE_DATA: "data",
     });
-  // The program for `libsql(db)` calls `openDatabase` itself.
+  // The `libsql(db)` program calls `openDatabase` itself, so it doesn't need the preloaded driver.
   const preload =
     program === "drizzle-libsql" ? {} : { NODE_OPTIONS: PRELOAD, QUORATE_DATABASE: "app.db" };
   const [leader, follower, tool] = await Promise.all([
@@ -64,14 +70,14 @@ export async function startToolCluster(project: string, program: string): Promis
     startNode(1, [plainNode]),
     startNode(2, [join(project, "serve.mjs"), program], preload),
   ]);
-  // The node of the tool has the lowest priority, so it does not stay the leader.
+  // Leave the tool's node with the lowest priority, so that it hands over leadership if elected.
   await prioritize(leader, 2);
   await prioritize(follower, 1);
   await untilLeading(leader);
   return { leader, follower, tool };
 }
 
-/** Calls a function of the program. Rejects with the name, code and stack of its error. */
+/** Calls one of the tool program's functions. Errors keep their original name, code and stack. */
 export async function call(tool: Server, name: string, argument: object = {}): Promise<unknown> {
   const request = { method: "POST", body: JSON.stringify(argument) };
   const response = await fetch(`${tool.url}/${name}`, request);
@@ -80,7 +86,7 @@ export async function call(tool: Server, name: string, argument: object = {}): P
   return value;
 }
 
-/** Returns the first column of a query at a node without a tool. */
+/** Runs a query on one of the plain nodes and returns the first column of the result. */
 export async function columnAt({ url }: Server, sql: string): Promise<unknown[]> {
   const client = createClient({ url });
   const { rows } = await client.execute(sql).finally(() => client.close());
@@ -93,8 +99,9 @@ export async function statusOf(url: string): Promise<NodeStatus> {
 }
 
 /**
- * Kills the leader with SIGKILL, and waits until the follower leads. The node of the tool may be
- * elected first, and its transfer would end a transaction.
+ * Kills the leader with SIGKILL and waits for the follower to take over. The wait is needed because
+ * the tool's node may be elected first, and its leadership transfer would abort any open
+ * transaction.
  */
 export async function killLeader({ leader, follower }: ToolCluster): Promise<void> {
   await untilLeading(leader);
@@ -113,7 +120,7 @@ export async function prioritize({ url }: Pick<Server, "url">, priority: number)
   const { id } = await statusOf(url);
   const headers = { "content-type": "application/json" };
   const request = { method: "PATCH", headers, body: JSON.stringify({ priority }) };
-  // The request fails while the leadership moves, or while another change is in progress.
+  // Retry, because the request fails during a leadership change or another membership change.
   await until({ what: `the priority of ${url}`, withinMs: PATIENCE_MS }, async () => {
     const response = await fetch(`${url}/v1/cluster/members/${encodeURIComponent(id)}`, request);
     await response.text();

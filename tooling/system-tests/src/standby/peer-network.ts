@@ -1,5 +1,5 @@
-// Proxies between the nodes, which can cut a node off without root privileges. As in a real
-// partition, its connections stay open, and their bytes arrive late.
+// Proxies the traffic between nodes, so that tests can partition a node without root privileges. As
+// in a real network partition, connections stay open and the data is delayed.
 
 import { once } from "node:events";
 import { readdirSync, readFileSync, statSync } from "node:fs";
@@ -37,7 +37,8 @@ export class PeerNetwork {
     const callee = connect({ host: "127.0.0.1", port: route.peerPort, noDelay: true });
     const connection = { peerPort: route.peerPort, caller, callee };
     this.#connections.add(connection);
-    // `end` would send the bytes of a corked socket at once. An empty write waits behind them.
+    // Avoid `end`, which would flush a corked socket immediately. Instead, queue an empty write
+    // behind the buffered data and close the socket when that write completes.
     for (const [from, to] of [
       [caller, callee],
       [callee, caller],
@@ -57,7 +58,10 @@ export class PeerNetwork {
   }
 }
 
-/** All nodes connect from the same address, so only Linux's table of sockets tells them apart. */
+/**
+ * Returns true if process `pid` opened this connection. All nodes connect from the same address, so
+ * the only way to tell them apart is to look in the Linux socket table.
+ */
 function comesFrom({ remotePort = 0, localPort = 0 }: Socket, pid: number): boolean {
   const ports = new RegExp(`:0*${remotePort.toString(16)} \\w+:0*${localPort.toString(16)} `, "i");
   const rows = readFileSync("/proc/net/tcp", "utf8").split("\n");
@@ -68,7 +72,7 @@ function comesFrom({ remotePort = 0, localPort = 0 }: Socket, pid: number): bool
     const inodeOf = (name: string) => statSync(`${folder}/${name}`, { throwIfNoEntry: false })?.ino;
     return readdirSync(folder).some((name) => inodeOf(name) === inode);
   } catch {
-    // The process has ended.
+    // The process has already exited.
     return false;
   }
 }

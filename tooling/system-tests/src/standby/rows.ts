@@ -1,11 +1,13 @@
-// A program for better-sqlite3 that uses nothing of Quorate. The test calls its methods.
+// An ordinary better-sqlite3 application that doesn't use any Quorate APIs. The test calls its
+// methods over IPC.
 
 import { createRequire } from "node:module";
 import { reportEvent, serveParent } from "../members/parent.ts";
 
 export type Methods = typeof methods;
 
-// The workspace installs the original driver only for that package.
+// The workspace only installs the real better-sqlite3 for our driver package, so resolve it from
+// there.
 const requireThere = createRequire(import.meta.resolve("@quorate/better-sqlite3"));
 const Database = requireThere("better-sqlite3");
 

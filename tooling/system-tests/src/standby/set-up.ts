@@ -1,4 +1,4 @@
-// Runs the files of deploy/standby on this machine. Only their addresses, paths and user change.
+// Runs the deployment in deploy/standby on this host, changing only the addresses, paths and user.
 
 import { randomBytes } from "node:crypto";
 import { cpSync } from "node:fs";
@@ -18,11 +18,13 @@ const RUNSV = { program: "runsv", path: "usr/bin/runsv", packages: ["runit"] };
 export type SetUp = {
   readonly machines: readonly Machine[];
   readonly network: PeerNetwork;
-  /** The `host:port` of the load balancer. */
+  /** The load balancer's `host:port`. */
   readonly address: string;
 };
 
-/** `project` is the folder of `server.js`. */
+/**
+ * Starts three servers and a load balancer. `project` is the directory that contains `server.js`.
+ */
 export async function startSetUp(project: string): Promise<SetUp> {
   const network = new PeerNetwork();
   const machines: Machine[] = [];
@@ -56,17 +58,19 @@ export class Machine {
     [this.port = 0, this.adminPort = 0, this.peerPort = 0, this.proxyPort = 0] = ports;
   }
 
-  /** The id of the program's current process. */
+  /** The application's current process ID. */
   get pid(): number {
     return Number.parseInt(this.#files.read("supervise/pid"), 10);
   }
 
-  /** The last edit of each write that has succeeded on this machine. */
+  /** The last edit included in each successful write on this server. */
   get storedEdits(): readonly string[] {
     return this.#linesOf("stored-edits");
   }
 
-  /** runit reports the end by a signal as -1. */
+  /**
+   * The application's exit codes so far. runit reports -1 if the process was killed by a signal.
+   */
   get exitCodes(): readonly number[] {
     return this.#linesOf("exit-codes").map(Number);
   }
@@ -90,7 +94,7 @@ export class Machine {
 
     const runsv = await provideProgram(RUNSV);
     startForTest([runsv.path, files.folder], {
-      // A bucket in the user's environment may be that of production.
+      // Don't inherit the user's archive setting, which could point at a production bucket.
       QUORATE_ARCHIVE: undefined,
       QUORATE_DATA: undefined,
       QUORATE_LISTEN: `127.0.0.1:${this.peerPort}`,
@@ -99,7 +103,7 @@ export class Machine {
     });
   }
 
-  /** Runs a command beside the server, and resolves with its output. */
+  /** Runs a command with the server's environment variables, and returns its output. */
   run(command: string): Promise<string> {
     const script = `. "${this.#files.folder}/variables"; ${command}`;
     return run(["sh", "-c", script], { cwd: this.#project });

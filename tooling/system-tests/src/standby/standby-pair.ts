@@ -1,4 +1,5 @@
-// Runs rows.ts under the preload on two nodes with a witness. Only variables configure them.
+// Runs rows.ts with the preloaded driver on a two-node cluster with a witness, configured entirely
+// through environment variables.
 
 import { join } from "node:path";
 import { until } from "@quorate/demo/wait";
@@ -30,7 +31,10 @@ export async function startPair(archive: string): Promise<readonly [PairNode, Pa
   return [nodeAt(peer1, admin1), nodeAt(peer2, admin2)];
 }
 
-/** Resolves with the roles, when the program runs and either node may fail. */
+/**
+ * Waits until the application is running and the pair can survive losing either node, then returns
+ * the active and standby nodes.
+ */
 export function untilWhole(
   nodes: readonly PairNode[],
 ): Promise<Record<"active" | "standby", PairNode>> {
@@ -44,7 +48,7 @@ export function untilWhole(
 }
 
 class PairNode {
-  /** The latest process. */
+  /** The node's most recent process. */
   program: Program;
   readonly #file = join(temporaryDirectory(), "app.db");
   readonly #variables: NodeJS.ProcessEnv;

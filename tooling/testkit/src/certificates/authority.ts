@@ -1,6 +1,6 @@
-// A certificate authority for tests. It signs any certificate, even one that a real authority would
-// reject. Node generates the keys. node-forge writes the certificates, because Node can only read
-// them.
+// A certificate authority (CA) for tests. It will sign anything, including certificates that a real
+// CA would reject. Node.js generates the keys, but it can't create certificates, so we use
+// node-forge for that.
 
 import { createPublicKey, generateKeyPairSync, randomBytes, sign } from "node:crypto";
 import forge from "node-forge";
@@ -8,24 +8,27 @@ import forge from "node-forge";
 const { asn1, pki } = forge;
 const dayMs = 24 * 60 * 60 * 1000;
 
-/** A certificate and its private key, as PEM strings. */
+/** A PEM-encoded certificate and its private key. */
 export type CertificateAndKey = { readonly cert: string; readonly key: string };
 
-/** The content of a certificate. */
+/** Describes a certificate to issue. */
 export type CertificateRequest = {
-  /** The common name of its subject. Empty for a certificate without a subject. */
+  /** The subject's common name. Use an empty string to omit the subject. */
   readonly name: string;
   readonly uris?: readonly string[];
   readonly dnsNames?: readonly string[];
   readonly ips?: readonly string[];
   /**
-   * The beginning and the end of the validity, in days from now. Fractions are allowed. Default:
-   * `[-1, 365]`.
+   * The start and end of the validity period, in days from now. Fractional days are allowed.
+   * Defaults to `[-1, 365]`.
    */
   readonly validDays?: readonly [number, number];
-  /** The extended key usages. Default: both. */
+  /** The extended key usages. Defaults to both `serverAuth` and `clientAuth`. */
   readonly uses?: readonly ("serverAuth" | "clientAuth")[];
-  /** The private key as PEM, for a renewal. Default: a new key. */
+  /**
+   * An existing PEM-encoded private key, for renewing a certificate. By default, a new key is
+   * generated.
+   */
   readonly key?: string;
 };
 
@@ -39,8 +42,7 @@ export class Authority {
   readonly #pair: Pair;
 
   /**
-   * Creates an intermediate authority below `parent`. Without a parent, creates a root that signs
-   * its own certificate.
+   * Creates an intermediate CA signed by `parent`, or a self-signed root CA if there's no parent.
    */
   constructor(
     name = "Test authority",
@@ -52,22 +54,22 @@ export class Authority {
     this.#pair = makePair({ name, validDays, extensions: ofAuthority }, this.#parent);
   }
 
-  /** The certificate of this authority. */
+  /** The CA's own certificate, PEM-encoded. */
   get pem(): string {
     return pki.certificateToPem(this.#pair.certificate);
   }
 
-  /** Returns another certificate of this authority with the same key and issuer, as PEM. */
+  /** Returns a new PEM-encoded certificate for this CA, with the same key and issuer. */
   renewed(validDays: readonly [number, number]): string {
     const details = { name: this.#name, validDays, extensions: ofAuthority };
     const { certificate } = makePair({ ...details, key: this.#pair.privateKey }, this.#parent);
     return pki.certificateToPem(certificate);
   }
 
-  /** Returns a certificate for a server or a client, and its key. */
+  /** Issues a server or client certificate, and returns it with its private key. */
   issue({ name, validDays = [-1, 365], key, ...request }: CertificateRequest): CertificateAndKey {
     const { uris = [], dnsNames = [], ips = [], uses = ["serverAuth", "clientAuth"] } = request;
-    // RFC 5280 defines the numbers for the types of alternative names.
+    // The type numbers for subject alternative names are defined in RFC 5280.
     const altNames = [
       ...dnsNames.map((value) => ({ type: 2, value })),
       ...uris.map((value) => ({ type: 6, value })),
@@ -110,7 +112,7 @@ function makePair(
   return { certificate, privateKey };
 }
 
-/** Node computes the signature, because node-forge takes many times as long. */
+/** Signs with the Node.js crypto module, which is many times faster than node-forge. */
 function signWith(privateKey: string, certificate: forge.pki.Certificate): void {
   const signer = pki.privateKeyFromPem(privateKey);
   signer.sign = () => {

@@ -1,9 +1,10 @@
-// Bundles of certificates as renewals leave them behind. Each contains a valid chain beside
-// expired, duplicate or not yet valid certificates. A program must accept all of these bundles.
+// Builds the kinds of certificate bundle that renewals tend to leave behind. Each has a valid chain
+// mixed with expired, duplicate or not-yet-valid certificates, and the code under test should
+// accept all of them.
 
 import { Authority, type CertificateRequest } from "./authority.ts";
 
-/** The three PEM strings of one server or client. */
+/** The PEM-encoded TLS credentials for one server or client. */
 export type Bundle = { readonly ca: string; readonly cert: string; readonly key: string };
 
 const expired = [-20, -5] as const;
@@ -11,10 +12,10 @@ const endingSoon = [-20, 1] as const;
 const notYetValid = [5, 4000] as const;
 
 /**
- * Returns a function that creates the bundles of one server or client, by the name of the case.
+ * Returns a function that creates the bundles for a server or client, keyed by test case name.
  *
- * Each case also appears with its certificates in reverse order. All bundles of one case trust each
- * other, and every chain is usable for 364 days.
+ * Every case also has a variant with the certificates in reverse order. Bundles for the same case
+ * trust each other, and every chain stays valid for 364 days.
  */
 export function renewedBundles(): (
   request: CertificateRequest,

@@ -1,12 +1,15 @@
-// Provides rclone, whose command `serve s3` is the S3 server of the tests. The version in Debian 12
-// lacks that command, so a missing rclone comes from conda-forge.
+// Provides rclone, whose `serve s3` command is used as the S3 server in tests. Debian 12's version
+// doesn't have that command, so we download it from conda-forge if necessary.
 
 import { existsSync } from "node:fs";
 import { mkdir, mkdtemp, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { cacheFolder, execute, findInstalled } from "../debian-package.ts";
 
-/** Resolves with the path of the program. Rejects with the ways to install it. */
+/**
+ * Resolves to the path of the rclone executable. If it isn't available, the error explains how to
+ * install it.
+ */
 export async function provideRclone(): Promise<string> {
   const cache = cacheFolder("rclone");
   const cached = join(cache, "rclone");
@@ -23,7 +26,8 @@ export async function provideRclone(): Promise<string> {
     const place = ["--prefix", join(work, "tree"), "-c", "conda-forge"];
     const options = { timeout: 300_000 };
     await execute(micromamba, ["create", "--yes", "--quiet", ...place, "rclone=1.73"], options);
-    // The program is one file. Because of the rename, two processes can do this at the same time.
+    // rclone is a single file, so an atomic rename makes it safe for two processes to do this
+    // concurrently.
     await rename(join(work, "tree/bin/rclone"), cached);
     return cached;
   } finally {

@@ -1,7 +1,7 @@
-// A real S3 server: rclone, behind a gateway that passes requests on unchanged.
+// A real S3 server for tests, made up of rclone behind a small proxy.
 //
-// Unlike S3, rclone lists an object while it is still being uploaded. So the gateway passes on only
-// complete requests, and one at a time. It also injects outages and latency.
+// Unlike S3, rclone lists objects that are still being uploaded. To hide this, the proxy buffers
+// each request and forwards them unmodified, one at a time. It can also inject outages and latency.
 
 import { once } from "node:events";
 import { mkdirSync } from "node:fs";
@@ -17,13 +17,16 @@ import { provideRclone } from "./rclone.ts";
 
 const BUCKET = "shop";
 
-/** The environment variables with the only credentials that the server accepts. */
+/** The only credentials that the server accepts, as environment variables. */
 export const s3Credentials = {
   AWS_ACCESS_KEY_ID: "testkey123",
   AWS_SECRET_ACCESS_KEY: "testsecret123",
 } as const;
 
-/** A hook for `beforeEach`. The summary of the run prints the reason. In CI, it rejects instead. */
+/**
+ * A `beforeEach` hook that skips the test if rclone isn't available, and shows the reason in the
+ * run summary. In CI, it fails the test instead.
+ */
 export async function skipWithoutS3Server({ task, skip }: TestContext): Promise<void> {
   try {
     await provideRclone();
@@ -35,14 +38,14 @@ export async function skipWithoutS3Server({ task, skip }: TestContext): Promise<
 }
 
 export class S3Server implements AsyncDisposable {
-  /** While this is true, every request ends with a broken connection. */
+  /** Set this to simulate an outage, in which every request has its connection dropped. */
   isAway = false;
-  /** The number of requests that `isAway` has ended. */
+  /** How many requests have been dropped because of `isAway`. */
   droppedRequests = 0;
-  /** Each request waits for this time before it takes effect. */
+  /** How long to delay each request before forwarding it. */
   latencyMs = 0;
   readonly #folder = temporaryFolder("s3");
-  /** Has a file for each object. */
+  /** The directory where objects are stored, one file per object. */
   readonly directory: string;
   readonly #socketPath = join(this.#folder.path, "socket");
   readonly #rclone: Started;
@@ -59,15 +62,15 @@ export class S3Server implements AsyncDisposable {
       `--addr=unix://${this.#socketPath}`,
       `--auth-key=${Object.values(s3Credentials).join()}`,
       "--config=",
-      // Otherwise each listing would read all its objects.
+      // Disable ETag hashing, or rclone would read every object each time it's listed.
       "--etag-hash=",
     ];
     this.#rclone = start([rclone, "serve", "s3", buckets, ...flags], { deadlineMs: 7_200_000 });
   }
 
   /**
-   * Resolves with a server that has the empty bucket `shop`. With the `directory` of another
-   * server, both have the same objects, but each caches its listings.
+   * Starts a server with an empty bucket called `shop`. Pass another server's `directory` to share
+   * its objects, but note that each server caches its own listings.
    */
   static async start(host = "127.0.0.1", directory?: string): Promise<S3Server> {
     const server = new S3Server(await provideRclone(), directory);
@@ -77,12 +80,12 @@ export class S3Server implements AsyncDisposable {
   }
 
   get endpoint(): string {
-    // A TCP server that listens has an address of this type.
+    // The cast is safe because a listening TCP server always returns an AddressInfo.
     const { address, port } = this.#gateway.address() as AddressInfo;
     return `http://${address}:${port}`;
   }
 
-  /** Returns the URL of an archive on this server. */
+  /** Returns the URL for an archive stored under `prefix` on this server. */
   urlOf(prefix: string): string {
     return `s3://${BUCKET}/${prefix}?endpoint=${this.endpoint}`;
   }
@@ -108,7 +111,7 @@ export class S3Server implements AsyncDisposable {
     await pipeline(result, response);
   }
 
-  /** Resolves when the response begins. By then, an upload is stored. */
+  /** Resolves when the response headers arrive, by which time any upload has been stored. */
   #forward({ method, url, headers }: IncomingMessage, body: Buffer): Promise<IncomingMessage> {
     const options = { socketPath: this.#socketPath, method, path: url, headers };
     return new Promise((resolve, reject) => {

@@ -1,4 +1,4 @@
-// Accounts for each mutant of a file: a test catches it, it is listed as equivalent, or it is open.
+// Classifies each mutant in a file as caught by a test, listed as equivalent, or unresolved.
 
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -6,19 +6,19 @@ import type { MutantResult } from "@stryker-mutator/api/core";
 import { parse } from "yaml";
 import { describeAll } from "./descriptions.ts";
 
-/** Mutants that no test can catch, because the code behaves the same with them. */
+/** A group of mutants that no test can catch, because they don't change the code's behaviour. */
 export type Equivalents = { readonly reason: string; readonly mutants: readonly string[] };
 
 export type Account = {
   readonly failedTest: number;
-  /** The mutants with which a test did not end, or its process crashed. */
+  /** The number of mutants that made a test time out or crashed the test process. */
   readonly stoppedTest: number;
   readonly equivalent: number;
-  /** What remains to do, one line for each mutant. */
+  /** One line for each unresolved mutant and each stale entry in the list of equivalent mutants. */
   readonly problems: readonly string[];
 };
 
-/** Reads the list in equivalent/ that belongs to a source file, such as "core/rules/commit.ts". */
+/** Reads the equivalent mutants listed for a source file, such as "core/rules/commit.ts". */
 export function readEquivalents(name: string): readonly Equivalents[] {
   const path = join(
     import.meta.dirname,

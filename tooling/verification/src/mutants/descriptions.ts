@@ -1,5 +1,5 @@
-// Describes a mutant by its line of code, as in `if (⟦index <= last → index < last⟧) return;`.
-// Unlike a line number, such a description survives changes in other places of the file.
+// Identifies a mutant by its line of code, as in `if (⟦index <= last → index < last⟧) return;`.
+// Unlike a line number, this description stays valid when other parts of the file change.
 
 import type { MutantResult } from "@stryker-mutator/api/core";
 
@@ -7,7 +7,7 @@ const MAX_CODE_LENGTH = 70;
 
 type Mutant = Pick<MutantResult, "location" | "replacement">;
 
-/** Returns a different description for each mutant of one file, in the order of the file. */
+/** Returns a unique description for each of a file's mutants, in source order. */
 export function describeAll<M extends Mutant>(
   mutants: readonly M[],
   source: string,
@@ -28,7 +28,7 @@ function byPosition({ location: { start: a } }: Mutant, { location: { start: b }
   return a.line - b.line || a.column - b.column;
 }
 
-/** Lines and columns count from 1, and the end is exclusive. */
+/** In `location`, lines and columns are 1-based and the end position is exclusive. */
 function describe({ location, replacement }: Mutant, lines: readonly string[]): string {
   const { start, end } = location;
   const text = lines.slice(start.line - 1, end.line).join("\n");

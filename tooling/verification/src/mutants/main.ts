@@ -1,5 +1,5 @@
-// `pnpm mutants`: mutates the sources that targets.ts lists, and fails unless every mutant is
-// caught by a test or listed as equivalent.
+// Entry point for `pnpm mutants`. Mutates the source files listed in targets.ts, and fails unless
+// every mutant is either caught by a test or listed as equivalent.
 
 import { globSync, readFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
@@ -75,7 +75,7 @@ function summary(accounts: readonly Account[]): string {
   return `${caught} caught (${share}), ${equivalent} equivalent, ${open} open`;
 }
 
-/** Stryker has logged the details, such as the tests that fail without any mutant. */
+/** Prints only a summary, because Stryker has already logged details such as which tests failed. */
 function stop(error: unknown): never {
   const reason = error instanceof Error ? error.message : String(error);
   console.error(`Stryker has stopped: ${reason}\nAll tests must pass before it can run mutants.`);

@@ -1,4 +1,5 @@
-// Runs Stryker. It mutates copies of the sources, so the workspace stays unchanged.
+// Configures and runs Stryker. Only copies of the source files are mutated, so the workspace is
+// never modified.
 
 import { globSync, mkdtempDisposableSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -9,16 +10,16 @@ import { Stryker } from "@stryker-mutator/core";
 import type { LoadedOptions } from "./runner/plugin.ts";
 import type { Target } from "./targets.ts";
 
-/** Stryker declares its levels as a const enum, which this file cannot import. */
+/** Loosely typed because Stryker declares its log levels as a const enum, which we can't import. */
 const QUIET: Record<string, unknown> = { logLevel: "error" };
 
 type Limits = {
   readonly concurrency: number;
-  /** The time that the tests of a mutant may take beyond twice their normal time. */
+  /** A mutant's tests time out after twice their normal duration plus this margin. */
   readonly spareMs?: number;
 };
 
-/** Returns the result of each mutant in `files`. The working directory must be the root. */
+/** Returns the result for every mutant in `files`. Must be called from the workspace root. */
 export async function mutate(
   files: readonly string[],
   { tests, omittedTests, omittedTitles }: Target,
@@ -42,7 +43,8 @@ export async function mutate(
       "--expose-gc",
       "--no-concurrent-recompilation",
     ],
-    // A module is never unloaded, so the copies for static mutants would fill the heap.
+    // Recycle the test processes periodically. Modules are never unloaded, so the copies made for
+    // static mutants would eventually fill the heap.
     maxTestRunnerReuse: 500,
     timeoutFactor: 2,
     timeoutMS: spareMs,

@@ -1,17 +1,19 @@
-// The code that Stryker mutates, and the tests that must catch the mutants. Paths and patterns
-// begin at the workspace's root.
+// Lists the code that Stryker mutates and the tests that are expected to catch the mutants. Paths
+// and patterns are relative to the workspace root.
 
 export type Target = {
-  /** The folder with the sources. */
+  /** The directory that contains the source files. */
   readonly folder: string;
-  /** A pattern that selects files of that folder. By default, all are mutated. */
+  /** A glob for the files in `folder` to mutate. Defaults to all of them. */
   readonly files?: string;
-  /** The files of that folder that only tests with threads or servers cover. */
+  /**
+   * Files in `folder` to skip, because they're only covered by tests that use threads or servers.
+   */
   readonly omittedFiles?: string[];
   readonly tests: readonly string[];
-  /** Test files that take too long to run for each mutant. */
+  /** Test files that are too slow to run for every mutant. */
   readonly omittedTests: readonly string[];
-  /** Parts of the titles of single tests that take too long. */
+  /** Title substrings of individual tests that are too slow to run for every mutant. */
   readonly omittedTitles: readonly string[];
 };
 

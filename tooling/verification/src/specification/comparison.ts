@@ -1,38 +1,41 @@
-// Repeats the runs of a specification with the real code, and compares both after every step.
-// A difference is a defect of one of the two.
+// Replays a specification's traces against the real code and compares their states after every
+// step. Any mismatch means that either the code or the specification has a bug.
 
 import { inspect, isDeepStrictEqual } from "node:util";
 import type { Simulated, Simulation } from "./quint.ts";
 
-/** The states of one run, beginning with the initial state. */
+/** The sequence of states in one run, starting with the initial state. */
 export type Trace<State> = readonly State[];
 
-/** The real code in one run. */
+/** An instance of the real code, used to replay one run. */
 export type System<State> = {
-  /** Repeats the step that has led the specification to `state`. */
+  /** Replays the step that took the specification to `state`. */
   perform(state: State): void | Promise<void>;
-  /** Returns the observable state, in the form of `Comparison.expected`. */
+  /** Returns the observable state, in the same shape as `Comparison.expected` returns. */
   view(): unknown;
 };
 
-/** Rare situations by name. Each function returns true for a step that reaches its situation. */
+/**
+ * Rare situations that the runs should cover, keyed by name. Each predicate returns true if a step
+ * reaches that situation.
+ */
 export type Goals<State> = Readonly<Record<string, (before: State, after: State) => boolean>>;
 
 export type Comparison<State> = {
-  /** The simulation of the tests. The long form repeats it with other seeds. */
+  /** The simulation that the tests run. `pnpm specification` repeats it with more seeds. */
   readonly simulation: Simulation;
-  /** Returns planned runs for the goals that random runs rarely reach. */
+  /** Returns scripted runs that cover the goals that random runs rarely reach. */
   readonly runStories?: () => Simulated<State>;
   readonly goals: Goals<State>;
-  /** Starts the real code in the initial state of a run. */
+  /** Starts the real code in a run's initial state. */
   readonly start: (initial: State) => System<State> | Promise<System<State>>;
-  /** Returns the view that the real code must have in this state. */
+  /** Returns the view that the real code should produce when the specification is in `state`. */
   readonly expected: (state: State) => unknown;
-  /** Returns one line about the step that has led to this state. */
+  /** Returns a one-line description of the step that led to `state`. */
   readonly describeStep: (state: State) => string;
 };
 
-/** Returns a report of the first difference, or undefined if the code follows all traces. */
+/** Returns a report on the first mismatch, or undefined if the code matches every trace. */
 export async function findDifference<State>(
   comparison: Comparison<State>,
   traces: readonly Trace<State>[],
@@ -50,12 +53,12 @@ export async function findDifference<State>(
   return undefined;
 }
 
-/** Returns a numbered line for the step that has led to each of these states. */
+/** Formats the steps that led to `states` as a numbered list. */
 export function describeSteps<State>(comparison: Comparison<State>, states: Trace<State>): string {
   return states.map((state, at) => `  ${at + 1}. ${comparison.describeStep(state)}`).join("\n");
 }
 
-/** Returns for each goal the number of steps that reach it. */
+/** Counts how many steps reach each goal. */
 export function countGoals<State>(
   goals: Goals<State>,
   traces: readonly Trace<State>[],
@@ -96,7 +99,7 @@ async function differencesAfterStep<State>(
   }
 }
 
-/** Names only the parts that differ, because a whole view is too large to read. */
+/** Lists only the fields that differ, because the full view is too large to read. */
 function differences(path: string, expected: unknown, found: unknown): string[] {
   if (isDeepStrictEqual(expected, found)) return [];
   const parts = differencesOfParts(path, expected, found);

@@ -1,6 +1,6 @@
-// The long form of the comparisons: `pnpm specification [NAME…] [--first SEED] [--seeds COUNT]`.
-// It repeats the simulation of the tests with other seeds, and fails at a violated invariant, a
-// difference, or a goal that no run has reached.
+// Entry point for `pnpm specification [NAME…] [--first SEED] [--seeds COUNT]`, which runs the same
+// comparisons as the tests but with more seeds. It fails if an invariant is violated, if the code
+// diverges from the specification, or if a goal is never reached.
 
 import { Argument, Command, InvalidArgumentError } from "commander";
 import { dateAndCommit } from "../date-and-commit.ts";
@@ -16,7 +16,7 @@ import { effects } from "./effects/comparison.ts";
 import { type Simulated, simulate } from "./quint.ts";
 import { raft } from "./raft/comparison.ts";
 
-/** Each default number of seeds takes three to four minutes. */
+/** With the default number of seeds, each comparison takes three to four minutes. */
 const longForms = new Map([
   ["raft", () => runSeeds("raft", raft, 12)],
   ["effects", () => runSeeds("effects", effects, 10)],

@@ -1,20 +1,22 @@
-// Plants a mistake in a copy of the code or of a specification. A check that does not find such a
-// mistake would not find a real one either.
+// Injects a bug into a copy of the code or of a specification. This tests the checks themselves:
+// one that misses an injected bug would miss a real bug too.
 
 import { cpSync, mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { registerHooks } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 
-/** Replaces the text `correct`, which must occur once in `file`. */
+/** A bug that's injected by replacing `correct`, which must occur exactly once, with `wrong`. */
 export type Mistake = {
-  /** For code, the path from the workspace's root. For a specification, the name in its folder. */
+  /**
+   * Relative to the workspace root for code, or to the specification's directory for Quint files.
+   */
   readonly file: string;
   readonly correct: string;
   readonly wrong: string;
 };
 
-/** The URLs of a copy's modules end in "?planted=N", where N is an index into this list. */
+/** Module URLs in a modified copy end in "?planted=N", where N is an index into this array. */
 const planted: Mistake[] = [];
 
 registerHooks({
@@ -33,13 +35,13 @@ registerHooks({
   },
 });
 
-/** Imports a second copy of a module and of all TypeScript that it imports, with the mistake. */
+/** Imports a fresh copy of a module and its TypeScript dependencies, with the bug injected. */
 export async function importWithMistake<Module>(url: string, mistake: Mistake): Promise<Module> {
   const index = planted.push(mistake) - 1;
   return (await import(`${url}?planted=${index}`)) as Module;
 }
 
-/** Copies the folder of a specification, with the mistake. Disposing the copy deletes it. */
+/** Copies a specification's directory and injects the bug. The copy is deleted when disposed. */
 export function copyWithMistake(folder: string, mistake: Mistake): Disposable & { path: string } {
   const wrongText = withMistake(readFileSync(join(folder, mistake.file), "utf8"), mistake);
   const copy = mkdtempDisposableSync(join(tmpdir(), "quorate-planted-"));

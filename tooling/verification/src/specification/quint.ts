@@ -1,5 +1,5 @@
-// Runs Quint's simulator, and returns its traces as plain values. Quint samples runs at random, so
-// a run without a violation proves nothing about the runs that it did not try.
+// Runs the Quint simulator and returns its traces as plain JavaScript values. Quint samples runs at
+// random, so finding no violation doesn't prove that there isn't one.
 
 import { spawnSync } from "node:child_process";
 import { mkdtempDisposableSync, readdirSync, readFileSync } from "node:fs";
@@ -9,27 +9,32 @@ import { fileURLToPath } from "node:url";
 
 const QUINT = fileURLToPath(import.meta.resolve("@informalsystems/quint/dist/src/cli.js"));
 
-/** The random runs to make. The same simulation always gives the same traces. */
+/** Describes a set of random runs. The same settings always produce the same traces. */
 export type Simulation = {
-  /** The path of the file with the main module. */
+  /** The path of the file that contains the main module. */
   readonly file: string;
   readonly init?: string;
   readonly step?: string;
   readonly invariants: readonly string[];
   readonly seed: number;
   readonly runs: number;
-  /** The maximum number of steps in each run. */
+  /** The maximum number of steps per run. */
   readonly steps: number;
 };
 
 export type Simulated<State> = {
-  /** The states of each run, beginning with the initial state. */
+  /** The sequence of states in each run, starting with the initial state. */
   readonly traces: readonly (readonly State[])[];
-  /** The invariants that a run has violated. That run is the last one made, and the first trace. */
+  /**
+   * The invariants that were violated, if any. The simulation stops after the offending run, whose
+   * trace comes first in `traces`.
+   */
   readonly violated: readonly string[];
 };
 
-/** Throws with Quint's output if the specification has an error. */
+/**
+ * Runs a simulation. If the specification is invalid, throws an error containing Quint's output.
+ */
 export function simulate<State>(simulation: Simulation): Simulated<State> {
   using folder = mkdtempDisposableSync(join(tmpdir(), "quorate-traces-"));
   const args = [QUINT, ...argumentsOf(simulation, folder.path)];
@@ -50,7 +55,7 @@ function argumentsOf(simulation: Simulation, folder: string): readonly string[] 
   return [
     "run",
     file,
-    // The default backend is a program that Quint would download.
+    // Avoid the default backend, which is a separate binary that Quint would have to download.
     "--backend=typescript",
     `--init=${init}`,
     `--step=${step}`,
@@ -65,7 +70,7 @@ function argumentsOf(simulation: Simulation, folder: string): readonly string[] 
   ];
 }
 
-/** Quint names the violated invariants only if there are several to choose from. */
+/** Returns the violated invariants. Quint only prints their names if it was given more than one. */
 function violatedIn(output: string, invariants: readonly string[]): readonly string[] {
   if (!output.includes("Invariant violated")) return [];
   if (invariants.length === 1) return invariants;
@@ -78,8 +83,8 @@ function readTrace(path: string): unknown[] {
 }
 
 /**
- * Converts a value of Quint's Informal Trace Format. An integer becomes a number, a set or tuple an
- * array, and a map a `Map`. A variant stays `{ tag, value }`.
+ * Decodes a value from Quint's Informal Trace Format (ITF). Integers become numbers, sets and
+ * tuples become arrays, and maps become `Map` objects. Variants are left as `{ tag, value }`.
  */
 function fromItf(_key: string, value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;

@@ -1,5 +1,6 @@
-// Checks an invariant in this process. Quint needs several seconds to start, so this is three times
-// faster than `simulate` for the short runs that look for planted mistakes.
+// Checks invariants by running Quint in the current process. This avoids several seconds of startup
+// time, which makes it three times faster than `simulate` for the short runs that look for injected
+// bugs.
 
 import {
   load,
@@ -9,7 +10,7 @@ import {
 } from "@informalsystems/quint/dist/src/cliCommands.js";
 import type { Simulation } from "./quint.ts";
 
-/** Returns true if a run violates an invariant. Throws if the specification has an error. */
+/** Returns true if any run violates an invariant. Throws if the specification is invalid. */
 export async function findsViolation(simulation: Simulation): Promise<boolean> {
   const { file, init = "init", step = "step", invariants, seed, runs, steps } = simulation;
   const loaded = await load({
@@ -22,7 +23,7 @@ export async function findsViolation(simulation: Simulation): Promise<boolean> {
     seed: BigInt(seed),
     maxSamples: runs,
     maxSteps: steps,
-    // The simulation ends at the first violation.
+    // Asking for a single trace makes the simulation stop at the first violation.
     nTraces: 1,
     verbosity: 0,
   });

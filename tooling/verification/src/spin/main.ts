@@ -1,6 +1,6 @@
-// The program behind `pnpm spin`. It searches every model at its long bounds, and prints a table.
-// Arguments select models. The exit code is 1 if a property is violated, a goal is not
-// reached, or a search is not complete.
+// Entry point for `pnpm spin`. Checks the models named on the command line (by default, all of
+// them) with their large bounds, and prints the results as a table. Exits with code 1 if a property
+// is violated, a goal isn't reached, or a search is incomplete.
 import { Argument, Command } from "commander";
 import { dateAndCommit } from "../date-and-commit.ts";
 import { type Model, models, type Settings } from "./models.ts";

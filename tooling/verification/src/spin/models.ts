@@ -1,16 +1,18 @@
-// The models in models/, with their bounds and their planted mistakes. The first comment of each
-// model says what it checks and what its bounds mean.
+// Lists the SPIN models in models/, along with their bounds and injected bugs. Each model's header
+// comment explains what it checks and what its bounds mean.
 
-/** Bounds, and 1 for a mistake that is planted. */
+/** Maps each bound to its value, and each enabled injected bug to 1. */
 export type Settings = Readonly<Record<string, number>>;
 
 export type Model = {
   readonly name: string;
-  /** The bounds of each search in the tests. */
+  /** The small bounds used by the tests, one entry per search. */
   readonly short: readonly [Settings, ...Settings[]];
-  /** The bounds of each search of `pnpm spin`. */
+  /** The large bounds used by `pnpm spin`, one entry per search. */
   readonly long: readonly Settings[];
-  /** Each mistake breaks one rule. The search must find it within the first short bounds. */
+  /**
+   * Injected bugs that each break one rule. SPIN must find them all using the bounds in `short[0]`.
+   */
   readonly mistakes: Readonly<Record<string, string>>;
 };
 

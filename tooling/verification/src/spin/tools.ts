@@ -1,5 +1,5 @@
-// SPIN translates a model into a C program, which does the search. So both SPIN and a C compiler
-// are needed. If the system lacks them, they are unpacked from Debian's packages.
+// Locates SPIN and a C compiler. Both are needed because SPIN translates a model into a C program
+// that performs the search. If they aren't installed, they're unpacked from Debian packages.
 
 import { delimiter, join } from "node:path";
 import { cacheFolder, provideProgram } from "@quorate/testkit/debian-package";
@@ -8,7 +8,7 @@ import type { Command } from "@quorate/testkit/processes";
 export type Tools = {
   readonly spin: string;
   readonly compiler: Command;
-  /** The variables that both programs need. */
+  /** Environment variables to set when running either program. */
   readonly env: NodeJS.ProcessEnv;
 };
 
@@ -19,7 +19,7 @@ const gcc = {
   packages: ["gcc", "libc6-dev", "linux-libc-dev"],
 };
 
-/** Finds or unpacks the programs. Rejects with the command that installs them. */
+/** Finds or downloads SPIN and gcc. On failure, the error explains how to install them. */
 export async function provideTools(): Promise<Tools> {
   try {
     return { spin: (await provideProgram(spin)).path, ...(await provideCompiler()) };
@@ -35,16 +35,16 @@ async function provideCompiler(): Promise<Omit<Tools, "spin">> {
   const tree = cacheFolder(gcc.program);
   const { path, libraries } = await provideProgram(gcc, tree);
   if (libraries === "") return { compiler: [path], env: {} };
-  // The tree may contain a newer C library in /lib, which does not fit the loader of this system.
+  // Exclude the unpacked /lib, which may contain a libc that's too new for this system's loader.
   const folders = libraries
     .split(delimiter)
     .filter((folder) => !folder.startsWith(join(tree, "lib")));
   return {
-    // The program is linked statically, because the tree may also lack the shared C library.
+    // Link statically, because the unpacked packages may not include the shared libc.
     compiler: [path, `--sysroot=${tree}`, "-static"],
     env: {
       LD_LIBRARY_PATH: folders.join(delimiter),
-      // The compiler starts the assembler and the linker by their names.
+      // gcc looks up the assembler and linker on the PATH.
       PATH: [join(tree, "usr/bin"), process.env["PATH"]].join(delimiter),
     },
   };

@@ -1,4 +1,4 @@
-// Compiles a model into SPIN's verifier, runs searches with it, and reads their reports.
+// Compiles a model into a SPIN verifier, runs searches with it and parses the output.
 
 import { cp, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -10,24 +10,27 @@ import type { Tools } from "./tools.ts";
 export const modelsFolder = join(import.meta.dirname, "../../spin/models");
 
 export type Limits = {
-  /** The most statements on one path of the search. */
+  /** The maximum number of statements along any one search path. */
   readonly depth: number;
   readonly memoryMb: number;
-  /** The table of states has 2 ** `tableBits` slots. Too few slots only make the search slower. */
+  /** The state hash table has 2 ** `tableBits` slots. A small table only slows the search down. */
   readonly tableBits: number;
 };
 
 export type Report = {
   readonly states: number;
-  /** The property that was violated. Without one, the search has visited every state. */
+  /**
+   * The property that was violated, or undefined if every state was visited without a violation.
+   */
   readonly violated: string | undefined;
-  /** The situations that the model names as goals, and that the search has not reached. */
+  /** The model's goals that the search never reached. */
   readonly unreached: readonly string[];
 };
 
 /**
- * The verifier stores whole states. Bit states or hash compaction would need less memory, but could
- * miss states. A model has one process, so partial order reduction would gain nothing.
+ * Compiler flags for an exhaustive search that stores full states. Bitstate hashing or hash
+ * compaction would use less memory, but could miss states. Partial order reduction wouldn't help,
+ * because each model has only one process.
  */
 const exactSearch = ["-DSAFETY", "-DNOREDUCE", "-DNOFAIR", "-DNOCOMP"];
 
@@ -43,7 +46,7 @@ export class Verifier implements Disposable {
     this.#limits = limits;
   }
 
-  /** Call it once, before the first search. */
+  /** Builds the verifier. Must be called once, before the first search. */
   async compile(): Promise<void> {
     const { spin, compiler, env } = this.#tools;
     const cwd = this.#folder.path;
@@ -51,12 +54,14 @@ export class Verifier implements Disposable {
     await writeFile(join(cwd, "settings.h"), settingsHeader());
     const preprocess = ["-E", "-x", "c", "-o", "model.pml", `${this.#name}.pml`];
     await run([...compiler, ...preprocess], { cwd, env });
-    // The compiler has expanded the macros already, so SPIN's preprocessor only copies the file.
+    // The C compiler has already expanded the macros, so use `cat` as SPIN's preprocessor.
     await run([spin, "-Pcat", "-a", "model.pml"], { cwd, env });
     await this.#build("pan", []);
   }
 
-  /** Searches until the first violation. Rejects if a limit has cut the search short. */
+  /**
+   * Searches for a violation, stopping at the first. Rejects if the search hits one of its limits.
+   */
   async search(settings: Settings, depth = this.#limits.depth): Promise<Report> {
     const output = await this.#run(["./pan", `-m${depth}`], settings);
     const states = Number(/(\S+) states, stored/.exec(output)?.[1]);
@@ -70,10 +75,13 @@ export class Verifier implements Disposable {
     return { states, violated, unreached: [...new Set(unreached)] };
   }
 
-  /** Returns the steps to a violation. The first trail is long, so this looks for a short one. */
+  /**
+   * Returns the steps that lead to a violation. The first trail that SPIN finds tends to be long,
+   * so this searches again for a short one.
+   */
   async trail(settings: Settings): Promise<string> {
     await this.#build("shortest", ["-DREACH"]);
-    // A search that the depth cuts short finds nothing, and leaves no trail.
+    // Increase the depth gradually. A search that's too shallow finds nothing and writes no trail.
     for (let depth = 16; depth < 2 * this.#limits.depth; depth = Math.ceil(1.2 * depth)) {
       const output = await this.#run(["./shortest", `-m${depth}`], settings);
       if (output.includes("violated: ")) break;
@@ -96,7 +104,10 @@ export class Verifier implements Disposable {
     });
   }
 
-  /** The exit code of a verifier does not tell its result, so only the output is returned. */
+  /**
+   * Runs a verifier and returns its output. The exit code is ignored, as it doesn't reflect the
+   * result.
+   */
   async #run(command: Command, settings: Settings): Promise<string> {
     const values = settingNames().map((name) => [name, String(settings[name] ?? 0)]);
     const place = {
@@ -109,19 +120,19 @@ export class Verifier implements Disposable {
   }
 }
 
-/** True if the verifier has stored whole states, has met no limit, and has found no error. */
+/** Returns true if the search was exhaustive, didn't hit any limit and found no errors. */
 function isComplete(output: string): boolean {
   const isCutShort = /too small|not completed|MEMLIM|out of memory/i.test(output);
   return !isCutShort && output.includes("Full statespace search") && /errors: 0$/m.test(output);
 }
 
-/** The bounds and mistakes of all models, because some models share their rules. */
+/** Returns the bound and bug names from every model, because some models share their rules. */
 function settingNames(): readonly string[] {
   const names = models.flatMap(({ short, mistakes }) => Object.keys({ ...short[0], ...mistakes }));
   return [...new Set(names)];
 }
 
-/** Returns the Promela that declares the settings, and reads them from the environment. */
+/** Generates Promela code that declares the settings and reads them from environment variables. */
 function settingsHeader(): string {
   const names = settingNames();
   const reads = names.map((name) => `${name} = atoi(getenv("${name}"));`);

@@ -1,4 +1,4 @@
-// Everything that travels: the client's request, its response, and the messages between nodes.
+// Computes the diagram's arrows for client requests, responses and messages between nodes.
 import { LATENCY_MS } from "../../cluster/network.ts";
 import { kindOf, type Packet } from "../../cluster/packet.ts";
 import { between, boxOfClient, lane, placeOf, type Point } from "./geometry.ts";
@@ -6,30 +6,34 @@ import type { Moment } from "./moment.ts";
 import { shownPackets } from "./shown-packets.ts";
 import { describeRequest, describeResult, detailsOf, titleOf } from "./words.ts";
 
-/** The colours. In a crowded picture, the earlier ones get the better places for their labels. */
+/**
+ * Arrow colours in priority order. Earlier ones get the best label positions when space is tight.
+ */
 const tones = ["ink", "bad", "vote", "data", "good"] as const;
 
-/** SVG paths around the head of an arrow that points to the right. */
+/** SVG paths for the tip of a right-pointing arrow, centred on the origin. */
 const POINT = "M5 0-7 5-4 0-7-5z";
 const CROSS = "M-6-4-4-6 0-2 4-6 6-4 2 0 6 4 4 6 0 2-4 6-6 4-2 0z";
 
-/** A message that is dropped as it leaves still flies this long, so that its direction shows. */
+/** Draw dropped messages travelling for at least this long, so that their direction is visible. */
 const MIN_FLIGHT_MS = LATENCY_MS / 3;
 
 export interface Arrow {
   readonly key: string;
   readonly tone: (typeof tones)[number];
-  /** The text of its label. */
+  /** The lines of text in the arrow's label. */
   readonly lines: readonly string[];
   readonly tail: Point;
   readonly head: Point;
   readonly degrees: number;
   readonly isLost?: boolean;
-  /** The middle of the whole way. */
+  /** The midpoint of the full path from sender to receiver. */
   readonly middle: Point;
-  /** The best place for the label. It stands still, so that it can be read and clicked. */
+  /**
+   * The preferred label position. It doesn't move with the arrow, so it's easy to read and click.
+   */
   readonly beside: Point;
-  /** Absent between the client and a node. */
+  /** Undefined for arrows between the client and a node. */
   readonly packet?: Packet;
 }
 
@@ -40,7 +44,10 @@ export function arrowsOf(moment: Moment): readonly Arrow[] {
   return [...arrowsOfCall(moment), ...messages];
 }
 
-/** Returns the attributes of the SVG path at the head. A turned cross would look like a plus. */
+/**
+ * Returns the SVG attributes for an arrow's tip. The cross that marks a lost message isn't rotated,
+ * because it could end up looking like a plus sign.
+ */
 export function tipOf({ head, degrees, isLost }: Arrow) {
   const place = `translate(${head.x.toFixed(1)} ${head.y.toFixed(1)})`;
   if (isLost) return { d: CROSS, transform: place };

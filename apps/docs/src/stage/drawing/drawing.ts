@@ -1,4 +1,5 @@
-// The picture of a moment as plain data. The page shows it as buttons, and docs/raft.md as SVG.
+// Lays out the cluster diagram as plain data, so that it can be rendered both as interactive HTML
+// on the site and as SVG for docs/raft.md.
 import type { NodeId, Role } from "@quorate/core";
 import type { Node } from "../../cluster/cluster.ts";
 import type { Driver } from "../../cluster/driver.ts";
@@ -17,12 +18,15 @@ import {
 import type { Moment } from "./moment.ts";
 import { columnsOf } from "./words.ts";
 
-/** Labels have a monospaced font, so that their size is known without a browser. */
+/** Labels use a monospace font so that we can calculate their size without a browser. */
 const COLUMN_WIDTH = 6.4;
 export const LINE_HEIGHT = 12;
-/** Further from its arrow, a label would seem to belong to another. It loses lines instead. */
+/**
+ * If a label would end up further than this from its arrow, we shorten it so that it can fit
+ * closer. Otherwise it might appear to belong to a different arrow.
+ */
 const MAX_LABEL_DISTANCE = 85;
-/** A label moves this far to leave all arrows visible. In a crowded picture, it covers them. */
+/** How far a label can move to avoid covering arrows. If that isn't enough, it may overlap them. */
 const NEARBY = 55;
 
 export interface DrawnNode extends Point {
@@ -31,7 +35,7 @@ export interface DrawnNode extends Point {
   readonly lines: readonly string[];
   readonly badge: string | undefined;
   readonly hasLease: boolean;
-  /** The share of the longest election timeout that is left. */
+  /** The time left on the election timer, as a fraction of the maximum timeout. */
   readonly timerShare: number;
 }
 
@@ -87,7 +91,7 @@ function drawNode({ id, driver, disk }: Node, moment: Moment): DrawnNode {
   };
 }
 
-/** Returns the node's vote while an election is open, and otherwise its value of `x`. */
+/** Returns the node's badge text: its vote during an election, and its value of `x` otherwise. */
 function badgeOf({ raft, service }: Driver, { known, texts }: Moment): string {
   const { id, role, votedFor, leaderId } = raft.status();
   const isElectionOpen = role === "follower" && leaderId === undefined;
@@ -110,12 +114,12 @@ function boxesOf({ x, y, badge = "", hasLease }: DrawnNode): readonly Box[] {
   ];
 }
 
-/** Covers the whole way, so that a label does not move while its arrow grows. */
+/** Reserves space along the arrow's full path, so that labels don't shift as the arrow grows. */
 function boxesAlong({ tail, middle }: Arrow): readonly Box[] {
   return [0, 0.33, 0.67, 1.33, 1.67, 2].map((share) => square(between(tail, middle, share), 4));
 }
 
-/** Returns the label with all its lines, or undefined if no place near its arrow is free. */
+/** Places a label without shortening it. Returns undefined if there's no room near its arrow. */
 function placeNearby(arrow: Arrow, taken: readonly Box[]): Label | undefined {
   const box = freePlace(boxAround(arrow.beside, arrow.lines), taken);
   return box && distance(box, arrow.beside) <= NEARBY ? { ...arrow, box } : undefined;

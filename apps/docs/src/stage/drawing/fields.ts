@@ -1,4 +1,5 @@
-// The fields of a node or a message, under the names of Figure 2 of the paper on Raft.
+// Lists a node's or message's fields for the inspector, using the names from Figure 2 of the Raft
+// paper.
 import type { Message } from "@quorate/core";
 import type { Node } from "../../cluster/cluster.ts";
 import type { Concept } from "../../story/concepts.ts";
@@ -15,7 +16,7 @@ export interface Field {
   readonly meaning: string;
 }
 
-/** The fields in their order, each with the concept that the reader must have met. */
+/** The fields in display order. Each stays hidden until its concept has been introduced. */
 const order: readonly (readonly [Name, Concept?])[] = [
   ["x"],
   ["currentTerm", "term"],
@@ -61,7 +62,7 @@ export function fieldsOfMessage(message: Message, moment: Moment): readonly Fiel
   return explained(valuesOf(message, moment), moment);
 }
 
-/** Most fields have the paper's name in the core too. This adds the others. */
+/** Maps a message's fields to the Raft paper's names, most of which the core already uses. */
 function valuesOf(message: Message, moment: Moment): Values {
   const { type, term, from } = message;
   if (type === "heartbeatRequest") {

@@ -1,4 +1,4 @@
-// Where things are in the picture. One unit is about one pixel on a small phone.
+// Layout helpers for the cluster diagram. One unit is roughly one pixel on a small phone.
 import type { NodeId } from "@quorate/core";
 import type { Cluster } from "../../cluster/cluster.ts";
 
@@ -11,13 +11,13 @@ export interface Point {
   readonly y: number;
 }
 
-/** A rectangle around its centre. */
+/** A rectangle centred on `x` and `y`. */
 export interface Box extends Point {
   readonly width: number;
   readonly height: number;
 }
 
-/** By the size of the cluster: the place of the client, and then those of the nodes, clockwise. */
+/** One layout per cluster size. The client's position comes first, then the nodes' clockwise. */
 const layouts = [
   { x: [50, 270], y: [130, 130] },
   { x: [30, 230, 230], y: [42, 42, 216] },
@@ -43,7 +43,10 @@ export function distance(from: Point, to: Point): number {
   return Math.sqrt((to.x - from.x) ** 2 + (to.y - from.y) ** 2);
 }
 
-/** Returns the way from rim to rim. It keeps to one side, so that two directions can pass. */
+/**
+ * Returns the line between the edges of two nodes, offset to one side so that messages going in
+ * opposite directions don't overlap.
+ */
 export function lane(from: Point, to: Point, offset: number): readonly [Point, Point] {
   const length = distance(from, to);
   const aside = ({ x, y }: Point) => ({
@@ -54,13 +57,16 @@ export function lane(from: Point, to: Point, offset: number): readonly [Point, P
   return [aside(between(from, to, rim)), aside(between(from, to, 1 - rim))];
 }
 
-/** Returns the place of a link's dot. In a cluster of even size, long links cross halfway. */
+/**
+ * Returns the position of a link's button. With an even number of nodes, long links cross at their
+ * midpoints, so their buttons are moved off-centre.
+ */
 export function dotOf({ nodes }: Cluster, one: Point, other: Point): Point {
   const mayCross = nodes.length % 2 === 0 && distance(one, other) >= 180;
   return between(one, other, mayCross ? 0.4 : 0.5);
 }
 
-/** Returns the place nearest to `wanted` that covers nothing, or undefined in a full picture. */
+/** Returns the free position closest to `wanted`, or undefined if the diagram is full. */
 export function freePlace(wanted: Box, taken: readonly Box[]): Box | undefined {
   const { width, height } = wanted;
   let best: Box | undefined;

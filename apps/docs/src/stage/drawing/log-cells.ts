@@ -1,14 +1,14 @@
-// The cells of the table that shows the logs of all nodes.
+// Computes the cells for the table that shows every node's log.
 import type { Node } from "../../cluster/cluster.ts";
 import type { Moment } from "./moment.ts";
 import { describeEntry } from "./words.ts";
 
-/** A longer log shows only its end. */
+/** The number of entries to show. Longer logs only show their most recent entries. */
 const COLUMNS = 5;
 
 export interface LogCell {
   readonly text: string;
-  /** Absent in a snapshot. */
+  /** Undefined if the entry has been compacted into a snapshot. */
   readonly term?: number;
   readonly isUncommitted: boolean;
 }

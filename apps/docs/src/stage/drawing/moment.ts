@@ -1,4 +1,4 @@
-// Everything that a picture depends on.
+// The inputs needed to draw a single frame of the cluster diagram.
 import type { Cluster } from "../../cluster/cluster.ts";
 import type { Concept } from "../../story/concepts.ts";
 import type { Step } from "../../story/story.ts";
@@ -6,11 +6,11 @@ import type { Texts } from "../texts.ts";
 
 export interface Moment {
   readonly cluster: Cluster;
-  /** The cluster's time with its fraction. */
+  /** The cluster's virtual time, including fractions of a millisecond. */
   readonly now: number;
-  /** The concepts that the reader has met. */
+  /** The concepts that have been introduced so far. */
   readonly known: readonly Concept[];
-  /** The step whose caption is being read, while the time stands still. */
+  /** The current step while the simulation is paused on its caption, or undefined otherwise. */
   readonly step: Step | undefined;
   readonly texts: Texts;
 }

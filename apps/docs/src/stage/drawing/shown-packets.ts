@@ -1,10 +1,10 @@
-// Chooses the messages that a picture shows. All of them together would bury the one that matters.
+// Chooses which messages to draw, since showing them all would bury the one that matters.
 import type { Message } from "@quorate/core";
 import { LATENCY_MS } from "../../cluster/network.ts";
 import { kindOf, type Packet } from "../../cluster/packet.ts";
 import type { Moment } from "./moment.ts";
 
-/** While the time runs, a lost message stays in the picture for this long. */
+/** How long a lost message stays visible while the simulation is running. */
 const LOSS_SHOWN_MS = 2 * LATENCY_MS;
 
 export function shownPackets(moment: Moment): readonly Packet[] {
@@ -14,7 +14,10 @@ export function shownPackets(moment: Moment): readonly Packet[] {
   return [...relevant(packets, moment), ...lastOfEachWay.values()];
 }
 
-/** Beside a caption, a cut link or a stopped node already shows why its messages are missing. */
+/**
+ * While paused on a caption, we only show messages that the step dropped explicitly. Other losses
+ * are already explained by a cut link or a stopped node in the diagram.
+ */
 function isLossShown(packet: Packet, { step, now }: Moment): boolean {
   if (step !== undefined) return step.do.includes(`drop ${wayOf(packet)}`);
   return now - (packet.lostAt ?? now) <= LOSS_SHOWN_MS;
@@ -31,7 +34,7 @@ function wayOf({ message }: Packet): string {
   return `${message.from} to ${message.to}`;
 }
 
-/** False for a message that would mean nothing to the reader yet. */
+/** Returns false if the message involves a concept that hasn't been introduced yet. */
 function isExplained(message: Message, { known, cluster }: Moment): boolean {
   const { type } = message;
   if (type.startsWith("preVote")) return known.includes("PreVote");
@@ -44,7 +47,10 @@ function isExplained(message: Message, { known, cluster }: Moment): boolean {
   return message.accepted && disk.entryAt(message.matchIndex)?.kind === "command";
 }
 
-/** A caption is not about a message that has yet to leave, or routine that no fact names. */
+/**
+ * Returns true if a message would distract from the current caption, either because it hasn't left
+ * its sender yet or because it's routine traffic that the step doesn't mention.
+ */
 function distracts({ message, sentAt }: Packet, { step, cluster }: Moment): boolean {
   if (step === undefined) return false;
   const kind = kindOf(message);
@@ -53,7 +59,10 @@ function distracts({ message, sentAt }: Packet, { step, cluster }: Moment): bool
   return sentAt === cluster.now || (isRoutine && !isNamed);
 }
 
-/** True for a probe, or in a large cluster a heartbeat, that shares its link with entries. */
+/**
+ * Returns true if a message only adds clutter because entries are being sent on the same link. This
+ * applies to probes, and to heartbeats in clusters of more than three nodes.
+ */
 function isEscort(message: Message, packets: readonly Packet[], { cluster }: Moment): boolean {
   const isCrowding = message.type === "heartbeatRequest" && cluster.nodes.length > 3;
   if (!isProbe(message) && !isCrowding) return false;

@@ -1,4 +1,5 @@
-// The words for messages, calls and entries, as far as the reader has learned them.
+// Generates labels for messages, calls and log entries, using only the terms that have been
+// introduced so far.
 import type { Entry, Message } from "@quorate/core";
 import type { Request, Result } from "../../cluster/call.ts";
 import { kindOf } from "../../cluster/packet.ts";
@@ -10,7 +11,7 @@ export function titleOf(message: Message, { known, texts }: Moment): string {
   return kind === "append" && !known.includes("AppendEntries") ? texts.copy : texts.packets[kind];
 }
 
-/** Returns the lines below the title, the most important first. */
+/** Returns the detail lines for a message's label, most important first. */
 export function detailsOf(message: Message, moment: Moment): readonly string[] {
   const { cluster, known, texts } = moment;
   if ("reason" in message && message.reason !== undefined) {
@@ -33,7 +34,8 @@ export function detailsOf(message: Message, moment: Moment): readonly string[] {
   }
   if (message.type === "preVoteRequest") return [texts.askedTerm(message.campaignTerm)];
   if (message.type === "appendResponse" && !message.accepted) {
-    // As in the paper, the message has no reason. Only a higher term tells the two cases apart.
+    // As in the Raft paper, a rejected append doesn't include a reason. The only way to tell a
+    // stale leader from a log mismatch is to compare terms.
     const isOldTerm = message.term > cluster.node(message.to).disk.hardState.term;
     if (isOldTerm) return [`(${texts.rejections.olderTerm})`, texts.ownTerm(message.term)];
     return [texts.noMatchAt(message.prevLogIndex)];
@@ -59,7 +61,7 @@ export function describeResult(result: Result, { texts }: Moment): string {
   return texts.results[result.kind];
 }
 
-/** A Chinese character takes two columns. */
+/** Returns the display width of `text`, counting each Chinese character as two columns. */
 export function columnsOf(text: string): number {
   return text.length + (text.match(/[\u2e80-\uffef]/g)?.length ?? 0);
 }

@@ -1,4 +1,4 @@
-// The words beside the picture: the caption of the story, or the latest events of a free run.
+// Shows the story's current caption, or the most recent events once the reader has taken over.
 import { type Controls, focusPlayButton, momentOf } from "./controls.ts";
 import { narrate } from "./narrate.ts";
 
@@ -13,7 +13,7 @@ export function Caption(controls: Controls) {
       focusPlayButton(button);
       update(() => player.backToCaption());
     };
-    // A screen reader could not keep up with the events of a running cluster.
+    // Only announce events while paused, because a screen reader can't keep up with a live cluster.
     return (
       <div class="caption" aria-live={player.isPlaying ? "off" : "polite"}>
         <small>
@@ -30,7 +30,7 @@ export function Caption(controls: Controls) {
       </div>
     );
   }
-  // A caption appears at its event. Until then, the previous caption stays, with its number.
+  // Keep showing the previous caption and step number until the new step's event has happened.
   const shown = phase.name === "moving" ? position - 1 : position;
   return (
     <div class="caption" aria-live="polite">
@@ -42,7 +42,7 @@ export function Caption(controls: Controls) {
   );
 }
 
-/** A line break inside "x = 0" would make it read as two things. */
+/** Prevents line breaks inside formulas such as "x = 0", which are hard to read when split. */
 function withWholeFormulas(caption: string) {
   const parts = caption.split(/(x \+?= \d+)/);
   return parts.map((part, at) => (at % 2 === 0 ? part : <span class="formula">{part}</span>));

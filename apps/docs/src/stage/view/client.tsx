@@ -1,4 +1,4 @@
-// The client: buttons that send calls, and the results of the latest calls.
+// The client panel, which has buttons for sending calls and shows the most recent results.
 import { useState } from "preact/hooks";
 import type { Call, Request } from "../../cluster/call.ts";
 import type { Moment } from "../drawing/moment.ts";
@@ -12,7 +12,7 @@ export function Client(controls: Controls) {
   const { calls, nodes, defaultTarget } = player.cluster;
   const moment = momentOf(controls);
   const [choice, setChoice] = useState("");
-  // The choice may be from a scene with more nodes.
+  // The selected node may no longer exist if it was chosen in a scene with a larger cluster.
   const chosen = nodes.find(({ id }) => id === choice);
   const to = chosen?.id ?? defaultTarget;
   const last = calls.at(-1);
@@ -56,7 +56,9 @@ export function Client(controls: Controls) {
   );
 }
 
-/** The offered write has another value after each call, so that entries can be told apart. */
+/**
+ * Returns the next write to offer. Its value changes each time, so entries are easy to tell apart.
+ */
 export function writeAfter(calls: readonly Call[]): Request {
   return { kind: "write", operator: "=", operand: ((3 + 4 * calls.length) % 9) + 1 };
 }

@@ -1,4 +1,4 @@
-// The properties that every part of the stage receives.
+// The props and helpers that all stage components share.
 import type { Action } from "../../cluster/action.ts";
 import type { Moment } from "../drawing/moment.ts";
 import type { Player } from "../player.ts";
@@ -7,11 +7,11 @@ import type { Texts } from "../texts.ts";
 export interface Controls {
   readonly player: Player;
   readonly texts: Texts;
-  /** Runs a change of the player, and draws the result. */
+  /** Applies a change to the player and then re-renders the stage. */
   readonly update: (change: () => void) => void;
 }
 
-/** Returns an event handler that performs an action of the reader. */
+/** Returns an event handler that performs `action` on the reader's behalf. */
 export function acting({ player, update }: Controls, action: Action): () => void {
   return () => update(() => player.act(action));
 }
@@ -21,7 +21,10 @@ export function momentOf({ player, texts }: Controls): Moment {
   return { cluster, now, known, texts, step: phase.name === "reading" ? player.step : undefined };
 }
 
-/** Call it before `leaving` disappears. The focus would otherwise fall to the top of the page. */
+/**
+ * Moves keyboard focus to the Play button. Call this before removing the focused element
+ * (`leaving`), or focus will jump to the top of the page.
+ */
 export function focusPlayButton(leaving: Element | null): void {
   leaving?.closest(".stage, .showcase")?.querySelector<HTMLElement>(".play")?.focus();
 }

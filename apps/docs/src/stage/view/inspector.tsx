@@ -1,4 +1,4 @@
-// The inside of the node, message or client that the reader has opened, and its actions.
+// The inspector panel, which shows details and actions for the selected node, message or client.
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { Node } from "../../cluster/cluster.ts";
 import type { Packet } from "../../cluster/packet.ts";
@@ -17,7 +17,7 @@ export function Inspector({ subject, ...controls }: Controls & { subject: Subjec
     panel.current?.focus({ preventScroll: true });
   }, [subject]);
   const close = () => {
-    // A message may have arrived, or may have been dropped.
+    // The element that opened the inspector is gone if its message has been delivered or dropped.
     if (opener.current instanceof HTMLElement && opener.current.isConnected) opener.current.focus();
     else focusPlayButton(panel.current);
     update(() => player.inspect(undefined));

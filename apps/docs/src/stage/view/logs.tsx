@@ -1,4 +1,4 @@
-// The logs of all nodes, one above the other.
+// Shows every node's log in a table, with one row per node.
 import { cellOf, type LogCell, shownIndexes } from "../drawing/log-cells.ts";
 import type { Texts } from "../texts.ts";
 import { type Controls, momentOf } from "./controls.ts";

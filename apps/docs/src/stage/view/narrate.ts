@@ -1,4 +1,4 @@
-// Turns the core's events into sentences, for runs that no story describes.
+// Describes the Raft core's events in plain sentences when there's no scripted caption to show.
 import type { NodeEvent } from "../../cluster/cluster.ts";
 import type { Texts } from "../texts.ts";
 import type { Moment } from "../drawing/moment.ts";

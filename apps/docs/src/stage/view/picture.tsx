@@ -1,4 +1,4 @@
-// The picture of a cluster. The client, the nodes, the links and the messages are buttons.
+// The interactive cluster diagram. The client, nodes, links and messages are all buttons.
 import { tipOf } from "../drawing/arrows.ts";
 import { type DrawnLink, type DrawnNode, drawingOf, type Label } from "../drawing/drawing.ts";
 import { type Box, HEIGHT, type Point, WIDTH } from "../drawing/geometry.ts";
@@ -89,7 +89,8 @@ function ArrowLabel({ label, player, update, onChoose }: Props & { label: Label 
       </div>
     );
   }
-  // The message would arrive and take the keyboard's focus with it.
+  // Pause when a message gets keyboard focus. Otherwise its button would disappear on delivery and
+  // the focus would be lost.
   const hold = (button: Element) =>
     button.matches(":focus-visible") && update(() => player.waitForReader());
   return (

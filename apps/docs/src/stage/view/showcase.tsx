@@ -1,4 +1,4 @@
-// The small stage of the home page: a cluster whose leader the visitor can kill.
+// The home page's compact stage, where visitors can kill the leader and watch a failover.
 import type { Subject } from "../player.ts";
 import { writeAfter } from "./client.tsx";
 import { type Controls, momentOf } from "./controls.ts";
@@ -12,7 +12,7 @@ export function Showcase(controls: Controls) {
   const stopped = nodes.filter(({ driver }) => driver === undefined);
   const kill = () => leader !== undefined && player.act({ type: "stop", id: leader.id });
   const restart = () => stopped.forEach(({ id }) => player.act({ type: "start", id }));
-  // This stage has no room to open anything, so a click acts at once.
+  // There's no room for an inspector here, so clicking something acts on it immediately.
   const actOn = (subject: Subject) => {
     if (subject.kind === "client") {
       player.act({ type: "call", to: defaultTarget, request: writeAfter(calls) });

@@ -1,4 +1,4 @@
-// The stage of a chapter or the playground: the story, the picture, and the reader's controls.
+// The full stage for the chapters and the playground, with captions, a diagram and controls.
 import { Caption } from "./caption.tsx";
 import type { Controls } from "./controls.ts";
 import { Inspector } from "./inspector.tsx";

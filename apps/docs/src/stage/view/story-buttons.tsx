@@ -1,4 +1,4 @@
-// The buttons that move through a story.
+// The scene list and playback controls.
 import { speeds } from "../pace.ts";
 import type { Controls } from "./controls.ts";
 
@@ -55,7 +55,7 @@ export function StoryButtons(controls: Controls) {
   );
 }
 
-/** On a phone, the title of the page pushes what the caption describes off the screen. */
+/** Scrolls the stage into view, since on a phone the page title can push the diagram off screen. */
 function revealStage(button: Element): void {
   const parts = [
     ...(button.closest(".stage")?.querySelectorAll(".story, .picture, .logs table") ?? []),

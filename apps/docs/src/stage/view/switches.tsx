@@ -1,4 +1,4 @@
-// The switches for PreVote, the leader lease and CheckQuorum.
+// Toggles for pre-vote, the leader lease and CheckQuorum.
 import { protections } from "../../cluster/cluster.ts";
 import { acting, type Controls } from "./controls.ts";
 

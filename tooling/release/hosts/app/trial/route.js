@@ -1,4 +1,4 @@
-// A route of Next.js.
+// A Next.js route handler that runs the smoke test.
 import { mkdtempSync } from "node:fs";
 import { tryQuorate } from "../../trial.mjs";
 

@@ -1,4 +1,4 @@
-// The house rule about error codes.
+// The lint rule for error codes.
 import type { Findings, Repository } from "../repository.ts";
 import { lineAt, type SourceFile } from "../source.ts";
 
@@ -9,7 +9,10 @@ const catalogues = [
   "packages/cli/src/program/exit-codes.ts",
 ];
 
-/** Each error code is in use, and has a title and a remedy in one of the catalogues. */
+/**
+ * Checks that every error code has a title and a hint in one of the catalogues, and that every
+ * declared code is used.
+ */
 export function* errorCodes({ sources }: Repository): Findings {
   const find = (files: readonly SourceFile[], pattern: RegExp) =>
     files.flatMap(({ path, text }) =>
@@ -26,7 +29,8 @@ export function* errorCodes({ sources }: Repository): Findings {
     /^(packages\/[^/]+|apps\/counter)\/src\//.test(path),
   );
   const others = products.filter((source) => !inCatalogues.includes(source));
-  // An entry of the service that takes its title from the other catalogue is no declaration.
+  // Entries in the service's catalogue that reuse a title from another catalogue don't count as
+  // declarations.
   const declared = find(
     inCatalogues,
     /^ {2}(QUORATE_[A-Z_]+): (?:\{|(?:permanent|retryable|rejection|rejectionForNow|entry)\()/gm,
@@ -35,7 +39,8 @@ export function* errorCodes({ sources }: Repository): Findings {
     others,
     /(?<!(?:env|variables)\[|name: )["'](QUORATE_[A-Z]+(?:_[A-Z]+)*)["']/g,
   );
-  // The state of an application describes its own rejections.
+  // An application's state machine describes its own rejection codes, so they aren't in the
+  // catalogues.
   const states = others.filter(({ path }) => path.startsWith("apps/counter/src/state/"));
   const known = [...declared, ...find(states, /case "(QUORATE_[A-Z_]+)":/g)];
   for (const one of named) {

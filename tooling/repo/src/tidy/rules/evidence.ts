@@ -1,5 +1,6 @@
-// The commands on the page of evidence name test files. This rule keeps them true when a file is
-// renamed, moved or deleted: vitest ignores a filter without a file if another filter has one.
+// Checks that the test files cited on the evidence page still exist. A renamed or deleted file
+// would otherwise go unnoticed, because Vitest ignores a filter that matches nothing as long as
+// another filter matches.
 import { posix } from "node:path";
 import { tierOfFile, tierOfTask } from "../../tiers.ts";
 import type { Findings, Repository } from "../repository.ts";
@@ -8,7 +9,9 @@ import { lineAt } from "../source.ts";
 const path = "docs/explanation/evidence.md";
 const command = /pnpm -C (?<folder>\S+) (?<script>test[:\w]*) (?<filters>[^`]+)`/g;
 
-/** Each filter of a command matches a test file of its package and its tier. */
+/**
+ * Checks that every filter in a cited command matches a test file in the right package and tier.
+ */
 export function* citedTests({ files }: Repository): Findings {
   const page = files.get(path) ?? "";
   for (const { groups = {}, index } of page.matchAll(command)) {

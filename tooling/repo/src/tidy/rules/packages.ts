@@ -1,4 +1,4 @@
-// The house rules about packages: their manifests, dependencies and scripts.
+// Lint rules for package manifests, dependencies and scripts.
 import { isBuiltin } from "node:module";
 import { dirname, join } from "node:path/posix";
 import { isDeepStrictEqual } from "node:util";
@@ -9,14 +9,17 @@ import type { Findings, Package, Repository } from "../repository.ts";
 import { packageName } from "../source.ts";
 
 const scope = "@quorate/";
-/** `npm install quorate` and `npm create quorate` require names without a scope. */
+/**
+ * These packages have to be unscoped for `npm install quorate` and `npm create quorate` to work.
+ */
 const unscoped = ["quorate", "create-quorate"];
 const nodeRange = ">=22.12";
-/** Every package may use these in its tests. */
+/** Any package can use these in its tests. */
 const ownTestTools = ["repo", "testkit"];
 
 /**
- * Manifests declare only the dependencies that the design allows; development dependencies count.
+ * Checks that manifests only declare the dependencies allowed by `arrows.ts`, including dev
+ * dependencies.
  */
 export function* manifestArrows({ packages }: Repository): Findings {
   const all = packages.map(({ manifest }) => shortName(manifest.name));
@@ -50,8 +53,8 @@ export function* manifestArrows({ packages }: Repository): Findings {
 }
 
 /**
- * No package imports the files of another by path. Shipped sources import only their dependencies.
- * knip finds the other imports that a manifest does not declare.
+ * Checks that packages don't import each other's files by path, and that shipped code only imports
+ * runtime dependencies. Other undeclared imports are caught by knip.
  */
 export function* importArrows({ packages }: Repository): Findings {
   for (const owner of packages) {
@@ -85,8 +88,8 @@ function importProblem(
 }
 
 /**
- * The references in tsconfig.json match the manifest. Otherwise a package could be built before its
- * dependencies, or compile against a package that it does not declare.
+ * Checks that the project references in tsconfig.json match package.json. Otherwise a package could
+ * be built before its dependencies, or compile against a package that it doesn't declare.
  */
 export function* projectReferences({ packages, files }: Repository): Findings {
   for (const { folder, manifest } of packages) {
@@ -102,7 +105,8 @@ export function* projectReferences({ packages, files }: Repository): Findings {
     for (const name of needed.filter((one) => !referenced.includes(one))) {
       yield { path, message: `"references" must name ${name}: it is a dependency` };
     }
-    // A peer needs a reference only if the sources use its types.
+    // References to peer dependencies are optional, since they're only needed if the source uses
+    // the peer's types.
     const allowed = packages
       .filter((one) => runtimeDependencies(manifest).includes(one.manifest.name))
       .map((one) => one.folder);
@@ -113,8 +117,8 @@ export function* projectReferences({ packages, files }: Repository): Findings {
 }
 
 /**
- * Published packages have the same licence, engines and kind of entry points, and no install
- * script.
+ * Checks that published packages have a consistent licence, `engines` field and entry point format,
+ * and don't have install scripts.
  */
 export function* manifests({ published, files }: Repository): Findings {
   for (const { folder, manifest } of published) {
@@ -143,7 +147,7 @@ export function* manifests({ published, files }: Repository): Findings {
         "quorate-source",
       ),
       'dependencies are "workspace:^" or "catalog:"':
-        // The service pins the packages that it bundles, and its build checks that.
+        // The counter service pins the packages that it bundles, which is checked by its own build.
         folder === "apps/counter" || Object.values(dependencies).every(isSharedRange),
     };
     for (const script of installScripts) {
@@ -155,7 +159,10 @@ export function* manifests({ published, files }: Repository): Findings {
   }
 }
 
-/** A package has the script of each tier in which it has tests. Otherwise they would never run. */
+/**
+ * Checks that a package has a script for every tier it has tests in. Otherwise those tests would
+ * never run.
+ */
 export function* tierScripts({ packages }: Repository): Findings {
   for (const { folder, manifest, sources } of packages) {
     for (const tier of new Set(sources.flatMap(({ path }) => tierOfFile(path) ?? []))) {

@@ -1,4 +1,5 @@
-// The house rules about documents and prose: translations, paths of guides, and wording.
+// Lint rules for documentation and other prose, covering translations, references to guides, and
+// wording.
 import { codeOf, stampOf, translationsIn } from "../documents.ts";
 import type { Findings, Repository } from "../repository.ts";
 
@@ -20,8 +21,9 @@ const forbiddenWordings = new Map([
 ]);
 
 /**
- * A translation ends with the hash of its English source, so a change of the source is found. It
- * also has the same code, because the tests run only the code of the source.
+ * Checks that each translation ends with the current hash of its English original, so that stale
+ * translations are noticed. The code blocks must match too, because only the English ones are
+ * tested.
  */
 export function* translations(repository: Repository): Findings {
   for (const { path, sourcePath, translation, source } of translationsIn(repository)) {
@@ -39,11 +41,11 @@ export function* translations(repository: Repository): Findings {
 }
 
 /**
- * A guide that a comment, a message or a manifest names exists. The check of links reads only
- * Markdown, so it misses these places when a guide moves.
+ * Checks that guides mentioned in comments, messages and manifests exist. The link checker only
+ * reads Markdown, so it wouldn't notice these references breaking when a guide is moved.
  */
 export function* namedGuides(repository: Repository): Findings {
-  // The tests of the tools and of the site describe invented repositories.
+  // Skip the tests for the tooling and the documentation site, which use made-up repositories.
   const isMeant = (path: string) => !/\.md$|^(tooling\/[^/]+|apps\/docs)\/test\//.test(path);
   for (const { path, line, text } of linesOf(repository, isMeant)) {
     for (const subject of text.match(guidePath) ?? []) {
@@ -53,7 +55,10 @@ export function* namedGuides(repository: Repository): Findings {
   }
 }
 
-/** Until the first release, a page that installs a package from npm must offer a way that works. */
+/**
+ * Until the first release, any page that installs a package from npm must also point to an
+ * alternative that works.
+ */
 export function* installNotes(repository: Repository): Findings {
   const message = `add "Quorate isn't on npm yet", with a link to docs/install.md`;
   for (const [path, text] of repository.files) {
@@ -62,7 +67,7 @@ export function* installNotes(repository: Repository): Findings {
   }
 }
 
-/** No file contains the paths of one machine, a registry, or numbers of a tracker. */
+/** Checks that files don't contain host-specific paths, registry hostnames or issue numbers. */
 export function* wording(repository: Repository): Findings {
   for (const { path, line, text } of linesOf(repository, () => true)) {
     for (const [pattern, remedy] of forbiddenWordings) {

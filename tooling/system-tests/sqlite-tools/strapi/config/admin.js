@@ -1,4 +1,4 @@
-// The secrets of the admin API. The test does not build the panel.
+// Secrets for the admin API. The admin panel is disabled because the test doesn't build it.
 module.exports = ({ env }) => ({
   auth: { secret: env("ADMIN_JWT_SECRET") },
   apiToken: { salt: env("API_TOKEN_SALT") },

@@ -1,4 +1,4 @@
-// The settings for SQLite that create-strapi-app writes.
+// The SQLite configuration that create-strapi-app generates.
 const path = require("node:path");
 
 module.exports = ({ env }) => ({

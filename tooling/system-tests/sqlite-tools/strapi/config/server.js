@@ -1,4 +1,4 @@
-// The HTTP server. It does not ask the registry for newer versions.
+// HTTP server settings. Update checks are disabled so that Strapi doesn't contact the registry.
 module.exports = ({ env }) => ({
   host: env("HOST", "0.0.0.0"),
   port: env.int("PORT", 1337),

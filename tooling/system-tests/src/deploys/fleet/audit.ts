@@ -1,11 +1,13 @@
-// Compares the reports of all instances with each other, and with the state of the cluster.
+// Checks that what the instances reported is consistent, both with each other and with the
+// cluster's state.
 
 import { type Fleet, writesOf } from "./fleet.ts";
 import type { Step } from "./instance.ts";
 
 /**
- * Returns a description of each failed call, lost write, repeated write and overlap of two lock
- * holders. Waits first until every running instance has written once more and has held the lock.
+ * Returns a description of every failed call, lost or duplicated write, and overlap between lock
+ * holders. Before checking, waits for each running instance to write and to hold the lock once
+ * more.
  */
 export async function audit({ running, processes }: Fleet): Promise<readonly string[]> {
   const nextReports = running.flatMap((each) =>

@@ -1,5 +1,6 @@
-// A small orchestrator. It gives each instance a new address, lists it in a real DNS server, and
-// uses only what every platform has: SIGTERM, SIGKILL and a readiness probe.
+// A minimal orchestrator that gives each instance a new address and publishes it on a real DNS
+// server. It only relies on features that every platform offers: SIGTERM, SIGKILL and a readiness
+// probe.
 
 import { randomBytes } from "node:crypto";
 import { mkdtemp, rm } from "node:fs/promises";
@@ -18,12 +19,15 @@ export function newSecret(): string {
   return randomBytes(32).toString("base64");
 }
 
-/** A value of `bootstrapUntil` that permits bootstrapping now. */
+/** Returns a `bootstrapUntil` value that allows the cluster to bootstrap now. */
 export function inOneHour(): string {
   return new Date(Date.now() + HOUR_MS).toISOString();
 }
 
-/** The `id` of an instance is its IP address. The node's own id is empty until it has started. */
+/**
+ * Returns an instance's node ID, or an empty string if the node hasn't started yet. This differs
+ * from `instance.id`, which is the IP address.
+ */
 export function nodeIdOf(instance: InstanceProcess): string {
   return instance.textsOf("started")[0] ?? "";
 }
@@ -33,9 +37,9 @@ export function writesOf(instance: InstanceProcess): readonly Write[] {
 }
 
 export class Fleet {
-  /** Every process that was started, oldest first. */
+  /** Every process started so far, oldest first. */
   readonly processes: InstanceProcess[] = [];
-  /** The settings of the instances that start from now on. */
+  /** The default settings for instances launched from now on. */
   template: Omit<Settings, "data" | "dnsServer">;
   readonly #dns: DnsServer;
   readonly #port: number;
@@ -48,7 +52,7 @@ export class Fleet {
     this.template = { peers: `${NAME}:${port}`, voters: 3, secret: newSecret() };
   }
 
-  /** Creates a fleet without instances. */
+  /** Creates an empty fleet. */
   static async create(): Promise<Fleet> {
     const [port = 0] = await findFreePorts(1);
     const directory = await mkdtemp(join(tmpdir(), "quorate-fleet-"));
@@ -59,7 +63,10 @@ export class Fleet {
     return this.processes.filter(({ isWanted }) => isWanted);
   }
 
-  /** Starts an instance, by default with an empty disk. DNS lists it before it listens. */
+  /**
+   * Starts an instance, with an empty data directory by default. Its DNS record appears before it
+   * starts listening.
+   */
   launch(overrides: Partial<Settings> = {}): InstanceProcess {
     const host = `127.0.0.${this.processes.length + 2}`;
     const own = { data: join(this.#directory, host), listen: `${host}:${this.#port}` };
@@ -71,13 +78,15 @@ export class Fleet {
     return instance;
   }
 
-  /** Starts instances at once, and waits until they are ready. */
+  /** Starts `count` instances concurrently and waits until they're all ready. */
   async add(count: number, settings: Partial<Settings> = {}): Promise<void> {
     const added = Array.from({ length: count }, () => this.launch(settings));
     await Promise.all(added.map((instance) => instance.reported(/^ready/)));
   }
 
-  /** Sends SIGTERM to instances at once. DNS lists them until all have ended. */
+  /**
+   * Sends SIGTERM to all the given instances at once. They stay in DNS until they've all exited.
+   */
   async stop(...instances: readonly InstanceProcess[]): Promise<void> {
     await Promise.all(instances.map(terminate));
     const listed = this.#dns.records.get(NAME) ?? [];
@@ -85,7 +94,10 @@ export class Fleet {
     this.#dns.records.set(NAME, remaining);
   }
 
-  /** Like a Deployment: starts an instance with an empty disk, then stops an old one, in turns. */
+  /**
+   * Replaces the instances one at a time like a Kubernetes Deployment, starting a new instance with
+   * an empty data directory before stopping an old one.
+   */
   async replaceInTurn(): Promise<void> {
     for (const old of this.running) {
       await this.add(1);
@@ -93,7 +105,10 @@ export class Fleet {
     }
   }
 
-  /** Like a StatefulSet: stops each instance, and starts it with its disk at a new address. */
+  /**
+   * Restarts the instances one at a time like a Kubernetes StatefulSet. Each keeps its data
+   * directory but gets a new address.
+   */
   async restartInTurn(): Promise<void> {
     for (const old of this.running) {
       await this.stop(old);
@@ -102,8 +117,8 @@ export class Fleet {
   }
 
   /**
-   * Waits until `voters` running instances are the voters, and all other running instances are
-   * learners.
+   * Waits until the cluster has exactly `voters` voters, all of them running, and every other
+   * running instance is a learner.
    */
   settle(voters: number): Promise<{ readonly leader: InstanceProcess; readonly status: Status }> {
     return until({ what: `${voters} running voters`, withinMs: PATIENCE_MS }, async () => {
@@ -119,7 +134,7 @@ export class Fleet {
     });
   }
 
-  /** The output of all processes, for the report of a failure. */
+  /** Returns the output of every process, for inclusion in a failure report. */
   describe(): string {
     return this.processes.map((each) => `${each.id} is ${nodeIdOf(each)}\n${each.output}`).join("");
   }
@@ -131,7 +146,7 @@ export class Fleet {
   }
 }
 
-/** Sends SIGTERM. Rejects unless the process then ends by itself, with the exit code 0. */
+/** Sends SIGTERM, and rejects unless the process shuts down cleanly with exit code 0. */
 async function terminate(instance: InstanceProcess): Promise<void> {
   const { id } = instance;
   void instance.kill("SIGTERM");

@@ -1,5 +1,6 @@
-// The program of one instance that has no configured id. Until SIGTERM, it increments a counter and
-// works under a lock, and reports both to its parent.
+// The program that each fleet instance runs, without a configured node ID. Until it receives
+// SIGTERM, it repeatedly increments a counter and does work under a lock, reporting both to the
+// parent process.
 
 import { setServers } from "node:dns";
 import { setTimeout as delay } from "node:timers/promises";
@@ -19,9 +20,12 @@ export type Settings = {
 
 export type InstanceProcess = MemberProcess<Settings, typeof methods>;
 
-/** The JSON of the event `wrote`. */
+/** The JSON payload of a `wrote` event. */
 export type Write = { readonly key: string; readonly count: number; readonly tookMs: number };
-/** The JSON of the event `worked`. All processes share the machine's monotonic clock. */
+/**
+ * The JSON payload of a `worked` event. Timestamps can be compared across processes because they
+ * all use the host's monotonic clock.
+ */
 export type Step = { readonly token: number; readonly atMs: number };
 
 export type Status = {
@@ -29,11 +33,11 @@ export type Status = {
   readonly isLeader: boolean;
   readonly voters: readonly string[];
   readonly learners: readonly string[];
-  /** False while a change of the members is not committed. */
+  /** False while a membership change is in progress. */
   readonly isSettled: boolean;
 };
 
-/** Leaves CPU for the instances that are starting. */
+/** Throttles the workload to leave some CPU for instances that are starting up. */
 const PACE_MS = 10;
 const STEPS_PER_LOCK = 10;
 const patience = { timeoutMs: 120_000 };
@@ -58,7 +62,7 @@ let isStopping = false;
 
 const methods = {
   status,
-  /** Returns the value of the counter after each call, by the key of the call. */
+  /** Returns a map from each call's key to the counter value after that call. */
   counts: () => node.read.counter.counts(undefined, patience),
 };
 
@@ -67,7 +71,7 @@ process.on("SIGTERM", () => {
   void node.close();
 });
 serveParent(methods);
-// The process must end by itself when the node has closed.
+// Don't let the IPC channel keep the process alive, as it should exit once the node has closed.
 process.channel?.unref();
 reportEvent("started", node.id);
 await serve().catch(reportFailure);
@@ -93,8 +97,8 @@ async function work(): Promise<void> {
   while (!node.signal.aborted) {
     await using lock = await locks(node).acquire("worker", { ttlMs: 4000 });
     for (let step = 0; step < STEPS_PER_LOCK; step += 1) {
-      // The time is read before the check. If the process is paused after the check, the step still
-      // has a time at which it held the lock.
+      // Read the clock before checking the lock. That way, even if the process is paused right
+      // after the check, the reported time is one at which it held the lock.
       const atMs = now();
       if (lock.signal.aborted) break;
       reportEvent("worked", JSON.stringify({ token: lock.token, atMs } satisfies Step));
@@ -111,7 +115,9 @@ function status(): Status {
   return { clusterId, isLeader, voters, learners, isSettled };
 }
 
-/** Reports an error, except during a stop: a node that closes rejects the calls in flight. */
+/**
+ * Reports an error unless we're shutting down, when in-flight calls are expected to be rejected.
+ */
 function reportFailure(error: unknown): void {
   if (!isStopping) reportEvent("failed", String(error));
 }

@@ -1,5 +1,5 @@
-// The faults of a cluster with an archive: leaders are killed, S3 is away for a while, and at last
-// all machines are lost. Clients write all the time.
+// A disaster scenario for a cluster with an archive. While clients write continuously, leaders are
+// killed, S3 becomes temporarily unavailable, and finally every host is lost.
 
 import assert from "node:assert";
 import { rmSync } from "node:fs";
@@ -9,13 +9,13 @@ import { run } from "@quorate/testkit/processes";
 import type { S3Server } from "@quorate/testkit/s3-server";
 import { ids, rounds } from "../database/database-cluster.ts";
 
-/** Three running nodes under load. */
+/** A running three-node cluster under load. */
 export type ArchivedCluster = {
   leader(): Promise<string>;
   start(id: string): unknown;
   kill(id: string): Promise<void>;
   dataOf(id: string): string;
-  /** Returns the highest position in the history that a client has seen. */
+  /** Returns the highest position in the write history that any client has seen. */
   position(): number;
   statuses(): Promise<readonly Status[]>;
 };
@@ -25,7 +25,7 @@ type Status = {
   readonly archive?: { readonly archivedIndex?: number | undefined } | undefined;
 };
 
-/** The highest index that a node has reported as archived, and a position that it includes. */
+/** The highest log index reported as archived, and a history position that it's known to cover. */
 export type Archived = { readonly index: number; readonly position: number };
 
 const withinMs = 120_000;
@@ -47,10 +47,10 @@ export async function runDisaster(cluster: ArchivedCluster, s3: S3Server): Promi
   return archived;
 }
 
-/** Runs `quorate restore`, and resolves with the index that it has reached. */
+/** Runs `quorate restore` and returns the log index that it restored up to. */
 export async function restore(url: string, ...flags: readonly string[]): Promise<number> {
   const output = await run([...quorateCommand(), "restore", url, ...flags, "-o", "json"]);
-  // The output also contains the progress messages from stderr.
+  // Pick out the JSON line, because the output also includes progress messages from stderr.
   const report = output.split("\n").find((line) => line.startsWith("{")) ?? assert.fail(output);
   return JSON.parse(report).from.index;
 }
@@ -64,8 +64,8 @@ async function replaceLeader(cluster: ArchivedCluster): Promise<void> {
 }
 
 /**
- * Waits until a new write is reported as archived. Clients do not learn the indexes of their
- * writes, but an acknowledged write lies at or below the highest commit index afterwards.
+ * Waits until a new write is reported as archived. Clients aren't told the log index of their
+ * writes, so we use an upper bound: the highest commit index seen after the write was acknowledged.
  */
 async function archiveMore(cluster: ArchivedCluster): Promise<Archived> {
   await untilHigher("a write", () => cluster.position());

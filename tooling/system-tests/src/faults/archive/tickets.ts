@@ -1,5 +1,6 @@
-// A load on the counter service whose history can be read from its state. Each writer draws a
-// ticket from a counter, and stores it in a register of its own. The revisions give the order.
+// A workload for the counter service whose history can be reconstructed from the final state. Each
+// writer takes a ticket number from a counter and stores it in a new register, so the register
+// revisions show the order of the writes.
 
 import { setTimeout as delay } from "node:timers/promises";
 import { connect } from "@quorate/client";
@@ -8,12 +9,12 @@ import type { ServiceState } from "@quorate/counter";
 type Stored = { readonly ticket: number; readonly revision: number };
 
 const WRITERS = 8;
-/** Bounds the CPU time of a test that has to wait. */
+/** Throttles the writers so that they don't burn CPU while a test is waiting. */
 const PAUSE_MS = 20;
 
 export class Tickets {
   readonly acknowledged: Stored[] = [];
-  /** The tickets whose register may or may not have been written. */
+  /** Tickets whose register write has an unknown outcome. */
   readonly inDoubt: Set<number> = new Set();
   lastRevision = 0;
   readonly #client;
@@ -48,7 +49,7 @@ export class Tickets {
   }
 }
 
-/** Returns the stored tickets, and the ticket and the revision that the cluster gives next. */
+/** Returns the stored tickets, plus the next ticket and revision that the cluster hands out. */
 export async function readTickets(endpoint: string): Promise<{ all: Stored[]; next: Stored }> {
   await using client = connect<ServiceState>({ endpoints: [endpoint], timeoutMs: 60_000 });
   const all: Stored[] = [];

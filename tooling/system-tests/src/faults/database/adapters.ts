@@ -1,5 +1,5 @@
-// The adapters of a member: real files and real TCP, into which the test can inject faults. The
-// worker thread imports this file, and receives its orders from member.ts.
+// Wraps a member's real file and TCP adapters so that tests can inject faults. This file is loaded
+// by the worker thread, and receives fault injection commands from member.ts.
 
 import { flushCompileCache } from "node:module";
 import { msgpackCodec } from "@quorate/codec-msgpack";
@@ -19,7 +19,7 @@ const post = channel.postMessage.bind(channel);
 const stops = new Stops(() => post("stopped"));
 
 channel.addEventListener("message", (event) => {
-  // Only member.ts sends on this channel.
+  // The cast is safe because member.ts is the only sender on this channel.
   const order = (event as MessageEvent).data as Order;
   if (order.type === "stop") stops.set(order.step);
   else applyOrder(network, order);
@@ -34,7 +34,7 @@ export function stores(options: { readonly data: string; readonly stopAt?: Step 
 }
 
 export function transport(): (address: string) => Transport {
-  // Each thread has its own compile cache. See member.ts.
+  // Each thread has its own compile cache, so the worker has to flush too. See member.ts for why.
   flushCompileCache();
   const listenAt = tcp({ codec: msgpackCodec() });
   return (address) => network.wrap(listenAt(address));

@@ -1,7 +1,8 @@
-// The application that the members run: transfers between accounts.
+// The test application that the members run, which transfers money between bank accounts.
 //
-// Each transfer adds a row to a history. Its id has no unique index, so a transfer that takes
-// effect twice leaves two rows. A large transfer also rewrites every row of the table `ballast`.
+// Each transfer appends a row to the `history` table. The transfer ID deliberately has no unique
+// index, so a transfer that's applied twice shows up as two rows. Large transfers also rewrite
+// every row of the `ballast` table.
 
 import { QuorateError } from "@quorate/contracts";
 import type { CallOptions } from "@quorate/raft";
@@ -10,33 +11,39 @@ import type { BatchStatement, Database } from "@quorate/sqlite";
 export const ACCOUNTS = 8;
 export const OPENING_BALANCE = 1000;
 
-/** The start of the data in each row of the table `archive`. */
+/** The prefix of the data in every row of the `archive` table. */
 export const ARCHIVE_MARK = "archived row";
 
 export type Transfer = {
   readonly id: number;
-  /** `sliced` is larger than a message. `undone` rolls back. `keyed` may be sent twice. */
+  /**
+   * A `sliced` transfer is too large for one message, an `undone` transfer is rolled back, and a
+   * `keyed` transfer has an idempotency key and may be sent twice.
+   */
   readonly kind: "batch" | "interactive" | "large" | "sliced" | "undone" | "keyed";
-  /** How and when the caller gives up. */
+  /** Whether the client gives up by timing out or by aborting, and after how long. */
   readonly limit?: { readonly by: "timeout" | "abort"; readonly ms: number } | undefined;
   readonly source: number;
   readonly target: number;
   readonly amount: number;
 };
 
-/** The result of one read. */
+/** The state of the bank as seen by a single read. */
 export type View = {
-  /** The number of rows in the history. */
+  /** The number of rows in the `history` table. */
   readonly length: number;
-  /** The id of the last transfer, or 0 before the first. */
+  /** The ID of the latest transfer, or 0 if there hasn't been one. */
   readonly lastId: number;
-  /** The balances of all accounts, with commas. */
+  /** A comma-separated list of all account balances. */
   readonly balances: string;
-  /** The distinct ids of the large transfers that have written the ballast, with commas. */
+  /** A comma-separated list of the distinct transfer IDs stamped on the `ballast` rows. */
   readonly stamps: string;
 };
 
-/** Every account has a page of its own, so a mix of two versions has a wrong sum. */
+/**
+ * Each account is padded to fill a page, so that mixing pages from two versions of the database
+ * produces the wrong total balance.
+ */
 export const schema: string = `
   create table accounts (id integer primary key, balance integer, padding blob);
   create table history (position integer primary key, id integer);
@@ -52,13 +59,15 @@ export const VIEW_QUERY = `select
   (select group_concat(balance order by id) from accounts) as balances,
   (select group_concat(distinct stamp) from ballast) as stamps`;
 
-/** Returns a statement that adds this many pages to a table that no transfer uses. */
+/**
+ * Returns a statement that adds `pages` pages to the `archive` table, which transfers never touch.
+ */
 export function growArchive(pages: number): string {
   const data = `'${ARCHIVE_MARK}' || hex(zeroblob(1500))`;
   return `${numbers(pages)} insert into archive select 2, ${data} from numbers`;
 }
 
-/** Resolves with the position of the transfer in the history, counted from 1. */
+/** Runs a transfer and returns its 1-based position in the history. */
 export async function runTransfer(db: Database, transfer: Transfer): Promise<number | undefined> {
   const { id, kind, source, target, amount } = transfer;
   if (kind === "interactive" || kind === "undone") return runInteractive(db, transfer);
@@ -76,7 +85,7 @@ export async function runTransfer(db: Database, transfer: Transfer): Promise<num
   return added?.rows[0]?.position;
 }
 
-/** Computes a balance outside of SQL, so that a missing isolation loses an update. */
+/** Computes the new balance in JavaScript, so that an isolation bug shows up as a lost update. */
 function runInteractive(db: Database, transfer: Transfer) {
   const { id, kind, source, target, amount } = transfer;
   return db.transaction(async (tx) => {

@@ -1,25 +1,28 @@
-// Records what the clients were told, and compares it with the history in the final database.
+// Records the responses that clients received, and checks them against the history in the final
+// database.
 
 import { ACCOUNTS, OPENING_BALANCE, type Transfer, type View } from "./bank.ts";
 
 export type Read = {
   readonly member: string;
   readonly consistency: "linearizable" | "lease" | "stale";
-  /** The length that the history certainly had for this reader when the read began. */
+  /**
+   * The minimum history length that this read must see, based on what was known when it started.
+   */
   readonly minLength: number;
   readonly view: View;
 };
 
 export class Checker {
-  /** The greatest length of the history that a result has revealed. */
+  /** The longest history that any client has observed so far. */
   knownLength = 0;
   reads: Read[] = [];
-  /** The position that each acknowledged transfer has reported, by id. */
+  /** The history position returned for each acknowledged transfer, keyed by transfer ID. */
   readonly acknowledged: Map<number, number> = new Map();
   readonly #sent = new Map<number, Transfer>();
-  /** The known length of the history when each transfer was sent. */
+  /** The value of `knownLength` when each transfer was sent. */
   readonly #sentAfter = new Map<number, number>();
-  /** The transfers whose error has promised that they have no effect. */
+  /** Transfers that failed with an error guaranteeing that they had no effect. */
   readonly #rejected = new Set<number>();
 
   onSent(transfer: Transfer): void {
@@ -41,7 +44,9 @@ export class Checker {
     this.knownLength = Math.max(this.knownLength, read.view.length);
   }
 
-  /** Forgets the results after the first `length` transfers, which a restore may lose. */
+  /**
+   * Discards results beyond the first `length` transfers, since a restore is allowed to lose them.
+   */
   cutAt(length: number): void {
     for (const [id, position] of this.acknowledged) {
       if (position > length) this.acknowledged.delete(id);
@@ -49,7 +54,7 @@ export class Checker {
     this.reads = this.reads.filter(({ view }) => view.length <= length);
   }
 
-  /** `history` has the ids of the transfers in the final database, in their order. */
+  /** Yields each violation. `history` lists the transfer IDs in the final database, in order. */
   *problems(history: readonly number[]): Generator<string> {
     const seen = new Set<number>();
     for (const [before, id] of history.entries()) {
@@ -72,7 +77,7 @@ export class Checker {
     }
   }
 
-  /** Returns the correct view for each length of the history. */
+  /** Returns the expected view for every prefix of the history, indexed by length. */
   #replay(history: readonly number[]): View[] {
     const balances = Array.from({ length: ACCOUNTS }, () => OPENING_BALANCE);
     let stamps = "0";

@@ -1,4 +1,5 @@
-// The load: each process has two clients that write and some that read, until it ends.
+// Generates the workload. Each process gets two writers and several readers, which run until it
+// exits.
 
 import { setTimeout as delay } from "node:timers/promises";
 import type { Failure } from "../../members/parent.ts";
@@ -6,37 +7,49 @@ import { ACCOUNTS, type Transfer } from "./bank.ts";
 import { Checker, type Read } from "./checker.ts";
 import type { DatabaseProcess } from "./member.ts";
 
-/** The pause of a client between its calls. It bounds the CPU time of a test that has to wait. */
+/**
+ * The minimum pause between a client's calls, so that it doesn't burn CPU while a test is waiting.
+ */
 const PAUSE_MS = 60;
-/** On a slow machine, the clients pause for longer, so that reads leave time for writes. */
+/** On a slow host, clients back off by up to this much so that reads don't starve writes. */
 const MAX_PAUSE_MS = 600;
-/** The pause of an eager reader. It is much shorter than a lease. */
+/**
+ * The pause between an eager reader's calls. It's much shorter than a lease, to keep one active.
+ */
 const EAGER_PAUSE_MS = 3;
 const LARGE_EVERY = 25;
 const impatientKinds = ["batch", "interactive", "keyed", "sliced", "undone"] as const;
-/** These limits end calls in every phase, on fast and on slow machines. */
+/**
+ * A wide range of time limits, so that calls get interrupted in every phase on both fast and slow
+ * hosts.
+ */
 const limitsMs = [1, 2, 4, 8, 30, 300, 10_000];
 
-/** One process, as its clients know it. */
+/** The clients' view of one member process. */
 type Served = {
   readonly member: DatabaseProcess;
-  /** The position of its latest acknowledged transfer. Its stale reads must include that. */
+  /**
+   * The position of the last transfer this process acknowledged. Even its stale reads must see it.
+   */
   ownPosition: number;
 };
 
 export class Clients {
   readonly checker: Checker = new Checker();
-  /** The errors that the clients have received. */
+  /** Every error that the clients have received. */
   readonly failures: Failure[] = [];
-  /** The number of acknowledged transfers of each member. */
+  /** The number of transfers that each member has acknowledged. */
   readonly acknowledgedBy: Map<string, number> = new Map();
-  /** Each process has one reader for each of these levels. */
+  /** Each process gets one reader for each of these consistency levels. */
   readonly levels: Read["consistency"][] = ["lease", "stale"];
-  /** Adds one client for each of `impatientKinds` to each process. */
+  /** If true, each process gets an extra client for each of the `impatientKinds`. */
   areImpatient = false;
-  /** Adds a reader that keeps a lease to each process, and a read everywhere after each write. */
+  /**
+   * If true, each process gets an extra reader that keeps its lease active, and every write is
+   * followed by a read on every member.
+   */
   areEager = false;
-  /** The latest process of each member. */
+  /** The most recent process for each member. */
   readonly #served = new Map<string, Served>();
   readonly #acknowledgedKinds = new Set<Transfer["kind"]>();
   #retries = 0;
@@ -44,7 +57,10 @@ export class Clients {
   #isStopped = false;
   #lastId = 0;
 
-  /** False while a check could pass only because the impatient clients have met nothing. */
+  /**
+   * True once the impatient clients have seen every kind of outcome. Until then, a check could pass
+   * simply because the interesting cases never came up.
+   */
   get haveAllResults(): boolean {
     const results = this.failures.flatMap(({ code, outcome }) => [code, `${code} ${outcome}`]);
     const seen = new Set([...results, ...this.#acknowledgedKinds]);
@@ -67,7 +83,7 @@ export class Clients {
     if (this.areEager) this.#loops.push(this.#readEagerly(served));
   }
 
-  /** Resolves when the calls in flight have ended. */
+  /** Stops the clients and waits for in-flight calls to finish. */
   async stop(): Promise<void> {
     this.#isStopped = true;
     await Promise.all(this.#loops);
@@ -90,8 +106,8 @@ export class Clients {
   }
 
   /**
-   * A read at once after a write is the most likely one to miss it. A paused process finds these
-   * reads waiting when it continues.
+   * Reads from every member straight after a write, which is when a stale read is most likely. A
+   * paused process will find these reads queued when it resumes.
    */
   #readEverywhere(): void {
     if (this.#isStopped) return;
@@ -116,7 +132,7 @@ export class Clients {
     const failure = await this.#send(first, { ...transfer, limit });
     if (failure?.outcome === "none") this.checker.onRejected(id);
     if (failure?.outcome !== "unknown" || kind !== "keyed") return;
-    // The retry must arrive while the cluster remembers the key, so it avoids a paused process.
+    // Don't retry on a paused process, because the idempotency key could expire before it resumes.
     const others = [...this.#served.values()].filter((served) => served !== first);
     const other = others.find(({ member }) => member.isRunning && !member.isPaused);
     if (other !== undefined && (await this.#send(other, transfer)) === undefined) {

@@ -1,9 +1,9 @@
-// Three processes with a replicated SQLite database, or a pair, under load. A test injects its
-// faults, and ends with `problems`.
+// A replicated SQLite database under load, running as either three processes or a pair. Tests
+// inject faults and then call `problems` to check the results.
 //
-//   bank.ts, member.ts       the application in each process
-//   adapters.ts, stops.ts    the faults in its worker thread
-//   clients.ts, checker.ts   the load, and the rules for its results
+//   bank.ts, member.ts       the application that each process runs
+//   adapters.ts, stops.ts    fault injection in the worker thread
+//   clients.ts, checker.ts   the workload and its consistency checks
 
 import { rmSync } from "node:fs";
 import { join } from "node:path";
@@ -19,33 +19,38 @@ import { databaseFileIn, inspectFile } from "./database-file.ts";
 import type { DatabaseProcess } from "./member.ts";
 import type { Step } from "./stops.ts";
 
-/** How often each test repeats its faults. */
+/** The number of times that each test repeats its faults. */
 export const rounds: number = byDepth({ normal: 1, deepest: 10 });
 export const ids: readonly string[] = ["n1", "n2", "n3"];
 
-/** The errors that an election or a killed process can cause, as `code/reason: message`. */
+/**
+ * Errors that are expected after an election or a crash, matched against `code/reason: message`.
+ */
 const usualErrors = [
   /^ended:/,
   /^QUORATE_(TRANSACTION_LOST|POISON_COMMAND|NO_LEADER|NOT_LEADER|\w+_TIMEOUT)\b/,
-  // A new leader has replaced the entry of the last attempt.
+  // A new leader overwrote the log entry from the last attempt.
   /^QUORATE_PROPOSAL_DROPPED\b/,
   /^QUORATE_MEMBER_BEHIND\/minIndex:/,
-  // A full queue has this code too. These few clients can fill a queue only if it leaks.
+  // Match on the reason, because a full queue reports the same code. With so few clients, a queue
+  // could only fill up because of a leak.
   /^QUORATE_BUSY\/(stillQueued|earlierLeader):/,
 ];
 
 type Options = {
-  /** Gives each member a file system of its own, of this size. */
+  /** Gives each member its own file system of this size. */
   readonly diskMebibytes?: number;
-  /** A member that has missed more entries than this receives the whole database. */
+  /** A member that falls behind by more than this many entries is sent the whole database. */
   readonly retainEntries?: number;
-  /** The URL of an archive. */
+  /** The archive URL. */
   readonly archive?: string;
-  /** Starts only these members. Each uses the archive at its URL as the witness. */
+  /**
+   * Runs a two-node cluster. Maps each member's ID to the archive URL that it uses as the witness.
+   */
   readonly pair?: Readonly<Record<string, string>>;
-  /** Adds clients that time out, abort, roll back, and retry at another member. */
+  /** Adds clients that time out, abort, roll back and retry on another member. */
   readonly hasImpatientClients?: boolean;
-  /** Adds clients that read so often that the members hold leases. */
+  /** Adds clients that read often enough for the members to hold read leases. */
   readonly hasEagerReaders?: boolean;
 };
 
@@ -53,13 +58,13 @@ export class DatabaseCluster implements AsyncDisposable {
   readonly clients: Clients = new Clients();
   readonly #folder = temporaryFolder("database");
   readonly #addresses: Record<string, string> = {};
-  /** All processes that were ever started, oldest first. */
+  /** Every process started so far, oldest first. */
   readonly #processes: DatabaseProcess[] = [];
   readonly #disks = new Map<string, LoopDisk>();
   #options: Options = {};
   #faults = 0;
 
-  /** Resolves when all members accept transfers. */
+  /** Starts a cluster and waits until every member is accepting transfers. */
   static async start(options: Options = {}): Promise<DatabaseCluster> {
     const { diskMebibytes: mebibytes } = options;
     const cluster = new DatabaseCluster();
@@ -96,7 +101,7 @@ export class DatabaseCluster implements AsyncDisposable {
     return join(this.#folder.path, id);
   }
 
-  /** Returns the latest process of a member. */
+  /** Returns a member's most recent process. */
   member(id: string): DatabaseProcess {
     const member = this.#processes.findLast((each) => each.id === id);
     if (member === undefined) throw new Error(`${id} was never started`);
@@ -115,7 +120,7 @@ export class DatabaseCluster implements AsyncDisposable {
     return member;
   }
 
-  /** Resolves with the leader of the highest term. */
+  /** Waits until the highest term has a leader, and returns the leader's ID. */
   leader(): Promise<string> {
     return this.until("a leader", async () => {
       const awake = this.ids.map((id) => this.member(id)).filter((m) => m.isRunning && !m.isPaused);
@@ -132,7 +137,7 @@ export class DatabaseCluster implements AsyncDisposable {
     return follower;
   }
 
-  /** Resolves when each of these members has acknowledged `count` further transfers. */
+  /** Waits until each of `members` has acknowledged `count` more transfers. */
   async writesOn(members: readonly string[], count = 4): Promise<void> {
     const countOf = (id: string) => this.clients.acknowledgedBy.get(id) ?? 0;
     const goals = members.map((id) => ({ id, goal: countOf(id) + count }));
@@ -142,7 +147,7 @@ export class DatabaseCluster implements AsyncDisposable {
     );
   }
 
-  /** Waits for a condition. Rejects at once if a member stops by itself. */
+  /** Polls until `probe` returns a value. Rejects immediately if a member stops unexpectedly. */
   async until<Value>(
     what: string,
     probe: () => Promise<Value | undefined> | Value | undefined,
@@ -161,7 +166,10 @@ export class DatabaseCluster implements AsyncDisposable {
     }
   }
 
-  /** Repeats a statement until it succeeds, because a busy machine has elections at any time. */
+  /**
+   * Retries a statement until it succeeds, since an overloaded host can cause an election at any
+   * time.
+   */
   async execute(id: string, sql: string): Promise<void> {
     await this.until(`a write on ${id}`, async () => {
       const reply = await this.member(id).ask("execute", sql);
@@ -169,14 +177,14 @@ export class DatabaseCluster implements AsyncDisposable {
     });
   }
 
-  /** Resolves when the file of a member has all transfers that were sent before. */
+  /** Checkpoints a member, so that its database file reflects all the transfers sent so far. */
   async checkpoint(id: string): Promise<void> {
-    // A write ends after every earlier write, even if the client of that write has given up.
+    // Use a no-op write as a barrier. It completes after all earlier writes, even abandoned ones.
     await this.execute(id, "delete from history where 0");
     await this.member(id).call("checkpoint");
   }
 
-  /** Counts a fault that the test injects by its own means. */
+  /** Increments the fault count. Tests call this when they inject a fault themselves. */
   countFault(): void {
     this.#faults += 1;
   }
@@ -186,7 +194,7 @@ export class DatabaseCluster implements AsyncDisposable {
     await Promise.all(members.map((id) => this.member(id).kill()));
   }
 
-  /** Kills a member, and deletes its data. The others compact their logs. */
+  /** Kills a member, compacts the other members' logs and deletes the killed member's data. */
   async erase(id: string): Promise<void> {
     await this.kill([id]);
     await Promise.all(this.othersThan(id).map((other) => this.checkpoint(other)));
@@ -197,17 +205,19 @@ export class DatabaseCluster implements AsyncDisposable {
     this.#disks.set(id, await LoopDisk.mount({ point: disk.point, mebibytes: disk.mebibytes }));
   }
 
-  /** Ends these members, and discards all that they have not synced. */
+  /**
+   * Simulates a power failure by killing `members` and discarding any data they haven't fsynced.
+   */
   async cutPower(members: readonly string[]): Promise<void> {
     const disks = [...this.#disks].filter(([id]) => members.includes(id));
-    // A process without power does not run, so it must not see the errors of its disk.
+    // Pause the processes first. In a real power failure they'd never get to see the disk errors.
     for (const id of members) this.member(id).pause();
     await Promise.all(disks.map(([, disk]) => disk.cutPower()));
     await this.kill(members);
     await Promise.all(disks.map(([, disk]) => disk.powerUp()));
   }
 
-  /** Cuts these members off from the others. An empty list heals the network. */
+  /** Partitions `group` from the other members. Pass an empty list to heal the partition. */
   async partition(group: readonly string[]): Promise<void> {
     if (group.length > 0) this.countFault();
     const plan = new NetworkPlan(this.ids, "good");
@@ -216,8 +226,9 @@ export class DatabaseCluster implements AsyncDisposable {
   }
 
   /**
-   * Stops the clients, and returns the first violations of any rule. All members must be running.
-   * `expectedCodes` are the errors that the faults of the test may cause.
+   * Stops the clients, runs all the checks and returns the first few violations. All members must
+   * be running. `expectedCodes` lists the additional errors that the test's faults are allowed to
+   * cause.
    */
   async problems(expectedCodes: readonly string[] = []): Promise<readonly string[]> {
     await this.writesOn(this.ids);

@@ -1,4 +1,4 @@
-// Reads and corrupts the database file of a member without Quorate.
+// Helpers that bypass Quorate to inspect or corrupt a member's database file.
 
 import { createHash } from "node:crypto";
 import { closeSync, openSync, readdirSync, readFileSync, writeFileSync, writeSync } from "node:fs";
@@ -9,13 +9,13 @@ import { ARCHIVE_MARK, VIEW_QUERY, type View } from "./bank.ts";
 
 type Content = {
   readonly digest: string;
-  /** The result of `integrity_check`. */
+  /** The output of `pragma integrity_check`. */
   readonly integrity: string;
   readonly history: readonly number[];
   readonly view: View;
 };
 
-/** Returns the path of the newest generation in the directory of a member. */
+/** Returns the path of the latest generation of the database file in a member's data directory. */
 export function databaseFileIn(data: string): string {
   const directory = join(data, "sqlite");
   const names = readdirSync(directory);
@@ -27,9 +27,12 @@ export function walFileIn(data: string): string {
   return join(data, "sqlite", "open-wal");
 }
 
-/** Overwrites bytes within a row of the table `archive`. SQLite itself cannot notice that. */
+/**
+ * Overwrites bytes inside a row of the `archive` table, in a way that SQLite itself can't detect.
+ */
 export function corruptArchive(path: string): void {
-  // The first match may be a leftover in the root page of the table, which no update rewrites.
+  // Use the last match. The first could be leftover data in the table's root page, which updates
+  // never rewrite.
   const rowStart = readFileSync(path).lastIndexOf(ARCHIVE_MARK);
   if (rowStart === -1) throw new Error(`${path} has no row of the archive`);
   const file = openSync(path, "r+");
@@ -37,7 +40,9 @@ export function corruptArchive(path: string): void {
   closeSync(file);
 }
 
-/** SQLite opens a copy, because it would add its own files to the member's directory. */
+/**
+ * Inspects a copy of the file, so that SQLite doesn't create files in the member's data directory.
+ */
 export function inspectFile(path: string): Content {
   using folder = temporaryFolder("copy");
   const bytes = readFileSync(path);
@@ -49,7 +54,7 @@ export function inspectFile(path: string): Content {
     digest: createHash("sha256").update(bytes).digest("hex"),
     integrity: column("pragma integrity_check").join("; "),
     history: column("select id from history order by position"),
-    // The query has the columns of a view.
+    // The query's columns match the fields of `View`.
     view: database.prepare(VIEW_QUERY).get() as View,
   };
 }

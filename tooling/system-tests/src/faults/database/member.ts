@@ -1,5 +1,5 @@
-// The program of a member: `node member.ts SETTINGS`. It opens the database, and runs the requests
-// that the test sends over the IPC channel.
+// The program that each member runs, as `node member.ts SETTINGS`. It opens the database and
+// handles the requests that the test sends over IPC.
 
 import { once } from "node:events";
 import { statSync } from "node:fs";
@@ -27,8 +27,9 @@ export type Settings = {
 export type DatabaseProcess = MemberProcess<Settings, typeof methods>;
 
 /**
- * With the defaults, a busy machine could cause a failover just before a test takes its winner
- * down. The other node would then rightly wait for that winner.
+ * Longer timeouts for two-node clusters. With the defaults, an overloaded host could trigger a
+ * failover just before the test takes down the node that won it. The other node would then,
+ * correctly, wait for the winner to come back.
  */
 const pairTiming = { electionTimeoutMs: [1500, 2000], diskStallMs: 60_000 } as const;
 
@@ -42,19 +43,19 @@ const opened = Promise.withResolvers<Database>();
 const noise = new Set(["commitAdvanced", "messageIgnored", "loopStalled"]);
 const ordersInFlight: (() => void)[] = [];
 /**
- * The size of the WAL when the disk was first too full. The test cannot measure this size later,
- * because the member may have shrunk its WAL by then.
+ * The WAL size when the disk first ran low on space. It has to be recorded at that moment, because
+ * the member may have shrunk the WAL by the time the test checks.
  */
 let walBytesWhenFull: number | undefined;
 const idleCallers: AbortController[] = [];
-/** The number of reads that needed no message. */
+/** The number of reads served locally, without contacting another node. */
 let localReads = 0;
 
 const methods = {
   transfer: async (transfer: Transfer) => runTransfer(await opened.promise, transfer),
   async read(consistency: Read["consistency"]) {
     const db = await opened.promise;
-    // `execute` always has the level of the database.
+    // `execute` always uses the database's consistency level, so confirm the read separately.
     if (consistency === "linearizable") await db.router.confirmRead({ consistency });
     const { rows } = await (consistency === "lease" ? db : db.stale).execute<View>(VIEW_QUERY);
     return rows[0];
@@ -63,7 +64,7 @@ const methods = {
     const db = await opened.promise;
     return (await db.execute(sql, [], { timeoutMs: Infinity })).rows;
   },
-  /** Begins transactions that never commit. Resolves when the first of them has the write lock. */
+  /** Starts `count` transactions that never commit, and waits until one holds the write lock. */
   async openTransactions(count: number) {
     const db = await opened.promise;
     const begun = Promise.withResolvers<void>();
@@ -76,7 +77,7 @@ const methods = {
         begun.resolve();
         await aborted;
       };
-      // An election may end all of them before any has the lock.
+      // Resolve on failure too, since an election could abort them all before any gets the lock.
       db.transaction(idle, { signal: caller.signal }).catch(() => begun.resolve());
     }
     await begun.promise;
@@ -131,7 +132,7 @@ const database = await openDatabase({
   ...(witness && { witness, raft: pairTiming }),
   storage: { module: adapters, export: "stores", options: { data, stopAt } },
   transport: { module: adapters, export: "transport" },
-  // Checkpoints and large transactions are frequent.
+  // Use low limits so that checkpoints and large transactions happen often.
   pageLimits: { checkpointFrames: 200, largeFrames: 32, partPages: 16 },
   snapshots: { retainEntries },
   onEvent(event) {
@@ -151,5 +152,5 @@ database.node.tryAdmitLocalRead = (consistency) => {
 started.resolve(database.node);
 await database.migrate([schema]);
 opened.resolve(database);
-// Node writes its compile cache when a process exits, but the test kills every member.
+// Node.js normally writes its compile cache on exit, which never happens when a test kills it.
 flushCompileCache();

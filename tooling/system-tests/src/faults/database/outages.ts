@@ -1,5 +1,5 @@
-// The ways in which one member can be down. Each function takes the member down, and resolves with
-// the function that brings it back.
+// The different ways to take a member down. Each function starts an outage and returns a function
+// that ends it.
 
 import type { DatabaseCluster } from "./database-cluster.ts";
 

@@ -1,8 +1,11 @@
-// The states of a `DatabaseCluster` of two nodes with a witness.
+// Helpers that wait for a two-node `DatabaseCluster` with a witness to reach a given state.
 
 import type { DatabaseCluster } from "./database-cluster.ts";
 
-/** Resolves with the ticket, when `leader` leads and either node may fail. */
+/**
+ * Waits until `leader` is the leader and the pair can survive losing either node, then returns the
+ * ticket.
+ */
 export async function untilWhole(cluster: DatabaseCluster, leader: string): Promise<string> {
   await cluster.writesOn(cluster.ids, 1);
   return cluster.until(`a whole pair that ${leader} leads`, async () => {
@@ -15,7 +18,7 @@ export async function untilWhole(cluster: DatabaseCluster, leader: string): Prom
   });
 }
 
-/** Resolves with a node that has this condition, which is `CODE` or `CODE/reason`. */
+/** Waits until a node reports `condition`, given as `CODE` or `CODE/reason`, and returns its ID. */
 export function untilCondition(
   cluster: DatabaseCluster,
   condition: string,

@@ -1,8 +1,9 @@
-// Stops the store of a member at an exact step of a checkpoint or of a transfer. This file runs in
-// the member's worker thread. docs/reference/sqlite-format.md numbers the steps.
+// Suspends a member's store at a precise step of a checkpoint or snapshot transfer. This file runs
+// in the member's worker thread. See docs/reference/sqlite-format.md for the checkpoint procedure.
 //
-// The kernel may write a change to the disk at any time before its sync. So the stops in steps 4 to
-// 6 sync the latest change: only then would a missing earlier sync destroy data.
+// The kernel is free to write a change to disk at any time before it's fsynced. Steps 4 to 6
+// simulate this by fsyncing the latest change before stopping, because that's the only case in
+// which a missing earlier fsync would lose data.
 
 import { basename, dirname } from "node:path";
 import type { SnapshotStore } from "@quorate/contracts";
@@ -25,21 +26,21 @@ export class Stops {
   #step: Step | undefined;
   #released = Promise.withResolvers<void>();
   #isCommitting = false;
-  /** True from the commit of a snapshot until the next snapshot begins. */
+  /** True from when a snapshot is committed until the next one starts. */
   #isCommitted = false;
 
   constructor(onStopped: () => void) {
     this.#onStopped = onStopped;
   }
 
-  /** Releases a store that has stopped, and sets the step at which it stops next. */
+  /** Resumes the store if it's suspended, and sets the next step to stop at. */
   set(step: Step | undefined): void {
     this.#released.resolve();
     this.#released = Promise.withResolvers();
     this.#step = step;
   }
 
-  /** Changes the object, because `openDatabase` has no option for its file system. */
+  /** Patches `fileSystem` in place, because `openDatabase` doesn't accept a custom file system. */
   watchFiles(fileSystem: FileSystem): void {
     const real = { ...fileSystem };
     fileSystem.open = async (path, mode) =>

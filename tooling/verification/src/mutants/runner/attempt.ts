@@ -1,12 +1,16 @@
-// Runs a test, and decides whether it has failed.
+// Runs a single test, treating hangs and uncaught errors as failures.
 
 /**
- * A test hangs if the event loop has been idle for this long. Time for computing does not count,
- * because a busy machine would then make a surviving mutant look caught.
+ * A test is considered hung once the event loop has been idle for this long. CPU time isn't
+ * counted, because otherwise a slow test on an overloaded host would make a surviving mutant look
+ * caught.
  */
 const HANG_MS = 1000;
 
-/** Returns why the action failed, or undefined. An uncaught error is a failure, as in vitest. */
+/**
+ * Returns the reason `action` failed, or undefined if it passed. As in Vitest, an uncaught error
+ * counts as a failure.
+ */
 export async function failureOf(action: () => Promise<unknown>): Promise<string | undefined> {
   const { promise, resolve, reject } = Promise.withResolvers<unknown>();
   const start = performance.eventLoopUtilization();
@@ -15,7 +19,7 @@ export async function failureOf(action: () => Promise<unknown>): Promise<string 
   }, 100);
   process.on("uncaughtException", reject).on("unhandledRejection", reject);
   try {
-    // Node reports an unhandled rejection only after the current turn of the event loop.
+    // Wait one more turn of the event loop, so that Node.js can report unhandled rejections.
     action().then(() => setImmediate(resolve), reject);
     await promise;
     return undefined;

@@ -1,8 +1,9 @@
-// Loads test files from the workspace, together with the sources that Stryker has instrumented.
+// Loads test files from the workspace, along with the source files that Stryker has instrumented.
 //
-// The loader makes any number of copies of all modules, whose URLs end in "?copy=N". Instrumented
-// code is slow, so a copy for running mutants has only one instrumented file. A mutant of a
-// constant acts only while its module loads, so it needs a copy of its own.
+// The loader can create independent copies of the module graph by appending "?copy=N" to each URL.
+// Instrumented code is slow, so a copy used for testing mutants contains only one instrumented
+// file. A mutation in a constant only takes effect when its module is loaded, so each of those
+// static mutants needs a fresh copy.
 
 import { existsSync, readFileSync } from "node:fs";
 import { registerHooks, stripTypeScriptTypes } from "node:module";
@@ -15,7 +16,9 @@ const COLLECTOR = import.meta.resolve("./vitest.ts");
 const MARK = /\?copy=(\d+)$/;
 
 const copies: Copy[] = [];
-/** The JavaScript of each file. Stripping the types would be most of the work for each copy. */
+/**
+ * Caches each file's JavaScript, since type stripping would otherwise dominate a copy's load time.
+ */
 const scripts = new Map<string, string>();
 
 registerHooks({
@@ -33,9 +36,11 @@ registerHooks({
   },
 });
 
-/** One copy of the tests and of all TypeScript that they import. */
+/** An independent copy of the tests and all the TypeScript modules they import. */
 export class Copy {
-  /** The path of the only instrumented file. If undefined, all files record their coverage. */
+  /**
+   * The only file to instrument. If undefined, all instrumented files are used and record coverage.
+   */
   readonly mutatedFile: string | undefined;
   readonly #number = copies.push(this) - 1;
   readonly #testsByFile = new Map<string, readonly CollectedTest[]>();
@@ -44,7 +49,7 @@ export class Copy {
     this.mutatedFile = mutatedFile;
   }
 
-  /** Returns the tests in a file, whose path begins at the workspace's root. */
+  /** Returns the tests declared in `file`, which is a path relative to the workspace root. */
   async testsIn(file: string): Promise<readonly CollectedTest[]> {
     const url = `${pathToFileURL(join(root, file)).href}?copy=${this.#number}`;
     const tests = this.#testsByFile.get(file) ?? (await collect(() => import(url)));
@@ -67,7 +72,7 @@ function readScript(path: string): string {
   return script;
 }
 
-/** Makes the function that counts the hits of each mutant return at once. */
+/** Turns Stryker's coverage counter into a no-op, since coverage is only needed in the dry run. */
 function withoutCoverage(script: string): string {
   return script.replace(/function stryCov_\w+\(\) \{/, "$& return;");
 }

@@ -1,5 +1,5 @@
-// A test runner for Stryker that keeps the tests loaded. Stryker's runner for vitest starts a
-// worker for each mutant, which takes far longer than most tests of this project.
+// A Stryker test runner that keeps the tests loaded between mutants. Stryker's own Vitest runner
+// starts a new worker for every mutant, which takes far longer than most of our tests do.
 
 import { INSTRUMENTER_CONSTANTS, type InstrumenterContext } from "@stryker-mutator/api/core";
 import { commonTokens, declareClassPlugin, PluginKind, tokens } from "@stryker-mutator/api/plugin";
@@ -18,34 +18,36 @@ import { failureOf } from "./attempt.ts";
 import { Copy } from "./loader.ts";
 import type { CollectedTest } from "./vitest.ts";
 
-/** The option `loaded`: the test files, and parts of the titles of tests to leave out. */
+/** The `loaded` option: which test files to run, and title substrings of the tests to skip. */
 export type LoadedOptions = {
   readonly files: readonly string[];
   readonly omittedTitles: readonly string[];
 };
 
-/** Deleting a field would make every access to the object slow. */
+/**
+ * Allows fields to be set to undefined, because `delete` would slow down all access to the object.
+ */
 type Unsettable<T> = { [Key in keyof T]: T[Key] | undefined };
 
-/** The global object through which instrumented code learns its mutant and reports coverage. */
+/** The global that instrumented code uses to look up the active mutant and record coverage. */
 const context: Unsettable<InstrumenterContext> = {};
 Object.assign(globalThis, { [INSTRUMENTER_CONSTANTS.NAMESPACE]: context });
 
-// With a new seed for each run, a property could catch a mutant today and miss it tomorrow.
+// Fix the seed. Otherwise a property test could catch a mutant in one run and miss it in the next.
 configureGlobal({ seed: 1 });
 
-/** The id of a test is its file and its index in that file, as in "log.test.ts#3". */
+/** Identifies a test by its file and its index within that file, for example "log.test.ts#3". */
 type TestId = string;
 
 class LoadedTestRunner implements TestRunner {
   static readonly inject = tokens(commonTokens.options);
   readonly #files: readonly string[];
   readonly #omittedTitles: readonly string[];
-  /** The copy that the mutants of one file share. It loads only while no mutant is active. */
+  /** The modules shared by all mutants of one file. They must be loaded with no mutant active. */
   #shared = new Copy();
-  /** The milliseconds that each test has spent since it last caught a mutant. */
+  /** How long each test has run since it last caught a mutant, used to decide the test order. */
   readonly #wastedMs = new Map<TestId, number>();
-  /** The number of dry runs and mutants that this process has begun. */
+  /** The number of dry runs and mutant runs that this process has started. */
   #runs = 0;
 
   constructor(options: Record<string, unknown>) {
@@ -79,7 +81,7 @@ class LoadedTestRunner implements TestRunner {
     if (this.#shared.mutatedFile !== fileName) this.#shared = new Copy(fileName);
     const copy = options.mutantActivation === "static" ? new Copy(fileName) : this.#shared;
     const ids = options.testFilter ?? (await this.#allTests()).map(({ id }) => id);
-    // A test that has just caught a mutant will probably catch its neighbour too.
+    // Start with tests that caught a mutant recently, as they're likely to catch nearby ones too.
     const ordered = ids.toSorted((a, b) => this.#wasteOf(a) - this.#wasteOf(b));
     for (const [count, id] of ordered.entries()) {
       const failureMessage = await this.#runWithMutant(copy, id, options);
@@ -102,13 +104,14 @@ class LoadedTestRunner implements TestRunner {
     return failure;
   }
 
-  /** A test that also fails without the mutant has not caught it. */
+  /** Reruns a failed test without the mutant, to confirm that the mutant caused the failure. */
   async #passesWithoutMutant(id: TestId): Promise<boolean> {
     const passes = async () => (await failureOf(() => runTest(this.#shared, id))) === undefined;
     if (await passes()) return true;
-    // An earlier run may have corrupted this process. Stryker tries the mutant again in a new one.
+    // An earlier run may have corrupted this process. Exit so that Stryker retries the mutant in a
+    // fresh one.
     if (this.#runs > 1) process.exit(1);
-    // The mutant itself may have corrupted the state of a module.
+    // The mutant itself may have corrupted module-level state, so reload the modules and retry.
     this.#shared = new Copy(this.#shared.mutatedFile);
     return await passes();
   }
@@ -136,7 +139,10 @@ async function runTest(copy: Copy, id: TestId): Promise<void> {
   await tests[Number(id.slice(id.lastIndexOf("#") + 1))]?.run();
 }
 
-/** Only mutants that no test reaches count as static, because each of them needs its own copy. */
+/**
+ * Returns the recorded coverage. Static mutants are expensive because each one reloads all modules,
+ * so a mutant is only reported as static if no test reaches it.
+ */
 function coverage() {
   const { static: whileLoading = {}, perTest = {} } = context.mutantCoverage ?? {};
   const inTests = new Set(Object.values(perTest).flatMap((hits) => Object.keys(hits)));

@@ -1,5 +1,6 @@
-// What a test file imports in place of vitest. Assertions and spies are vitest's own. `test` and
-// the hooks only collect their functions, so that the runner can call them again for each mutant.
+// The module that test files get when they import "vitest" during mutation testing. Assertions and
+// spies come from the real Vitest, but `test` and the hooks only collect their callbacks, so that
+// the runner can call them again for each mutant.
 
 import { format } from "node:util";
 import { expect, expectTypeOf, vi } from "vitest";
@@ -9,14 +10,14 @@ export { expect, expectTypeOf, vi };
 type Action = () => unknown;
 type Suite = { readonly title: string; readonly before: Action[]; readonly after: Action[] };
 
-/** A test together with its hooks. `run` rejects if the test fails. */
+/** A test bundled with its hooks. `run` rejects if the test fails. */
 export type CollectedTest = { readonly title: string; readonly run: () => Promise<void> };
 
 let suites: readonly Suite[] = [];
 let collected: CollectedTest[] = [];
 let cleanUps: Action[] = [];
 
-/** Returns the tests that are declared while `load` runs. */
+/** Calls `load` and returns the tests that it declares. */
 export async function collect(load: Action): Promise<readonly CollectedTest[]> {
   suites = [{ title: "", before: [], after: [] }];
   collected = [];

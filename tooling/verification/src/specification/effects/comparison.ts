@@ -1,4 +1,4 @@
-// Ties the specification in effects/ to the call layer and the engine for tables.
+// Defines how the specification in effects/ is compared with the call layer and the table engine.
 
 import { join } from "node:path";
 import type { Comparison } from "../comparison.ts";

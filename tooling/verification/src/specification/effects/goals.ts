@@ -1,15 +1,16 @@
-// The rare situations that the runs must reach. Without them, "no difference" would say little.
+// The rare situations that the runs have to reach. Without these goals, the comparison could pass
+// simply because it never exercised the interesting cases.
 
 import { isDeepStrictEqual as isEqual } from "node:util";
 import type { Goals } from "../comparison.ts";
 import type { Response, Attempt, Batch, Member, State, Step } from "./trace.ts";
 
-/** One step, as seen by the member that takes it. */
+/** A single step, from the point of view of the member that takes it. */
 type Change = {
   readonly step: Step;
   readonly was: Member;
   readonly is: Member;
-  /** The batch that the member has applied or skipped in this step. */
+  /** The batch that the member applied or skipped in this step, if any. */
   readonly logged: { readonly batch: Batch; readonly term: number } | undefined;
 };
 
@@ -84,7 +85,7 @@ export const goals: Goals<State> = Object.fromEntries(
   ]),
 );
 
-/** Returns no change for a step of Raft alone, and otherwise one. */
+/** Returns the change made by a step, or an empty array if the step doesn't involve a member. */
 function changesOf(before: State, { lastStep: step, cluster }: State): Change[] {
   if (step.tag === "Init" || step.tag === "Commit") return [];
   const was = before.cluster.members.get(step.value.member);

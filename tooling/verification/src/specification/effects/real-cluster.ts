@@ -1,5 +1,5 @@
-// Repeats the steps of effects/cluster.qnt with real members. This file plays the part of Raft.
-// It takes only the step from the specification, and never its state. No time passes.
+// Replays the steps of effects/cluster.qnt on real members, with this file standing in for Raft.
+// Only the steps are taken from the specification, never its state. The clock doesn't advance.
 
 import { type CommittedCommand, QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
@@ -22,21 +22,25 @@ type Snapshot = { readonly chunks: readonly Uint8Array[]; readonly index: number
 class RealCluster implements System<State> {
   readonly #clock = new VirtualClock();
   readonly #members = new Map<string, RealMember>();
-  /** The proposals that may still enter the log, by name. */
+  /** Proposals that could still be appended to the log, keyed by name. */
   readonly #proposals = new Map<string, Uint8Array>();
   readonly #log: (CommittedCommand & { readonly name: string })[] = [];
   readonly #sessions = new Map<string, OpenedSession>();
-  /** The length of the log in the initial state of the specification. */
+  /** The log length that corresponds to the specification's initial state. */
   #initialLength = 0;
   #term = 0;
 
-  /** The specification begins with open sessions. A temporary leader opens them in term 0. */
+  /**
+   * Uses a temporary leader in term 0 to open the sessions, because the specification assumes that
+   * they're already open.
+   */
   async openSessions(): Promise<void> {
     const leader = new RealMember(this.#clock, this.#proposals);
     leader.layer.setRole(this.#term);
     for (const _ of SESSIONS) leader.submit(0, { type: "openSession" });
     await this.#clock.run(0);
-    // The iterator also yields the batch that the leader proposes after its barrier.
+    // The leader proposes a batch after its barrier commits. That adds to the map during iteration,
+    // so this loop picks up the batch too.
     for (const [name, entry] of this.#proposals) {
       for (const opened of decodeProposal(entry).batch?.results.opened ?? []) {
         this.#sessions.set(required(SESSIONS[opened.session - 1], "session"), opened);
@@ -52,7 +56,7 @@ class RealCluster implements System<State> {
   async perform({ lastStep }: State): Promise<void> {
     for (const member of this.#members.values()) member.beginStep();
     await this.#begin(lastStep);
-    // Lets the leaders take their turns.
+    // Give the leaders a chance to process their queued calls.
     await this.#clock.run(0);
   }
 
@@ -113,7 +117,7 @@ class RealCluster implements System<State> {
     result.reject(new QuorateError({ code, message: `the proposal ${name} has failed` }));
   }
 
-  /** As in Raft, a proposal resolves when its own member has applied it. */
+  /** Applies the next entry. As in Raft, a proposal resolves once its proposer has applied it. */
   async #applyNext(member: RealMember): Promise<void> {
     const entry = required(this.#log[member.layer.lastIndex], "further entry");
     await member.layer.apply([entry]);
@@ -132,7 +136,7 @@ class RealCluster implements System<State> {
 }
 
 function snapshotOf({ layer }: RealMember): Snapshot {
-  // A chunk may be overwritten by the next one.
+  // Copy each chunk, because its buffer may be reused for the next one.
   const chunks = Array.from(layer.snapshot(), (chunk) => chunk.slice());
   return { chunks, index: layer.lastIndex };
 }

@@ -1,6 +1,6 @@
-// The real call layer with the real engine for tables, and the application of the specification.
-// The member records its proposals and results. It has no Raft: real-cluster.ts decides on each
-// proposal.
+// Runs the specification's example application on the real call layer and table engine, and records
+// the proposals and results. Raft isn't involved: real-cluster.ts decides whether each proposal
+// commits or fails.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import { CallLayer, decodeProposal, type LoggedBatch } from "@quorate/node/fixtures";
@@ -33,7 +33,7 @@ const app = defineState({
   queries: { get: ({ counters }, key: string) => counters.get(key) ?? 0 },
 });
 
-/** The specification's names for the codes of rejections. */
+/** Maps rejection codes to the names used in the specification. */
 const completionsByCode: Readonly<Record<string, string>> = {
   EMPTY: "Rejected",
   QUORATE_COMMAND_FAILED: "Failed",
@@ -41,18 +41,18 @@ const completionsByCode: Readonly<Record<string, string>> = {
   QUORATE_RESULT_DISCARDED: "Forgotten",
 };
 
-/** Every batch fits one entry of this size. */
+/** Large enough for any batch to fit in a single log entry. */
 const MAX_BYTES = 1024 * 1024;
 
 export class RealMember {
   readonly layer: CallLayer;
-  /** The promises of the proposals without a result, by name. */
+  /** Promises for the proposals that are still awaiting a result, keyed by name. */
   readonly awaited = new Map<string, PromiseWithResolvers<void>>();
   readonly #tables: TableEngine;
   #proposed: ProposalView[] = [];
   #released: (readonly [number, CompletionView])[] = [];
 
-  /** The member adds its proposals to `proposals`, by name. */
+  /** @param proposals The shared map that this member adds its proposals to, keyed by name. */
   constructor(clock: Clock, proposals: Map<string, Uint8Array>) {
     const limits = resolveLimits();
     this.#tables = new TableEngine({ app }, { limits, onAlarm: raise });
@@ -76,7 +76,7 @@ export class RealMember {
     });
   }
 
-  /** Submits an attempt, whose result appears in a later view. */
+  /** Submits a call attempt. The result is reported by a later call to `view`. */
   submit(id: number, request: Request): void {
     this.layer.submit({
       request,
@@ -87,7 +87,7 @@ export class RealMember {
     });
   }
 
-  /** Forgets the proposals and results of the previous step. */
+  /** Clears the proposals and results recorded during the previous step. */
   beginStep(): void {
     this.#proposed = [];
     this.#released = [];

@@ -1,4 +1,5 @@
-// The types of effects/*.qnt, as they arrive in a trace. The specification explains them.
+// TypeScript equivalents of the types in effects/*.qnt, as they appear in a trace. See the
+// specification for what they mean.
 
 type Variant<Tag extends string, Value = unknown> = { readonly tag: Tag; readonly value: Value };
 
@@ -75,7 +76,9 @@ export type State = {
 export const KEYS = ["x", "y"];
 export const SESSIONS = ["p", "q"];
 
-/** Returns "2.5" for the fifth proposal of term 2, and "none" before the first batch. */
+/**
+ * Formats a proposal name: "2.5" is the fifth proposal in term 2, and "none" means no batch yet.
+ */
 export function describeName({ term, counter }: Name): string {
   return term === 0 ? "none" : `${term}.${counter}`;
 }

@@ -1,30 +1,32 @@
-// The facts about a member that are compared after every step, and their values in the
-// specification. real-member.ts reads the same facts from the code.
+// Defines the member state that's compared after every step, and extracts the expected values from
+// the specification. real-member.ts extracts the actual values from the code.
 
 import { describeName, type Member, type Completion, type Proposal, type State } from "./trace.ts";
 
-/** A command's result, or the name of another `Completion` of the specification. */
+/**
+ * A command's return value, or the name of one of the specification's other `Completion` variants.
+ */
 export type CompletionView = number | string;
 
 export type ProposalView = {
   readonly name: string;
-  /** Absent for a barrier. */
+  /** Omitted if the proposal is a barrier. */
   readonly batch?: {
     readonly predecessor: string;
-    /** By session and number, as in "p3". */
+    /** Keyed by session and call number, for example "p3". */
     readonly completions: Record<string, CompletionView>;
     readonly acknowledged: Record<string, number>;
   };
 };
 
 export type MemberView = {
-  /** The result of a query for each key. */
+  /** The result of querying each key. */
   readonly values: Record<string, unknown>;
   readonly revision: number;
   readonly lastBatch: string;
-  /** The proposals of the last step. */
+  /** The proposals made during the last step. */
   readonly proposed: readonly ProposalView[];
-  /** The responses of the last step, each with the id of its attempt, in the order of the ids. */
+  /** The responses sent during the last step, sorted by attempt ID. */
   readonly released: readonly (readonly [attempt: number, completion: CompletionView])[];
 };
 

@@ -1,4 +1,4 @@
-// Ties the specification in raft/ to the core.
+// Defines how the specification in raft/ is compared with the Raft core.
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -36,18 +36,23 @@ export const raft: Comparison<State> = {
   describeStep,
 };
 
-/** Runs every story of stories.qnt without accidents, and returns one trace for each. */
+/**
+ * Runs each story (a scripted run) in stories.qnt without any random faults, and returns one trace
+ * per story.
+ */
 export function runStories(): { traces: Trace<State>[]; violated: readonly string[] } {
-  // Quint needs seconds to start, so one run contains all stories.
+  // Quint takes several seconds to start, so chain all the stories into a single run.
   const oneRun = { init: "initStories", step: "stepStories", runs: 1, steps: 10_000 };
   const { traces, violated } = simulate<State>({ ...raft.simulation, ...oneRun });
   const byStory = Map.groupBy(traces.flat(), ({ story }) => story);
   const stories = [...byStory.values()];
-  // A violation ends the last story, but `Simulated` has the violating trace first.
+  // A violation is always in the last story that ran, but `Simulated` expects that trace first.
   return { traces: violated.length > 0 ? stories.toReversed() : stories, violated };
 }
 
-/** Quint reports the goals that each step has reached. Their names are in goals.qnt. */
+/**
+ * Reads the goal names from goals.qnt. The specification itself reports which goals a step reaches.
+ */
 function readGoals(): Goals<State> {
   const text = readFileSync(join(FOLDER, "goals.qnt"), "utf8");
   const names = text.match(/(?<=").+(?=" ->)/g) ?? [];
@@ -62,7 +67,7 @@ function describeStep({ report }: State): string {
     return `${id} receives ${describeMessage(toMessage(event.value))}`;
   }
   if (event.tag === "Wait") return `the clock advances by ${event.value}`;
-  // Quint gives an empty tuple to an event without an argument.
+  // Quint represents a missing event argument as an empty tuple.
   const argument = JSON.stringify(event.value);
   return argument === "[]" ? `${id}: ${event.tag}` : `${id}: ${event.tag} ${argument}`;
 }

@@ -1,5 +1,6 @@
-// The specification lets a leader send at any time, so it does not say which requests the core
-// sends. It says which requests the core may send.
+// Validates the requests that a leader sends. The specification allows a leader to send at any
+// time, so it can't predict exactly which requests the core will send. Instead, we check that each
+// request is one that the specification permits.
 
 import { isDeepStrictEqual } from "node:util";
 import type { AppendRequest, HeartbeatRequest, Message } from "@quorate/core";
@@ -10,20 +11,23 @@ export function isLeaderRequest({ type }: Message): boolean {
   return type === "appendRequest" || type === "heartbeatRequest" || type === "timeoutNow";
 }
 
-/** True for a leader's request that no rule could have sent in the step that led to `state`. */
+/**
+ * Returns true if `request` is a leader request that the specification wouldn't have allowed in the
+ * step that led to the given state.
+ */
 export function isForbidden(request: Message, { world }: Spec.State): boolean {
   if (!isLeaderRequest(request)) return false;
   const leader = world.servers.get(request.from);
   if (leader?.term !== request.term) return true;
   const handOvers = world.sent.filter(({ body }) => body.tag === "TimeoutNow");
-  // A leader that commits its own removal still sends requests in that step.
+  // A leader that commits its own removal steps down, but may still send requests in that step.
   if (leader.role.tag !== "Leader" && handOvers.length === 0) return true;
   if (request.type === "appendRequest") return !isAllowedAppend(request, leader);
   if (request.type === "heartbeatRequest") return !isAllowedHeartbeat(request, leader);
   return !handOvers.some(({ receiver }) => receiver === request.to);
 }
 
-/** Follows `sendAppend` of replication.qnt. */
+/** Mirrors `sendAppend` in replication.qnt. */
 function isAllowedAppend(request: AppendRequest, leader: Spec.Server): boolean {
   const { prevLogIndex, prevLogTerm, entries, leaderCommit } = request;
   const own = toEntries(leader.log).slice(prevLogIndex, prevLogIndex + entries.length);
@@ -34,7 +38,7 @@ function isAllowedAppend(request: AppendRequest, leader: Spec.Server): boolean {
   );
 }
 
-/** Follows `sendHeartbeats` of replication.qnt. Round 0 only announces a commit. */
+/** Mirrors `sendHeartbeats` in replication.qnt. A round 0 heartbeat only announces a commit. */
 function isAllowedHeartbeat(request: HeartbeatRequest, leader: Spec.Server): boolean {
   const { matchIndex = 0, incarnation = 0 } = leader.peers.get(request.to) ?? {};
   const namesDisk = request.matchIncarnation === toIncarnation(incarnation);

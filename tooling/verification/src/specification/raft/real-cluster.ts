@@ -1,4 +1,4 @@
-// Repeats the steps of the specification in real cores.
+// Replays the specification's steps on a cluster of real Raft cores.
 
 import type { IgnoredReason, Message } from "@quorate/core";
 import type { System } from "../comparison.ts";
@@ -8,12 +8,17 @@ import type * as Spec from "./trace.ts";
 import { describeConfiguration, describeMessage, TICK_MS, toMessage } from "./translate.ts";
 import { type ServerView, viewOfMessages, viewOfReads, viewOfStored } from "./view.ts";
 
-/** The reasons with which the core accuses its own disk, or the sender of a message. */
+/**
+ * Reasons for ignoring a message that mean the core suspects corruption, locally or at the sender.
+ */
 const CORRUPTION: readonly IgnoredReason[] = ["lostEntries", "contradictsCommitted", "malformed"];
 
 export class RealCluster implements System<Spec.State> {
   readonly #servers: readonly RealServer[];
-  /** The messages that the cores have sent. They carry advice that the specification omits. */
+  /**
+   * The messages that the cores really sent. These are delivered in place of the specification's
+   * messages because they include advisory fields that the specification doesn't model.
+   */
   readonly #sent = new Map<string, Message>();
   readonly #view: Record<string, ServerView> = {};
   #now = 0;
@@ -24,14 +29,14 @@ export class RealCluster implements System<Spec.State> {
 
   perform(state: Spec.State): void {
     const [id, event] = state.report.event;
-    // An event happens at the start of its step. The wait of a new leader passes afterwards.
+    // Deliver the event at the start of the step, so that a new leader's wait elapses after it.
     const startedAt = this.#now;
     this.#now = state.world.now * TICK_MS;
     for (const server of this.#servers) {
       if (server.id === id && event.tag === "Read") server.read(state.world.readCount);
       const ignored = server.id === id ? this.#pass(event, server, startedAt) : undefined;
       const reportsCorruption = ignored !== undefined && CORRUPTION.includes(ignored);
-      // Every server ends a turn in every step, and so learns the time.
+      // End a turn on every server, including idle ones, so that they all see the current time.
       const messages = server.endTurn(this.#now);
       for (const message of messages) this.#sent.set(describeMessage(message), message);
       this.#view[server.id] = { ...viewOf(server, messages, state), reportsCorruption };
@@ -42,7 +47,9 @@ export class RealCluster implements System<Spec.State> {
     return this.#view;
   }
 
-  /** Returns the reason if the event is a message that the core has ignored. */
+  /**
+   * Delivers an event to a server. If it's a message and the core ignores it, returns the reason.
+   */
   #pass(event: Spec.Event, server: RealServer, now: number): IgnoredReason | undefined {
     if (event.tag !== "Receive" && event.tag !== "ReceiveCopy") {
       server.perform(event, now);

@@ -1,4 +1,5 @@
-// One real core with a disk, driven by the events of the specification through its public methods.
+// Wraps a real Raft core and a simulated disk, and turns the specification's events into calls to
+// the core's public API.
 
 import type { Entry, HardState, LogWrite, Message, Raft, RestoredState } from "@quorate/core";
 import type * as Spec from "./trace.ts";
@@ -11,13 +12,15 @@ import {
   toIncarnation,
 } from "./translate.ts";
 
-/** The core that is compared. It may have a planted mistake. */
+/** The core implementation under test, which may contain an injected bug. */
 export type Core = { readonly Raft: typeof Raft };
 
 type Stored = HardState & { readonly log: readonly Entry[] };
 
 const EMPTY_DISK: Stored = { term: 0, votedFor: undefined, log: [] };
-/** The upper bounds of all timeouts. So no timer fires unless the specification says so. */
+/**
+ * Used as the upper bound for timeouts, so that timers only fire when the specification says so.
+ */
 const NEVER_MS = 1e9;
 
 export class RealServer {
@@ -25,9 +28,9 @@ export class RealServer {
   raft: Raft;
   disk = EMPTY_DISK;
   writes: LogWrite[] = [];
-  /** The reads that the last turn has confirmed. */
+  /** The reads that were confirmed in the last turn. */
   confirmed: readonly Spec.Confirmed[] = [];
-  /** The specification's number for each `readId` of the core. */
+  /** Maps the core's `readId` to the specification's read number. */
   readonly #reads = new Map<number, number>();
   #lastRequestId = 0;
   readonly #core: Core;
@@ -38,12 +41,12 @@ export class RealServer {
   constructor(core: Core, { id, timerAt }: Spec.Server) {
     this.#core = core;
     this.id = id;
-    // The timer of a new server fires after one timeout, from the time 0.
+    // A new server's timer starts at time 0, so its first deadline equals the election timeout.
     this.#timeoutMs = timerAt * TICK_MS;
     this.raft = this.#start(0);
   }
 
-  /** The log in memory: the disk after all writes in progress. */
+  /** The in-memory log, which is what the disk will contain once all pending writes complete. */
   get log(): readonly Entry[] {
     return this.writes.reduce(written, this.disk).log;
   }
@@ -53,7 +56,7 @@ export class RealServer {
     if (result.accepted) this.#reads.set(result.readId, number);
   }
 
-  /** Performs an event other than a read or the arrival of a message. */
+  /** Handles any event except reads and incoming messages. */
   perform(event: Spec.Event, now: number): void {
     const { raft } = this;
     switch (event.tag) {
@@ -87,7 +90,7 @@ export class RealServer {
     }
   }
 
-  /** Starts the write, and returns the messages that leave. */
+  /** Processes the core's output, queuing any disk write, and returns the outgoing messages. */
   endTurn(now: number): readonly Message[] {
     const { write, messages, committed, logReads, confirmedReads } = this.raft.ready(now);
     this.confirmed = confirmedReads.map(({ readId, index }) => ({
@@ -112,8 +115,9 @@ export class RealServer {
         id: this.id,
         incarnation: toIncarnation(this.#incarnation),
         configuration: BOOTSTRAP_ENTRY,
-        // Nearly 0, because the shortest timeout comes closest to breaking a promise. With this
-        // value, the numbers of requests continue after a restart, as in the specification.
+        // Return almost 0, because the shortest timeout is the most likely to break the server's
+        // promise not to campaign. This exact value also makes request IDs continue from where they
+        // left off after a restart, as they do in the specification.
         random: () => this.#lastRequestId / 2 ** 48,
         timing: {
           electionTimeoutMs: [this.#timeoutMs, NEVER_MS],
@@ -154,8 +158,9 @@ export class RealServer {
 }
 
 /**
- * The core promotes a readmitted server at a time of its own choice. While a member lists no
- * initial voters it cannot, so the specification chooses the time.
+ * Stops the core from promoting a readmitted server on its own schedule, so that the specification
+ * controls the timing. This works because the core won't change the voters while a member reports
+ * an empty list of initial voters.
  */
 function preventChangesOfVoters(raft: Raft): void {
   raft.reportInitialVoters(new Map(["a", "b", "c", "d"].map((id) => [id, []])));

@@ -1,4 +1,4 @@
-// The states of raft/runs.qnt, as far as the comparison reads them.
+// Types for the parts of the raft/runs.qnt state that the comparison reads.
 
 type Variant<Tag extends string, Value = unknown> = { readonly tag: Tag; readonly value: Value };
 

@@ -1,4 +1,4 @@
-// Translates values of the specification into values of the core.
+// Converts values from the specification into the core's types.
 
 import {
   type Configuration,
@@ -10,7 +10,7 @@ import {
 } from "@quorate/core";
 import type * as Spec from "./trace.ts";
 
-/** One tick of the specification's clock. The wait of a new leader is shorter. */
+/** The length of one tick in the specification. A new leader's wait ends within a single tick. */
 export const TICK_MS = 100;
 export const HEARTBEAT_MS = 50;
 export const BOOTSTRAP_ENTRY: Configuration = { voters: ["a", "b", "c"], learners: [] };
@@ -25,7 +25,7 @@ function toConfiguration(configuration: Spec.Configuration): Configuration {
   return { voters, learners, records, ...(outgoing.length > 0 && { outgoing }) };
 }
 
-/** Returns the entries that follow the index `prevIndex`. */
+/** Converts log entries, numbering them from `prevIndex + 1`. */
 export function toEntries(entries: readonly Spec.Entry[], prevIndex = 0): readonly Entry[] {
   return entries.map(({ term, content }, offset): Entry => {
     const id = { index: prevIndex + offset + 1, term };
@@ -104,7 +104,7 @@ export function toMessage({ sender, receiver, term, incarnation, body }: Spec.Me
   }
 }
 
-// Values are compared as strings, which leave out order and advice.
+// Values are compared as canonical strings, which ignore ordering and these advisory fields.
 
 const ADVICE = new Set(["reason", "backoffMs", "slowWriteMs", "hintIndex", "hintTerm"]);
 

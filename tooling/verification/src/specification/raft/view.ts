@@ -1,4 +1,4 @@
-// The facts about each server that are compared after every step.
+// Defines the per-server state that's compared after every step.
 
 import { decodeConfiguration, type Entry, type Message } from "@quorate/core";
 import { isLeaderRequest } from "./leader-requests.ts";
@@ -22,16 +22,22 @@ export type ServerView = StoredView & {
   readonly disk: StoredView;
   readonly writesInProgress: number;
   readonly matchIndexes: Readonly<Record<string, number | undefined>>;
-  /** The index of each read that this step has confirmed. */
+  /** The read index of each read that was confirmed in this step. */
   readonly confirmedReads: Readonly<Record<number, number>>;
-  /** The requests for votes and read indexes, and all responses, that have left in this step. */
+  /**
+   * The vote requests, ReadIndex requests and responses of any kind that were sent in this step.
+   */
   readonly messages: ReadonlySet<string>;
-  /** The core chooses the requests of a leader, but only among those that the rules allow. */
+  /** Leader requests that the specification doesn't permit. The core may send any that it does. */
   readonly forbiddenRequests: readonly string[];
-  /** The core chooses the time of its election timer, but none before the end of its promise. */
+  /**
+   * True if the election timer would fire before the server's promise not to campaign has expired.
+   * The core is free to choose any later deadline.
+   */
   readonly timerBreaksPromise: boolean;
   /**
-   * A disk of the specification is lost as a whole or intact, so the core must see no corruption.
+   * Should always be false. In the specification, a disk is either intact or lost completely, so
+   * the core should never detect corruption.
    */
   readonly reportsCorruption: boolean;
 };
