@@ -83,14 +83,15 @@ catalog:
 catalogMode: strict
 cleanupUnusedCatalogs: true
 
-# Engine checks look at the Node that the workspace installs for itself, not at the host's.
+# Check `engines` against the Node.js version that the workspace installs, not the host's.
 nodeVersion: 26.10.0
 engineStrict: true
 
-# That Node needs a library that a minimal Debian lacks. This shell provides it to every script.
+# The workspace's Node.js needs a shared library that minimal Debian installs don't include. This
+# wrapper makes it available to every script.
 scriptShell: ./tooling/repo/script-shell.sh
 
-# The field "packageManager" stays for turbo; pnpm does not try to install itself from it.
+# The "packageManager" field is only there for Turborepo, so don't let pnpm install itself from it.
 pmOnFail: ignore
 
 disallowWorkspaceCycles: true
@@ -99,25 +100,25 @@ blockExoticSubdeps: true
 minimumReleaseAge: 1440
 saveExact: true
 
-# better-sqlite3 comes with its binary, so nothing has to be compiled.
+# better-sqlite3 ships with prebuilt binaries, so there's nothing to compile.
 allowBuilds:
   better-sqlite3: false
   protobufjs: false
 
-# Quint's range also admits 0.5.0-dev, which fails to load.
+# Quint's version range also matches 0.5.0-dev, which fails to load.
 overrides:
   antlr4ts: 0.5.0-alpha.4
 
 ignoredOptionalDependencies:
-  # The native helper of msgpackr. It would be packed into the codec, which does not load it.
+  # The codec doesn't use msgpackr's native addon, but would bundle it if it were installed.
   - msgpackr-extract
-  # Astro would resize pictures with it. The site serves its pictures as they are.
+  # Astro only uses sharp to resize images, and the site serves its images unmodified.
   - sharp
 
 patchedDependencies:
-  # Changesets releases the dependents of an incompatible version as patches, and has no option to
-  # change that. Users with `^` ranges would receive the incompatible change through them.
+  # When a package has a breaking change, Changesets only gives its dependents a patch bump, and
+  # this isn't configurable. Users with `^` ranges would get the breaking change through them.
   "@changesets/assemble-release-plan": tooling/release/patches/assemble-release-plan.patch
-  # The codec bundles msgpackr without its helper. If the bundled package.json still named it,
-  # `npm ci` would reject the lockfile of every project that uses the codec.
+  # The codec bundles msgpackr without its native addon. If the bundled package.json still listed
+  # the addon, `npm ci` would reject the lockfile in any project that uses the codec.
   msgpackr: packages/codec-msgpack/patches/msgpackr.patch

@@ -1,9 +1,10 @@
-# One image for the nodes, the backups and the command line. To build it:
+# This image runs nodes, backups and CLI commands. To build it:
 #   docker build --build-arg VERSION=0.1.0 --tag quorate:0.1.0 .
 FROM node:26-slim
 ARG VERSION=latest
-# The archive has its own version: the latest in the range that the service accepts.
-# quorate-counter has every command of quorate, so a link lets the guides work in this image.
+# The S3 adapter is versioned separately, so install the latest version that the service supports.
+# quorate-counter includes every quorate command, so a symlink lets you follow the guides as
+# written.
 RUN npm install --global --ignore-scripts \
     "@quorate/counter@${VERSION}" \
     "@quorate/archive-s3@$(npm view "@quorate/counter@${VERSION}" peerDependencies.@quorate/archive-s3)" \
@@ -11,11 +12,11 @@ RUN npm install --global --ignore-scripts \
   && npm cache clean --force \
   && install -d -o node -g node -m 0700 /var/lib/quorate
 
-# The user is a number, so that Kubernetes can verify runAsNonRoot.
+# Use a numeric user ID so that Kubernetes can verify runAsNonRoot.
 USER 1000:1000
 WORKDIR /etc/quorate
 ENV QUORATE_CONFIG=cluster.json
-# The ports for other nodes, for HTTP, and for clients of the binary protocol.
+# Peer traffic, HTTP and the binary client protocol.
 EXPOSE 7101 8101 8201
 ENTRYPOINT ["quorate-counter"]
 CMD ["start"]

@@ -19,7 +19,7 @@ const startOne = async (id: string) => {
   // aborted. Breaking out of the loop lets another node take over.
   for await (const { token, signal } of locks(node).lead("nightly-report")) {
     if (signal.aborted) continue;
-    console.log(`${id} reports under token ${token}`);
+    console.log(`${id} is running the report with fencing token ${token}`);
     break;
   }
   return serve(node, { http: 0, client: 0 });
@@ -29,7 +29,7 @@ const services = await Promise.all(Object.keys(members).map(startOne));
 const client = connect<typeof shop>({ endpoints: services.map(({ clientUrl = "" }) => clientUrl) });
 const lock = await locks(client).acquire("import", { ttlMs: 10_000 });
 try {
-  console.log(`a client imports under token ${lock.token}`);
+  console.log(`a client is importing with fencing token ${lock.token}`);
 } finally {
   await lock.release();
 }

@@ -24,7 +24,7 @@ const nodes = await Promise.all(peers.map(startOne));
 for (const [position, node] of nodes.entries()) {
   await node.ready();
   const hits = await node.call.counters.add({ name: "hits", by: 1 });
-  console.log(`node ${position + 1} made it ${hits}`);
+  console.log(`node ${position + 1} incremented the counter to ${hits}`);
 }
 
 // Stop the leader. The other two nodes elect a new one, and calls keep working.

@@ -45,8 +45,8 @@ const post = async (path: string, body: object) => {
   const text = await response.text();
   return text.trimEnd();
 };
-console.log("a route of the shop:", await post("/v1/counters/hits/increments", {}));
-console.log("any command:", await post("/v1/call/counters/add", { name: "hits", by: 1 }));
+console.log("custom route:", await post("/v1/counters/hits/increments", {}));
+console.log("built-in route:", await post("/v1/call/counters/add", { name: "hits", by: 1 }));
 
 const client = connect<typeof shop>({ endpoints: services.map(({ clientUrl = "" }) => clientUrl) });
 console.log("a client:", await client.call.counters.add({ name: "hits", by: 1 }));

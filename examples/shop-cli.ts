@@ -11,7 +11,7 @@ await runCli({
   commands(cli) {
     cli.program
       .command("sell <item>")
-      .description("count one sale, and print all sales of the item")
+      .description("record a sale and print the item's total sales")
       .action(async (name: string) => {
         const { result: sold } = await cli.write((call) => call.counters.add({ name, by: 1 }));
         cli.print({ name, sold }, `${sold}\n`);

@@ -262,6 +262,6 @@ function sync(path: string): void {
 }
 
 function corrupted(): QuorateError {
-  const message = "the received database has a wrong size or checksum";
+  const message = "the received database has the wrong size or checksum";
   return new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message });
 }

@@ -2,7 +2,7 @@ name: CI
 on:
   pull_request:
   workflow_dispatch:
-  # release.yml calls this workflow for every push to main.
+  # release.yml calls this workflow on every push to main.
   workflow_call:
 permissions:
   contents: read
@@ -11,15 +11,15 @@ defaults:
     shell: bash
 
 jobs:
-  # All tests, the demo, and the rehearsal of a release. The rehearsal also runs the packages in
-  # Bun, Deno and Chromium.
+  # Runs all the tests, the demo and a release dry run, which also tests the packages in Bun, Deno
+  # and Chromium.
   everything:
     name: Debian, Node 26, Bun, Deno
     runs-on: ubuntu-latest
     timeout-minutes: 90
     container:
       image: node:24-bookworm
-      # The tests of power loss need loop devices.
+      # The power loss tests need access to loop devices.
       options: --init --privileged --volume /dev:/dev
     steps:
       - uses: actions/checkout@v5
@@ -32,7 +32,7 @@ jobs:
           init-shell: none
       - run: .ci/run
 
-  # The guides for images, Compose and Kubernetes, on the runner's Docker.
+  # Tests the container image, Compose and Kubernetes guides using the runner's Docker daemon.
   deploy:
     name: Docker, Compose, Kubernetes
     runs-on: ubuntu-latest
@@ -58,7 +58,7 @@ jobs:
       - run: kind create cluster --kubeconfig "$QUORATE_TEST_KUBECONFIG" --wait 5m
       - run: npx -y pnpm@12.21.0 test:deploy
 
-  # The README's two commands, as a newcomer runs them on a Mac.
+  # Runs the README's two commands the way a new user would on a Mac.
   macos:
     name: macOS, tests and demo
     runs-on: macos-latest
@@ -71,7 +71,8 @@ jobs:
       - run: npx -y pnpm@12.21.0 test
       - run: npx -y pnpm@12.21.0 demo --once
 
-  # The fast tests of the libraries, with the Node of the matrix instead of the workspace's Node.
+  # Runs the libraries' fast tests on each Node.js version in the matrix, rather than on the version
+  # that the workspace pins.
   libraries:
     name: ${{ matrix.os }}, Node ${{ matrix.node }}
     runs-on: ${{ matrix.os }}
@@ -81,7 +82,7 @@ jobs:
       matrix:
         os: [ubuntu-latest, windows-latest]
         node: [22, 24, 26]
-        # These packages are tested with the signals, files and tools of Linux.
+        # These packages' tests rely on Linux signals, file system behaviour and tools.
         include:
           - os: ubuntu-latest
             more: >-

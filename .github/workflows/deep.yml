@@ -1,4 +1,4 @@
-# The searches at a depth that is too slow for every change.
+# Runs the search tests nightly, at a depth that would be too slow to run on every change.
 name: Deep tests
 on:
   schedule:

@@ -1,5 +1,5 @@
-# While changesets wait on main, this workflow keeps a pull request open with the next versions.
-# Merging that pull request publishes them. See RELEASING.md.
+# Keeps a version bump pull request open whenever there are unreleased changesets on main. Merging
+# that pull request publishes the new versions. See RELEASING.md.
 name: Release
 on:
   push:
@@ -31,7 +31,7 @@ jobs:
         run: |
           waiting=$(find .changeset -maxdepth 1 -name '*.md' ! -name README.md | wc -l)
           echo "waiting=$waiting" >> "$GITHUB_OUTPUT"
-      - name: Write versions and changelogs
+      - name: Update versions and changelogs
         if: steps.changesets.outputs.waiting != '0'
         run: |
           npx -y pnpm@12.21.0 next-versions
@@ -51,7 +51,7 @@ jobs:
             gh pr create --head next-release --title 'Release new versions' \
               --body 'Merging this publishes the packages. See RELEASING.md.'
           fi
-          # A push with a workflow's token triggers no other workflow, so start the tests here.
+          # Start CI explicitly, because pushes that use GITHUB_TOKEN don't trigger other workflows.
           gh workflow run ci.yml --ref next-release
 
   publish:
@@ -73,7 +73,8 @@ jobs:
       - name: Publish
         env:
           NPM_CONFIG_PROVENANCE: "true"
-          # Only a package's first version needs a token. After that, npm trusts this workflow.
+          # The token is only needed the first time a package is published. Later releases use npm's
+          # trusted publishing.
           NPM_TOKEN: ${{ secrets.NPM_TOKEN }}
         run: |
           registry=$(npm config get registry)

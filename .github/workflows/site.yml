@@ -1,4 +1,4 @@
-# Publishes the site to GitHub Pages. apps/docs/README.md describes how to enable this workflow.
+# Publishes the docs site to GitHub Pages. See apps/docs/README.md for how to enable this workflow.
 name: Site
 on:
   push:
@@ -23,7 +23,7 @@ jobs:
       - id: pages
         uses: actions/configure-pages@v5
       - run: npx -y pnpm@12.21.0 install --frozen-lockfile
-      - name: Build the site, and follow its links under its public address
+      - name: Build the site and check its links against the public URL
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}
           QUORATE_BUILT: "true"

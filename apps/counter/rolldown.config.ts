@@ -47,8 +47,8 @@ const files: Plugin = {
     // doesn't use.
     if (!code.replaceAll("meta: import.meta,", "").includes("import.meta")) return;
     this.error(
-      `${id} uses import.meta: add the files that it needs to the bundle, ` +
-        'and the module to "relocatable"',
+      `"${id}" uses \`import.meta\`; add the files it needs to the bundle, then add the module ` +
+        "to `relocatable`",
     );
   },
 };
@@ -71,8 +71,8 @@ const pinnedCopies: Plugin = {
     const unpinned = [...copied].filter((name) => ranges[name] !== "workspace:*");
     if (unpinned.length === 0) return;
     this.error(
-      `The bundle contains ${unpinned.join(", ")}: ` +
-        'list each with the range "workspace:*" in the dependencies of package.json',
+      `The bundle includes unpinned workspace packages: ${unpinned.join(", ")}; add each one ` +
+        'to `dependencies` in package.json with the range "workspace:*"',
     );
   },
 };

@@ -1,11 +1,11 @@
-# Three nodes with TLS and tokens, and a backup every hour.
-# docs/deploy/compose.md of Quorate has the commands that create the missing files.
+# Runs a three-node cluster with TLS, token authentication and hourly backups. Before you start it,
+# follow Quorate's docs/deploy/compose.md to create the certificates, tokens and other files.
 name: quorate
 
 x-container: &container
   build: { context: .., args: { VERSION: "0.1.0" } }
-  # Run as the user who owns the keys and the data.
-  user: ${OWNER:?see docs/deploy/compose.md of Quorate}
+  # Run as the user who owns the keys and the data directory.
+  user: ${OWNER:?see docs/deploy/compose.md in the Quorate repository}
   init: true
   read_only: true
   cap_drop: [ALL]
@@ -15,9 +15,9 @@ x-container: &container
 x-node: &node
   <<: *container
   restart: unless-stopped
-  # Leaves time for a node to hand over its leadership and its vote before it stops.
+  # Give the node time to hand off its leadership and its vote before it's killed.
   stop_grace_period: 15s
-  # QUORATE_ARCHIVE and its credentials.
+  # To enable continuous backups, put QUORATE_ARCHIVE and its credentials in this file.
   env_file: [{ path: archive.env, required: false }]
   volumes: ["./config:/etc/quorate:ro", "./data:/var/lib/quorate"]
   healthcheck:
@@ -64,7 +64,7 @@ services:
 
   backup:
     <<: *client
-    # A failed backup ends the container, and Docker starts it again.
+    # If a backup fails, the container exits and Docker restarts it to try again.
     restart: unless-stopped
     depends_on: { n1: { condition: service_healthy } }
     secrets: [{ source: backup, target: token }]

@@ -1,7 +1,8 @@
-# Changes compose.yaml to two nodes, with the bucket of their archive as the witness.
-# While one node is away, an acknowledged write is on one disk: see docs/deploy/pair.md of Quorate.
+# Overrides compose.yaml to run a two-node cluster, using the archive bucket as the witness. While
+# one node is down, acknowledged writes are only stored on one disk. See Quorate's
+# docs/deploy/pair.md for details.
 
-x-node: &node # A pair cannot start without its archive.
+x-node: &node # A two-node cluster can't start without an archive.
   env_file: [{ path: archive.env, required: true }]
   environment:
     QUORATE_PEERS: n1:7101,n2:7101
@@ -15,7 +16,7 @@ x-client: &client
 services:
   n1: *node
   n2: *node
-  # Compose does not start a service whose profile is not selected.
+  # Disable the third node by assigning it to a profile that's never selected.
   n3: { profiles: [unused] }
   backup: *client
   cli: *client

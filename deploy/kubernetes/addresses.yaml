@@ -1,5 +1,5 @@
-# The DNS name in "peers" of cluster.json. It lists pods that are not ready too, because the nodes
-# must find each other before they can become ready.
+# The headless Service that "peers" in cluster.json refers to. It includes pods that aren't ready
+# yet, because nodes have to find each other before they can become ready.
 apiVersion: v1
 kind: Service
 metadata: { name: members }
@@ -9,7 +9,7 @@ spec:
   selector: { app.kubernetes.io/name: quorate }
   ports: [{ name: peer, port: 7101 }, { name: https, port: 8101 }, { name: client, port: 8201 }]
 ---
-# The address for clients. A follower redirects them to the Service of the leader's pod.
+# Clients connect to this Service. Followers redirect them to the leader's per-pod Service below.
 apiVersion: v1
 kind: Service
 metadata: { name: quorate }
@@ -17,9 +17,9 @@ spec:
   selector: { app.kubernetes.io/name: quorate }
   ports: [{ name: https, port: 8101 }, { name: client, port: 8201 }]
 ---
-# Each pod has a Service, whose IP address never changes. A new pod has a new IP address, so with
-# the pod's own DNS name, a cached response would send redirected clients to a dead address.
-# For more than five pods, add further Services.
+# Each pod gets its own Service so that it has a stable IP address. A pod's own IP changes when it's
+# replaced, so a client with a cached DNS record for the pod would be redirected to a dead address.
+# If you run more than five pods, add a Service for each extra one.
 apiVersion: v1
 kind: Service
 metadata: { name: quorate-0 }

@@ -1,4 +1,4 @@
-# A backup every hour: see docs/operate/backup.md of Quorate.
+# Takes a backup every hour. See Quorate's docs/operate/backup.md for details.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: { name: quorate-backups }

@@ -1,15 +1,15 @@
-# docs/deploy/kubernetes.md of Quorate has the commands that create the missing files.
+# Follow Quorate's docs/deploy/kubernetes.md to create the certificates and secrets listed below.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: quorate
 resources: [namespace.yaml, addresses.yaml, nodes.yaml, backup.yaml]
 
 images:
-  # Build ../Dockerfile, push the image, and set newName to its name.
+  # Build ../Dockerfile, push the image to your registry, and set newName to match.
   - { name: quorate, newName: registry.example/quorate, newTag: "0.1.0" }
 
-# The generated secrets keep their names, so that running nodes load changed tokens and certificates
-# without a restart.
+# Keep the generated secrets' names stable, so that running nodes pick up new tokens and
+# certificates without a restart.
 generatorOptions: { disableNameSuffixHash: true }
 configMapGenerator:
   - { name: quorate, files: [cluster.json] }

@@ -11,10 +11,11 @@ kind: StatefulSet
 metadata: { name: quorate }
 spec:
   serviceName: members
-  # Pods beyond "voters" of cluster.json are learners. Lower "voters" before you scale below it.
+  # If there are more pods than "voters" in cluster.json, the extra ones run as learners. Always
+  # lower "voters" before you scale below that number.
   replicas: 3
-  # Start all pods at once, because no node is ready before all three have bootstrapped the cluster.
-  # Updates still replace one pod at a time.
+  # Start the pods in parallel, because none of them is ready until all three have bootstrapped the
+  # cluster. Rolling updates still replace one pod at a time.
   podManagementPolicy: Parallel
   minReadySeconds: 10
   selector:
@@ -24,22 +25,23 @@ spec:
       labels: { app.kubernetes.io/name: quorate }
     spec:
       automountServiceAccountToken: false
-      # Kubernetes would add variables for the service quorate. They would begin with QUORATE_, like
-      # the variables of the configuration.
+      # Otherwise Kubernetes would inject QUORATE_* environment variables for the "quorate" Service,
+      # which would clash with Quorate's own settings.
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
         fsGroup: 1000
         fsGroupChangePolicy: OnRootMismatch
         seccompProfile: { type: RuntimeDefault }
-      # Puts each pod on another machine. Remove this rule for a trial on one machine.
+      # Schedule each pod on a different host. Remove this rule to try Quorate on a single host.
       affinity:
         podAntiAffinity:
           requiredDuringSchedulingIgnoredDuringExecution:
             - topologyKey: kubernetes.io/hostname
               labelSelector:
                 matchLabels: { app.kubernetes.io/name: quorate }
-      # A pod without its own Service must not join: if it became the leader, redirects would fail.
+      # Stop a pod from joining if it doesn't have its own Service in addresses.yaml, because client
+      # redirects would fail if it became the leader.
       initContainers:
         - name: has-service-in-addresses-yaml
           image: quorate
@@ -58,11 +60,11 @@ spec:
         - name: quorate
           image: quorate
           args: [start, --config, config/cluster.json]
-          # QUORATE_ARCHIVE and its credentials.
+          # To enable continuous backups, put QUORATE_ARCHIVE and its credentials in this secret.
           envFrom: [{ secretRef: { name: quorate-archive, optional: true } }]
           env:
-            # Redirect clients to the Service of the pod. The certificate has that name, but not
-            # the pod's IP address.
+            # Redirect clients to the pod's Service, because the TLS certificate covers that name
+            # but not the pod's IP address.
             - { name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
             - { name: NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
             - { name: QUORATE_ADVERTISE_HTTP, value: "https://$(POD).$(NAMESPACE).svc:8101" }
@@ -71,38 +73,38 @@ spec:
             - { name: peer, containerPort: 7101 }
             - { name: https, containerPort: 8101 }
             - { name: client, containerPort: 8201 }
-          # Allows an hour for loading the state, which a restart would begin again.
+          # Allow up to an hour to load the state, since a restart would have to start from scratch.
           startupProbe:
             httpGet: { path: /livez, port: https, scheme: HTTPS }
             periodSeconds: 2
             failureThreshold: 1800
-          # Restarts a failed node, but none that only lacks a quorum. If the settings have changed,
-          # it also restarts an empty node that waits for a cluster, which then loads them.
+          # Restarts a node that has failed, but not one that has only lost quorum. Also restarts an
+          # empty node that's waiting for a cluster if its config has changed, so that it picks up
+          # the new settings.
           livenessProbe:
             exec:
               command:
                 - node
                 - --eval
                 - |
-                  // Kubernetes creates this file at each start of the container.
+                  // Kubernetes recreates this file every time the container starts.
                   const startedAt = fs.statSync("/dev/termination-log").mtime;
                   const isNewer = (folder) => fs.statSync(folder).mtime > startedAt;
                   const settings = ["config", "tls", "archive"].some(isNewer) ? "changed" : "same";
                   const url = `https://127.0.0.1:8101/livez?settings=${settings}`;
-                  // A restart does not help against an expired certificate.
+                  // Skip TLS verification, since a restart wouldn't fix an expired certificate.
                   https.get(url, { rejectUnauthorized: false }, ({ statusCode }) => {
                     process.exit(statusCode === 200 ? 0 : 1);
                   });
             timeoutSeconds: 15
-          # With writes=optional, a cluster whose state is full stays reachable for reads and
-          # deletions.
+          # writes=optional keeps the cluster reachable for reads and deletes when it's full.
           readinessProbe:
             httpGet: { path: "/readyz?writes=optional", port: https, scheme: HTTPS }
             periodSeconds: 2
             timeoutSeconds: 2
-          # Requests still arrive until the Service for clients has dropped this pod.
+          # Delay shutdown, because requests keep arriving until the Service removes this pod.
           lifecycle: { preStop: { exec: { command: [sleep, "5"] } } }
-          # There is no CPU limit, because a throttled leader misses heartbeats.
+          # Don't set a CPU limit, because a throttled leader will miss heartbeats.
           resources:
             requests: { cpu: 500m, memory: 2Gi }
             limits: { memory: 2Gi }
@@ -118,7 +120,8 @@ spec:
       volumes:
         - { name: config, configMap: { name: quorate } }
         - { name: tls, secret: { secretName: quorate-tls, defaultMode: 0440 } }
-        # Only for the liveness probe: a volume shows a change, but variables do not.
+        # Mounted only so that the liveness probe can detect changes. Unlike environment variables,
+        # volumes are updated while the pod is running.
         - name: archive
           secret: { secretName: quorate-archive, optional: true, defaultMode: 0440 }
   volumeClaimTemplates:

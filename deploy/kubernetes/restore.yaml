@@ -1,5 +1,5 @@
-# A pod in which you restore a backup: see docs/operate/backup.md of Quorate. It is not listed in
-# kustomization.yaml, because it needs the volume of the first node for itself.
+# A temporary pod for restoring a backup (see Quorate's docs/operate/backup.md). It isn't listed in
+# kustomization.yaml because it needs exclusive access to the first node's volume.
 apiVersion: v1
 kind: Pod
 metadata: { name: restore }
@@ -15,7 +15,7 @@ spec:
     seccompProfile: { type: RuntimeDefault }
   containers:
     - name: restore
-      # Use the image of kustomization.yaml.
+      # Use the same image as in kustomization.yaml.
       image: registry.example/quorate:0.1.0
       command: [sleep, infinity]
       envFrom: [{ secretRef: { name: quorate-archive, optional: true } }]

@@ -1,4 +1,4 @@
-# Alert rules for Prometheus. docs/reference/metrics.md describes the metrics.
+# Prometheus alerting rules for Quorate. See docs/reference/metrics.md for the metrics they use.
 groups:
   - name: quorate
     rules:
@@ -7,16 +7,17 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} does not respond to scrapes"
-          description: Check that the process runs and that the token of Prometheus is valid.
+          summary: "{{ $labels.instance }} isn't responding to scrapes"
+          description: Check that the node is running and that Prometheus has a valid token.
 
       - alert: QuorateNoLeader
         expr: max by (raft_cluster) (quorate_has_leader) == 0
         for: 30s
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.raft_cluster }} has no leader"
-          description: Writes fail. Run quorate doctor.
+          summary: "Cluster {{ $labels.raft_cluster }} has no leader"
+          description: >-
+            Writes will fail until a leader is elected. Run `quorate doctor` to find out why.
 
       - alert: QuorateWritesRejected
         expr: >-
@@ -25,17 +26,20 @@ groups:
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "The leader {{ $labels.node_name }} rejects writes"
-          description: A disk or a quota is full, or commits have stalled. Run quorate doctor.
+          summary: "Leader {{ $labels.node_name }} is rejecting writes"
+          description: >-
+            A disk is full, a quota has been reached, or commits have stalled. Run `quorate doctor`
+            to find out which.
 
       - alert: QuorateStateDiverged
         expr: quorate_state_diverged == 1
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "The state of {{ $labels.node_name }} differs from that of the leader"
+          summary: "Node {{ $labels.node_name }}'s state has diverged from the leader's"
           description: >-
-            Run quorate doctor. If all followers report this, the corrupted state is the leader's.
+            Run `quorate doctor`. If every follower reports this, it's the leader's state that is
+            corrupt.
 
       - alert: QuorateNoFailureTolerated
         expr: >-
@@ -44,20 +48,22 @@ groups:
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: "One more failure stops {{ $labels.raft_cluster }}"
-          description: Repair the missing node before you restart another.
+          summary: "Cluster {{ $labels.raft_cluster }} will lose quorum if another node fails"
+          description: Bring the missing node back before you restart any others.
 
       - alert: QuorateOnOneDisk
         expr: max by (raft_cluster) (quorate_on_one_disk) == 1
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.raft_cluster }} acknowledges writes that are on one disk"
+          summary: >-
+            Cluster {{ $labels.raft_cluster }} is acknowledging writes that are only on one disk
           description: >-
-            Start or reconnect the second node. Until then, the loss of the leader's disk loses the
-            writes that the archive lacks.
+            Start or reconnect the second node. Until you do, losing the leader's disk would lose
+            any writes that haven't reached the archive.
 
-      # The condition counts too, because a leader without the option witness has no such metric.
+      # Also check the condition, because a leader that doesn't have the `witness` option set won't
+      # report quorate_witness_ready.
       - alert: QuorateWitnessUnusable
         expr: >-
           group by (raft_cluster) (quorate_witness_ready == 0 and quorate_voters == 2
@@ -65,24 +71,28 @@ groups:
         for: 5m
         labels: { severity: critical }
         annotations:
-          summary: "The failure of one node may stop the pair {{ $labels.raft_cluster }}"
-          description: Its witness is unusable. quorate doctor names the cause.
+          summary: "Two-node cluster {{ $labels.raft_cluster }} may not be able to fail over"
+          description: >-
+            The witness is unusable, so losing one node could stop the cluster. Run `quorate doctor`
+            to find out why.
 
       - alert: QuorateMemberUnhealthy
         expr: max by (raft_cluster, peer) (quorate_peer_state{state=~"silent|behind|replaced"}) == 1
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.peer }} is silent, behind or not readmitted"
-          description: quorate status shows its last error.
+          summary: "Node {{ $labels.peer }} is unresponsive, lagging or waiting to be readmitted"
+          description: Run `quorate status` to see the node's last error.
 
       - alert: QuorateNotBootstrapped
         expr: max without (reason) (quorate_condition{code="QUORATE_NOT_BOOTSTRAPPED"}) == 1
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.node_name }} has no data and bootstraps no cluster"
-          description: Check that its volume is mounted. quorate doctor names the remedy.
+          summary: "Node {{ $labels.node_name }} has no data and won't bootstrap a cluster"
+          description: >-
+            Check that the node's data volume is mounted, then run `quorate doctor` for a suggested
+            fix.
 
       - alert: QuorateMembershipCondition
         expr: >-
@@ -92,34 +102,37 @@ groups:
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.raft_cluster }} reports {{ $labels.code }}"
+          summary: "Cluster {{ $labels.raft_cluster }} is reporting {{ $labels.code }}"
           description: >-
-            A node has the data of another cluster, two processes have one id, or a node lists too
-            few members. quorate doctor names the node and the remedy.
+            A node has data from a different cluster, two processes share a node ID, or a node's
+            member list is incomplete. Run `quorate doctor` to identify the node and get a suggested
+            fix.
 
       - alert: QuorateFrequentElections
         expr: max by (raft_cluster) (increase(quorate_leader_changes_total[15m])) > 5
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.raft_cluster }} changes its leader often"
-          description: Compare round trips, fsync times and stalls with raft.electionTimeoutMs.
+          summary: "Cluster {{ $labels.raft_cluster }} is changing leaders frequently"
+          description: >-
+            Check whether round-trip times, fsync latency or process stalls are approaching
+            `raft.electionTimeoutMs`.
 
       - alert: QuorateDiskFull
         expr: quorate_disk_full == 1
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "The disk of {{ $labels.node_name }} is full"
-          description: Free some space.
+          summary: "Node {{ $labels.node_name }} is out of disk space"
+          description: Free up space on the disk that holds the node's data directory.
 
       - alert: QuorateSlowDisk
         expr: histogram_quantile(0.99, rate(quorate_fsync_duration_seconds_bucket[5m])) > 0.1
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.node_name }} needs more than 100 ms for an fsync"
-          description: Give the data directory a faster disk, or a disk of its own.
+          summary: "p99 fsync latency on node {{ $labels.node_name }} is above 100 ms"
+          description: Move the data directory to a faster or dedicated disk.
 
       - alert: QuorateSlowWrites
         expr: >-
@@ -128,16 +141,16 @@ groups:
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "Writes at {{ $labels.node_name }} take more than 500 ms"
-          description: Check fsync times, round trips and queue lengths.
+          summary: "p99 write latency on node {{ $labels.node_name }} is above 500 ms"
+          description: Check fsync latency, round-trip times and queue lengths.
 
       - alert: QuorateStateNearQuota
         expr: max by (raft_cluster) (quorate_state_bytes / quorate_state_limit_bytes) > 0.8
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "The state of {{ $labels.raft_cluster }} uses more than 80 % of its quota"
-          description: Delete keys, or raise stateLimits.maxStateBytes.
+          summary: "Cluster {{ $labels.raft_cluster }} has used more than 80% of its state quota"
+          description: Delete some keys or increase `stateLimits.maxStateBytes`.
 
       - alert: QuorateSessionsNearQuota
         expr: >-
@@ -147,8 +160,9 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: >-
-            Sessions or kept results of {{ $labels.raft_cluster }} use more than 80 % of their quota
-          description: Reuse clients and close them.
+            Cluster {{ $labels.raft_cluster }} has used more than 80% of its quota for sessions or
+            stored results
+          description: Reuse client instances, and close them when you're done with them.
 
       - alert: QuorateCertificateExpiring
         expr: quorate_certificate_remaining_days < 14
@@ -156,33 +170,35 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: >-
-            The {{ $labels.use }} certificate of {{ $labels.node_name }} expires in
+            The {{ $labels.use }} certificate on node {{ $labels.node_name }} expires in
             {{ $value | humanize }} days
-          description: Replace its files. The node loads them without a restart.
+          description: Replace the certificate files. The node will reload them without a restart.
 
       - alert: QuorateBrokerUnreachable
         expr: quorate_broker_connected == 0
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.node_name }} cannot reach its broker"
-          description: quorate status shows the last error.
+          summary: "Node {{ $labels.node_name }} can't reach its message broker"
+          description: Run `quorate status` to see the last error.
 
       - alert: QuorateMessagesDropped
         expr: rate(quorate_messages_dropped_total[5m]) > 0
         for: 10m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.node_name }} drops messages ({{ $labels.reason }})"
-          description: Its log names the peer. Check the network to it.
+          summary: "Node {{ $labels.node_name }} is dropping messages ({{ $labels.reason }})"
+          description: >-
+            Look in the node's logs to see which peer is affected, then check the network between
+            them.
 
       - alert: QuorateLogLinesDropped
         expr: rate(quorate_log_lines_dropped_total[5m]) > 0
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.node_name }} drops log lines"
-          description: Check the program that reads its standard output.
+          summary: "Node {{ $labels.node_name }} is dropping log lines"
+          description: Check that the process reading the node's stdout is keeping up.
 
       - alert: QuorateJobFailing
         expr: >-
@@ -192,31 +208,33 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "The job {{ $labels.name }} of {{ $labels.raft_cluster }} is failing"
-          description: quorate jobs show names the run and its node.
+          summary: "Job {{ $labels.name }} is failing in cluster {{ $labels.raft_cluster }}"
+          description: Run `quorate jobs show` to see which run failed and on which node.
 
       - alert: QuorateArchiveFailing
         expr: quorate_archive_failing == 1
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.node_name }} cannot use the archive"
-          description: The cluster continues. quorate doctor names the cause.
+          summary: "Node {{ $labels.node_name }} can't use the archive"
+          description: The cluster is still running. Run `quorate doctor` to find the cause.
 
-      # Followers count too, because a leader without the option archive reports no lag.
+      # Include followers, because a leader without the `archive` option doesn't report any lag.
       - alert: QuorateArchiveBehind
         expr: max by (raft_cluster) (quorate_archive_lag_seconds and quorate_archive_behind == 1)
         for: 5m
         labels: { severity: critical }
         annotations:
           summary: >-
-            The archive of {{ $labels.raft_cluster }} lacks the writes of the last
-            {{ $value | humanizeDuration }}
-          description: These writes would be lost with all machines. Run quorate doctor.
+            The archive for cluster {{ $labels.raft_cluster }} is {{ $value | humanizeDuration }}
+            behind
+          description: >-
+            If you lose every host, any writes that haven't been archived will be lost too. Run
+            `quorate doctor` to find the cause.
 
       - alert: QuorateArchiveGap
         expr: sum by (raft_cluster) (increase(quorate_archive_gaps_total[1h])) > 0
         labels: { severity: warning }
         annotations:
-          summary: "The archive of {{ $labels.raft_cluster }} has a new gap"
-          description: quorate archive list shows the periods that can be restored.
+          summary: "The archive for cluster {{ $labels.raft_cluster }} has a new gap"
+          description: Run `quorate archive list` to see which time ranges can still be restored.

@@ -35,7 +35,7 @@ export async function runOutbox(node: Node, send: Send): Promise<void> {
   for await (const { signal } of locks(node).lead("outbox", { ttlMs: 3000 })) {
     while (!signal.aborted) {
       await sendAll(node, send, signal).catch((error: unknown) => {
-        if (!signal.aborted) console.error("The outbox waits:", error);
+        if (!signal.aborted) console.error("Couldn't process the outbox, will retry:", error);
       });
       await pause(1000, undefined, { signal }).catch(() => {});
     }
@@ -55,7 +55,7 @@ async function sendAll(node: Node, send: Send, lock: AbortSignal): Promise<void>
       } catch (error) {
         if (lock.aborted) return;
         // Don't let one failed email hold up the others. It stays in the outbox for the next pass.
-        console.error(`The e-mail ${key} stays in the outbox:`, error);
+        console.error(`Couldn't send email ${key}, will retry:`, error);
       }
     }
     after = page.next;
@@ -66,7 +66,7 @@ if (import.meta.main) {
   const node = await start({ state, data: ":memory:" });
   await node.call.accounts.signUp("ada@example.org");
   void runOutbox(node, async ({ to, subject }, { key }) => {
-    console.log(`${subject} to ${to}, under the key ${key}`);
+    console.log(`sent "${subject}" to ${to} with idempotency key ${key}`);
   });
   for await (const { entries } of node.watch.accounts.unsent({})) {
     if (entries.length === 0) break;

@@ -57,7 +57,7 @@ export async function runTimers(node: StateNode<{ shop: typeof shop }>): Promise
       const fired = isDue ? await node.call.shop.fire(undefined) : 0;
       if (fired > 0) continue;
     } catch (error) {
-      if (!node.signal.aborted) console.error("The timers wait:", error);
+      if (!node.signal.aborted) console.error("Couldn't fire timers, will retry:", error);
     }
     await pause(100);
   }

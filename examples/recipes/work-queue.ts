@@ -50,7 +50,7 @@ export async function runWorker(
         continue;
       }
     } catch (error) {
-      if (!db.signal.aborted) console.error("The worker waits:", error);
+      if (!db.signal.aborted) console.error("Couldn't process the queue, will retry:", error);
     }
     await pause(POLL_MS);
   }

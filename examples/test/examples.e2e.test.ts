@@ -30,23 +30,23 @@ async function linesOf(...args: readonly string[]): Promise<readonly string[]> {
 
 const examples: Readonly<Record<string, readonly (string | RegExp)[]>> = {
   "replicated-state.ts": [
-    "node 1 made it 1",
-    "node 2 made it 2",
-    "node 3 made it 3",
+    "node 1 incremented the counter to 1",
+    "node 2 incremented the counter to 2",
+    "node 3 incremented the counter to 3",
     "without the leader: 4, and read: 4",
   ],
   "service.ts": [
-    /^a route of the shop: {"name":"hits","value":1,"index":\d+,"term":\d+}$/,
-    /^any command: {"result":2,"index":\d+,"term":\d+}$/,
+    /^custom route: {"name":"hits","value":1,"index":\d+,"term":\d+}$/,
+    /^built-in route: {"result":2,"index":\d+,"term":\d+}$/,
     "a client: 3",
   ],
   "locks.ts": [
-    ...Array.from({ length: 3 }, () => /^[abc] reports under token \d+$/),
-    /^a client imports under token \d+$/,
+    ...Array.from({ length: 3 }, () => /^[abc] is running the report with fencing token \d+$/),
+    /^a client is importing with fencing token \d+$/,
   ],
   "recipes/secondary-index.ts": ["by address: notes", "in engines: 0", "in notes: 1"],
   "recipes/timer.ts": ["order 17 was cancelled"],
-  "recipes/outbox.ts": [/^Welcome to ada@example.org, under the key [\da-f-]{36}$/],
+  "recipes/outbox.ts": [/^sent "Welcome" to ada@example.org with idempotency key [\da-f-]{36}$/],
   "recipes/work-queue.ts": ["task 1: welcome ada@example.org"],
   "recipes/rate-limit.ts": ["1: allowed", "2: allowed", "3: too many requests"],
   "recipes/flags.ts": ["enabled: []", 'enabled: ["new-checkout"]'],

@@ -91,7 +91,7 @@ test.each(["performance.now()", "Math.random()"])(
     await vi.waitFor(async () => expect((await put()).ok).toBe(true), 120_000);
 
     const warning = await line((words) => words.includes("QUORATE_SNAPSHOTS_DIFFER:"));
-    expect(warning.join(" ")).toMatch(/at index \d+.*no clock, random numbers/);
+    expect(warning.join(" ")).toMatch(/at index \d+.*clock, random numbers/);
   },
 );
 

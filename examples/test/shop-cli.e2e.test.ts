@@ -55,12 +55,12 @@ test("the shop is started, inspected, backed up and recovered", async () => {
   expect(code).toBe(report.findings.length === 0 ? 0 : 1);
   expect(report).toMatchObject({ nodes: [{ id: "n1", status: { role: "leader" } }] });
   const text = await shop("doctor").catch((error) => error.stdout);
-  expect(text).toContain("n1 leads and responds.");
+  expect(text).toContain('"n1" is the leader and is responding');
   const commands = ["status", "members list", "backup backups"];
   expect(await Promise.all(commands.map(shop))).toEqual([
     expect.stringMatching(/^n1 .* LEADER/m),
     expect.stringContaining("1 voter"),
-    expect.stringMatching(/^backups.shop-.*\.snapshot holds the state/),
+    expect.stringMatching(/^"backups.shop-.*\.snapshot" contains the state/),
   ]);
   await stop();
 

@@ -6,37 +6,36 @@ export const allowList: readonly Allowance[] = [
   {
     rule: "manifests",
     path: "packages/storage-sqlite/package.json",
-    reason: "It needs Node 22.13: in 22.12, node:sqlite exists only behind a flag.",
+    reason: "Requires Node.js 22.13, because node:sqlite is behind a flag in 22.12.",
   },
   {
     rule: "manifests",
     path: "packages/sqlite/package.json",
-    reason: "It needs Node 24: earlier versions of node:sqlite have no authorizer.",
+    reason: "Requires Node.js 24, because node:sqlite doesn't have an authorizer before that.",
   },
   {
     rule: "manifests",
     path: "packages/better-sqlite3/package.json",
-    reason: "It runs a replicated database, so it needs the Node that sqlite needs: 24.",
+    reason: "Requires Node.js 24, because it's built on @quorate/sqlite.",
   },
   {
     rule: "manifests",
     path: "packages/cli/package.json",
-    reason: "Its nodes can store in SQLite, so it needs the Node that storage-sqlite needs: 22.13.",
+    reason: "Requires Node.js 22.13, because its nodes can use @quorate/storage-sqlite.",
   },
   {
     rule: "manifests",
     path: "apps/counter/package.json",
-    reason:
-      "It can be told to store in SQLite, so it needs the Node that storage-sqlite needs: 22.13.",
+    reason: "Requires Node.js 22.13, because it can be configured to use @quorate/storage-sqlite.",
   },
   {
     rule: "manifests",
     path: "apps/demo/package.json",
-    reason: "It runs the service, so it needs the Node that the service needs: 22.13.",
+    reason: "Requires Node.js 22.13, because it runs the counter service.",
   },
   {
     rule: "errorCodes",
     path: "packages/better-sqlite3/src/variables.ts",
-    reason: "Its strings that begin with QUORATE_ are environment variables, not error codes.",
+    reason: "The QUORATE_ strings in this file are environment variables, not error codes.",
   },
 ];

@@ -11,12 +11,11 @@ const isTooOld = found[0] < wanted[0] || (found[0] === wanted[0] && found[1] < w
 
 if (isTooOld) {
   process.stderr.write(
-    `This workspace needs Node ${engines.node}, but its scripts run on Node ` +
-      `${process.versions.node} (${process.execPath}).\n` +
-      `It installs its own Node as an optional dependency, and that package was skipped.\n` +
-      `Remove node_modules and run "pnpm install" without --no-optional.\n` +
-      `If optionalDependencies in package.json has no Node for this platform, ` +
-      `put a newer Node on PATH.\n`,
+    `This workspace requires Node.js ${engines.node}, but its scripts are running on ` +
+      `${process.versions.node} (${process.execPath}).\nIt normally installs its own Node.js as ` +
+      "an optional dependency, but that was skipped.\nDelete node_modules and run `pnpm install` " +
+      "without `--no-optional`.\nIf `optionalDependencies` in package.json doesn't cover this " +
+      "platform, put a newer Node.js on your PATH.\n",
   );
   process.exit(1);
 }

@@ -1,16 +1,17 @@
 #!/bin/sh
-# The shell of every script in this workspace: sh, after a check that the workspace's Node starts.
+# The shell for every package script in this workspace. It checks that the workspace's copy of
+# Node.js can start, and then hands over to sh.
 #
-# That Node needs libatomic, which a minimal Debian lacks. This script then unpacks the library from
-# Debian's package into a cache folder, which needs no root. It is written in sh, because Node
-# cannot start before that.
+# Node.js needs libatomic, which isn't part of a minimal Debian installation. If it's missing, we
+# unpack the Debian package into a cache directory, which doesn't require root. This has to be a
+# shell script because Node.js can't run until that's done.
 set -u
 root=$(cd "$(dirname "$0")/../.." && pwd) || exit 1
 cache=$root/node_modules/.cache/quorate/libatomic
 PATH=$root/node_modules/.bin:$PATH
 export PATH TURBO_TELEMETRY_DISABLED=1
 
-# Fails if Node does not start or is too old. $node_output then has the reason.
+# Fails if Node.js can't start or is too old, leaving the reason in $node_output.
 start_node() {
   node_output=$(node "$root/tooling/repo/guard.js" 2>&1)
 }
@@ -22,7 +23,7 @@ lacks_libatomic() {
   esac
 }
 
-# Fills a temporary folder and renames it, so that two processes can run this at the same time.
+# Unpacks into a temporary directory and renames it into place, so that concurrent runs are safe.
 fetch_libatomic() (
   mkdir -p "$(dirname "$cache")" && work=$(mktemp -d "$cache-XXXXXX") && cd "$work" || exit 1
   trap 'rm -rf "$work"' EXIT
@@ -30,7 +31,7 @@ fetch_libatomic() (
   get_with_own_lists() { get -o Dir::State="$work/state" -o Dir::Cache="$work/cache" "$@"; }
 
   mkdir -p state/lists/partial cache/archives/partial
-  # Updating the system's package lists needs root. If they lack the package, fetch private lists.
+  # Only root can update the system's package lists, so fall back to a private copy.
   if ! get download libatomic1; then
     get_with_own_lists update && get_with_own_lists download libatomic1 || exit 1
   fi
@@ -41,17 +42,17 @@ fetch_libatomic() (
 start_node && exec sh "$@"
 
 if lacks_libatomic; then
-  # All processes that the command starts inherit this variable.
+  # Export the path so that the command's child processes can find the library too.
   export LD_LIBRARY_PATH="$cache${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}"
   if [ ! -d "$cache" ]; then
-    echo "Node needs libatomic.so.1. Unpacking it from Debian's package libatomic1." >&2
+    echo "Node.js needs libatomic.so.1. Unpacking it from Debian's libatomic1 package." >&2
     log=$(fetch_libatomic 2>&1) || echo "$log" >&2
   fi
 fi
 if ! start_node; then
   echo "$node_output" >&2
   if lacks_libatomic; then
-    echo "Node needs libatomic.so.1, and Debian's package with it could not be unpacked." >&2
+    echo "Node.js needs libatomic.so.1, but Debian's libatomic1 package couldn't be unpacked." >&2
     echo "Install it with: apt-get install libatomic1 (Fedora: dnf install libatomic)" >&2
   fi
   exit 1

@@ -8,7 +8,7 @@ import type { Session } from "./session.ts";
 
 export const keysHelp: string = [
   "k kill leader",
-  "p cut leader off",
+  "p partition",
   "h heal",
   "s pause/resume",
   "r restart",

@@ -63,7 +63,7 @@ function checkAdapter(): void {
     import.meta.resolve(adapter);
   } catch {
     throw noWitness(
-      `Two nodes need the package ${adapter} for their witness, but it is not installed.`,
+      `A two-node cluster needs \`${adapter}\` for its witness, but that package isn't installed.`,
       `Run: npx -p @quorate/demo -p ${adapter} quorate-demo --nodes 2`,
     );
   }
@@ -85,10 +85,10 @@ function unsetAwsVariables(): NodeJS.ProcessEnv {
 function endpointOf(rclone: ChildProcessWithoutNullStreams): Promise<string> {
   const { promise, resolve, reject } = Promise.withResolvers<string>();
   const fail = (cause: string): void => {
-    const message = `Two nodes need rclone to serve their witness, but it did not start: ${cause}.`;
+    const message = `A two-node cluster needs rclone to serve its witness, but rclone failed to start: ${cause}.`;
     const hint =
-      "Install rclone 1.73 or later (https://rclone.org/install; macOS: brew install rclone), " +
-      "or set RCLONE to the path of its program.";
+      "Install rclone 1.73 or later (https://rclone.org/install; macOS: `brew install " +
+      "rclone`), or set `RCLONE` to the path of the binary.";
     reject(noWitness(message, hint));
   };
   let lastLine = "no output";

@@ -139,7 +139,7 @@ export class Cluster {
 
   member(id: string): ClusterMember {
     const member = this.members.find((each) => each.id === id);
-    if (member === undefined) throw new Error(`the cluster has no node ${id}`);
+    if (member === undefined) throw new Error(`node "${id}" isn't in the cluster`);
     return member;
   }
 
@@ -186,7 +186,7 @@ export class Cluster {
     const node = this.launch(id);
     const timeout = Promise.withResolvers<never>();
     const timer = setTimeout(() => {
-      const message = `${id} printed no ready line within ${readyWithinMs} ms.\n${node.output}`;
+      const message = `node "${id}" didn't become ready within ${readyWithinMs} ms.\n${node.output}`;
       timeout.reject(new Error(message));
     }, readyWithinMs);
     try {
@@ -211,7 +211,7 @@ export class Cluster {
     const status = await node.exited;
     if (this.#expectedExits.has(node)) return;
     this.#options.onFailure?.(
-      `${node.id} exited unexpectedly: ${describeExit(status)}\n${node.output}`,
+      `node "${node.id}" exited unexpectedly: ${describeExit(status)}\n${node.output}`,
     );
   }
 

@@ -49,7 +49,7 @@ export async function runInteractive(options: {
   process.stdin.off("data", onKeys).setRawMode(false).pause();
   signal.throwIfAborted();
   console.log(
-    "\nproving: ending the load and reading every acknowledged write from each replica …\n",
+    "\nverifying: stopping the load and reading every acknowledged write from each replica …\n",
   );
   return session.prove();
 }
@@ -59,5 +59,5 @@ function press(session: Session, key: string): void {
   // In raw mode, Ctrl-C arrives as a keystroke instead of raising SIGINT.
   if (key === "\u0003") process.emit("SIGINT");
   else if (action !== undefined) void action.run();
-  else if ("kphsr".includes(key)) session.log.write(`the key ${key} has no effect now`);
+  else if ("kphsr".includes(key)) session.log.write(`the "${key}" key has no effect right now`);
 }

@@ -99,8 +99,8 @@ async function runShop(demo: DemoOptions): Promise<number> {
   if (node.localeCompare(minNode, "en", { numeric: true }) < 0) {
     throw new QuorateError<string>({
       code: "QUORATE_RUNTIME_UNSUPPORTED",
-      message: `--app sqlite needs Node ^24.16 or >=26.1, but this is Node ${node}.`,
-      hint: "Update Node, or run the demo without this option.",
+      message: `\`--app sqlite\` requires Node.js ^24.16 or >=26.1, but you're running ${node}.`,
+      hint: "Upgrade Node.js, or run the demo without this option.",
     });
   }
   // Import this lazily because loading `node:sqlite` prints a warning on some Node.js versions.

@@ -56,8 +56,8 @@ export class NodeProcess {
     const onEnd = (status: ExitStatus, cause?: Error): void => {
       this.running = false;
       this.paused = false;
-      const message = `${id} ended (${describeExit(status)}) before it was ready.\n${this.output}`;
-      const hint = "Its last output is above.";
+      const message = `node "${id}" exited (${describeExit(status)}) before it was ready.\n${this.output}`;
+      const hint = "See the node's output above.";
       ready.reject(
         new QuorateError<string>({ code: "QUORATE_DEMO_NODE_ENDED", message, hint, cause }),
       );

@@ -34,7 +34,7 @@ export class Observer {
 
   /** Waits for a leader whose term is greater than `afterTerm`. */
   async leader(afterTerm = 0, signal?: AbortSignal): Promise<NodeStatus> {
-    const what = `a leader of a later term than ${afterTerm}`;
+    const what = `a leader with a term greater than ${afterTerm}`;
     return until({ what, withinMs: 20_000, signal }, async () =>
       leaderOf(await this.statuses(), afterTerm),
     );
@@ -58,7 +58,7 @@ export class Observer {
     signal?: AbortSignal,
     ids: readonly string[] = this.#cluster.ids,
   ): Promise<Statuses> {
-    const what = `all nodes to have applied the same index, ${index} or later`;
+    const what = `all nodes to apply the same index (${index} or later)`;
     return until({ what, withinMs: 30_000, everyMs: 50, signal }, async () => {
       const all = await this.statuses();
       const statuses = new Map([...all].filter(([id]) => ids.includes(id)));

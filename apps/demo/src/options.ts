@@ -36,32 +36,32 @@ export type ServeOptions = {
 
 /** The text printed by `--help`. */
 export const usage: string = `Usage: demo [options]
-Starts a cluster, writes to it, kills the leader, and proves that no acknowledged write
+Starts a cluster, writes to it, kills the leader, and verifies that no acknowledged write
 was lost or applied twice.
 
-  --app NAME         counter (default), or sqlite: a shop with Drizzle on a replicated SQLite
-                     database, which accepts only --once, --kills and --seconds
-  --once             run unattended, and exit with 0 only if the proof held
-                     (default without a terminal)
+  --app NAME         counter (default), or sqlite: a Drizzle shop on a replicated SQLite
+                     database, which only accepts --once, --kills and --seconds
+  --once             run unattended, and exit with code 0 only if the checks pass
+                     (the default when there's no terminal)
   --nodes N          number of server processes, 1 to 9 (default 3);
-                     2 runs a pair with a witness (needs the program rclone)
-  --transport NAME   tcp (default), tcp+tls, or nats (needs the program nats-server)
+                     2 runs a pair with a witness (requires rclone)
+  --transport NAME   tcp (default), tcp+tls, or nats (requires nats-server)
   --storage NAME     file (default) or sqlite
-  --network NAME     good (default), or bad: messages between the nodes are lost,
+  --network NAME     good (default), or bad: messages between nodes are dropped,
                      duplicated, delayed and reordered
-  --help             print this text
+  --help             show this help
 
-Only for an unattended run (the shop always uses --kills and --seconds):
-  --page             serve the cluster page, which shows the run and can inject faults
-  --partitions P     how many times the leader is cut off, 0 to 100 (default 0)
-  --kills K          how many times the leader is killed, 0 to 100 (default 1)
-  --seconds S        minimum duration of the load, above 0 (default 5)
+Options for unattended runs (the shop always uses --kills and --seconds):
+  --page             serve the dashboard, where you can watch the run and inject faults
+  --partitions P     how many times to partition the leader, 0 to 100 (default 0)
+  --kills K          how many times to kill the leader, 0 to 100 (default 1)
+  --seconds S        minimum time to keep writing, greater than 0 (default 5)
 
-A lasting cluster, without load or faults (also accepts --transport and --storage):
-  --serve            run three nodes of the service until Ctrl-C, and keep their data
+Development cluster with no load or faults (also accepts --transport and --storage):
+  --serve            run three counter service nodes until Ctrl-C, keeping their data
   --data FOLDER      where the nodes store their data (default data/cluster)
   --port P           the first of three HTTP ports, 1024 to 65000 (default 8101);
-                     the client ports begin at P + 100, and the peer ports at P + 200`;
+                     client ports start at P + 100, and peer ports at P + 200`;
 
 const flags = {
   app: { type: "string", default: "counter" },
@@ -98,13 +98,13 @@ export function parseOptions(
   for (const token of tokens) {
     if (token.kind !== "option") continue;
     if (app === "sqlite" && !flagsOfShop.includes(token.name)) {
-      throw usageError(`${token.rawName} does not apply to --app sqlite`);
+      throw usageError(`\`${token.rawName}\` can't be used with \`--app sqlite\``);
     }
     if (values.serve && !flagsOfServe.includes(token.name)) {
-      throw usageError(`${token.rawName} does not apply to --serve`);
+      throw usageError(`\`${token.rawName}\` can't be used with \`--serve\``);
     }
     if (!values.serve && flagsOnlyOfServe.includes(token.name)) {
-      throw usageError(`${token.rawName} needs --serve`);
+      throw usageError(`\`${token.rawName}\` requires \`--serve\``);
     }
   }
   const once = values.once || !isTerminal;
@@ -135,7 +135,7 @@ export function describeCluster(demo: DemoOptions): string {
 }
 
 function serveOptions({ port, data }: Record<"port" | "data", string>): ServeOptions {
-  if (data === "") throw usageError("--data must name a folder");
+  if (data === "") throw usageError("`--data` must be a directory path");
   return { port: integer("--port", port, 1024, 65_000), data };
 }
 
@@ -153,25 +153,25 @@ function integer(name: string, text: string, least: number, most: number): numbe
   if (text.trim() !== "" && Number.isInteger(value) && value >= least && value <= most) {
     return value;
   }
-  throw usageError(`${name} must be an integer from ${least} to ${most}, not "${text}"`);
+  throw usageError(`\`${name}\` must be an integer from ${least} to ${most}, not "${text}"`);
 }
 
 function seconds(text: string): number {
   const value = Number(text);
   if (value > 0 && value <= 86_400) return value;
-  throw usageError(`--seconds must be a number above 0 and at most 86400, not "${text}"`);
+  throw usageError(`\`--seconds\` must be greater than 0 and at most 86400, not "${text}"`);
 }
 
 function choice<Name extends string>(name: string, text: string, available: readonly Name[]): Name {
   const chosen = available.find((each) => each === text);
   if (chosen !== undefined) return chosen;
-  throw usageError(`${name} must be one of ${available.join(", ")}, not "${text}"`);
+  throw usageError(`\`${name}\` must be one of ${available.join(", ")}, not "${text}"`);
 }
 
 function usageError(message: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
     message: `${message}.`,
-    hint: "See --help.",
+    hint: "Run with `--help` for usage.",
   });
 }

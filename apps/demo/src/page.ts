@@ -30,7 +30,7 @@ export async function openPage(session: Session, title: string): Promise<OpenPag
     // Reject any other hostname to prevent DNS rebinding attacks.
     const host = context.req.header("host") ?? "";
     if (/^(?:127\.0\.0\.1|localhost)(?::\d{1,5})?$/i.test(host)) return next();
-    return context.json({ detail: "Open this page as 127.0.0.1 or localhost." }, 403);
+    return context.json({ detail: "Use 127.0.0.1 or localhost to open the dashboard." }, 403);
   });
   app.get("/", () => demoPageResponse());
   app.use("/api/*", bearerAuth({ token }));
@@ -41,7 +41,7 @@ export async function openPage(session: Session, title: string): Promise<OpenPag
   app.post("/api/actions/:id", async (context) => {
     const action = actionsOf(session).find(({ id }) => id === context.req.param("id"));
     if (action === undefined) {
-      return context.json({ detail: "This action is not possible now." }, 409);
+      return context.json({ detail: "That action isn't available right now." }, 409);
     }
     await action.run();
     return context.body(null, 204);
@@ -50,13 +50,13 @@ export async function openPage(session: Session, title: string): Promise<OpenPag
   // it again.
   app.onError((error, context) =>
     "status" in error
-      ? context.json({ detail: "Use the address that the demo printed." }, 401)
+      ? context.json({ detail: "Use the URL that the demo printed." }, 401)
       : context.json({ detail: String(error) }, 500),
   );
   const listener = await listenHttp({
     listen: { host: "127.0.0.1", port: 0 },
     handler: (request) => app.fetch(request),
-    onDefect: (error) => session.log.write(`the page failed: ${String(error)}`),
+    onDefect: (error) => session.log.write(`dashboard error: ${String(error)}`),
     limits: { maxConnections: 64, probeConnections: 0 },
   });
   return {

@@ -57,11 +57,11 @@ export function prove(details: LedgerDetails, replicas: readonly ReplicaContents
   );
   const { open, rejections } = details;
   const problems: string[] = [];
-  if (acknowledged === 0) problems.push("no write was acknowledged, so there is nothing to prove");
-  if (replicas.length === 0) problems.push("no replica was read");
+  if (acknowledged === 0) problems.push("no writes were acknowledged, so there's nothing to prove");
+  if (replicas.length === 0) problems.push("no replicas were read");
   if (lost.size > 0) problems.push(describeWrites("lost", lost));
   if (duplicated.size > 0) problems.push(describeWrites("applied more than once", duplicated));
-  if (open.length > 0) problems.push(`the result of ${open.length} writes is still unknown`);
+  if (open.length > 0) problems.push(`the outcome of ${open.length} writes is still unknown`);
   if (rejections.length > 0) {
     problems.push(`${rejections.length} writes were rejected: ${rejections[0]}`);
   }
@@ -80,9 +80,9 @@ export function prove(details: LedgerDetails, replicas: readonly ReplicaContents
 export function describeVerdict(verdict: Verdict, nodes: number): readonly string[] {
   if (!verdict.holds) return ["PROOF FAILED", ...verdict.problems.map((problem) => `  ${problem}`)];
   return [
-    `PROOF HELD  ${verdict.acknowledged} acknowledged writes, ` +
-      `each exactly once on each of ${nodes} replicas`,
-    `            0 lost, 0 duplicated, state ${verdict.stateHash?.slice(0, 16)} on all`,
+    `PROOF HELD  ${verdict.acknowledged} acknowledged writes, each applied exactly once on all ` +
+      `${nodes} replicas`,
+    `            0 lost, 0 duplicated, state hashes match (${verdict.stateHash?.slice(0, 16)})`,
   ];
 }
 

@@ -97,7 +97,9 @@ export class Recorder {
       if (!isKnown) this.#log.write(detail);
     }
     const isWholeNow = reports.some(isWhole);
-    if (isWholeNow && !this.#wasWhole) this.#log.write("the pair is whole: either node may fail");
+    if (isWholeNow && !this.#wasWhole) {
+      this.#log.write("the pair is healthy and can tolerate either node failing");
+    }
     this.#wasWhole = isWholeNow;
   }
 

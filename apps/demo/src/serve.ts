@@ -25,7 +25,7 @@ export async function serve(
   const ports = fixedPorts(port);
   await checkPorts(ports);
   const folder = resolve(data);
-  console.log(`Starting ${demo.nodes} nodes over ${demo.transport}, with their data in ${folder}`);
+  console.log(`Starting ${demo.nodes} nodes over ${demo.transport}, storing data in "${folder}"`);
   const cluster = await Cluster.create({ ...demo, command: serverCommand(), ports, data: folder });
   try {
     await Promise.race([stopped, runNodes(cluster, signal)]);
@@ -44,8 +44,10 @@ async function checkPorts(ports: readonly number[]): Promise<void> {
   const addresses = taken.toSorted((a, b) => a - b).map((port) => `127.0.0.1:${port}`);
   throw new QuorateError({
     code: "QUORATE_ADDRESS_IN_USE",
-    message: `Another program listens on ${addresses.join(", ")}.`,
-    hint: "Stop it (it may be an earlier run of this command), or choose other ports with --port.",
+    message: `Another process is already listening on ${addresses.join(", ")}.`,
+    hint:
+      "Stop that process (it may be an earlier run of this command), or choose different ports " +
+      "with `--port`.",
   });
 }
 
@@ -56,13 +58,15 @@ async function runNodes(cluster: Cluster, signal: AbortSignal): Promise<never> {
     if (signal.aborted) return;
     const hasFailed = status.code !== null && status.code !== 0;
     if (hasFailed) console.log(node.output);
-    console.log(`${node.id} exited (${describeExit(status)}). Restart this command to start it.`);
+    console.log(
+      `Node "${node.id}" exited (${describeExit(status)}). Rerun this command to restart it.`,
+    );
   });
   await waitUntilReady(cluster, signal);
   const rows = nodes.map(({ id, pid }) => `  ${id}  ${cluster.member(id).url}  process ${pid}`);
   console.log(`\n${rows.join("\n")}\n`);
-  console.log("Ready. Each address serves the API and the cluster page, without authentication.");
-  console.log("Ctrl-C stops the nodes and keeps their data.");
+  console.log("Ready. Each address serves the API and the dashboard, with no authentication.");
+  console.log("Press Ctrl-C to stop the nodes. Their data will be kept.");
   await Promise.all(exits);
   throw new Error("All nodes have exited.");
 }
@@ -77,7 +81,7 @@ async function waitUntilReady(cluster: Cluster, signal: AbortSignal): Promise<vo
   const observer = new Observer(cluster);
   const hasOldAddress = ({ id, http }: NodeStatus["members"][number]): boolean =>
     cluster.members.some((member) => member.id === id && member.url !== http);
-  const what = "all nodes to report a leader and the current addresses";
+  const what = "all nodes to report a leader and up-to-date addresses";
   await until({ what, withinMs: 60_000, everyMs: 100, signal }, async () => {
     const statuses = await observer.statuses();
     const ready = [...statuses.values()]

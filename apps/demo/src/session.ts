@@ -121,7 +121,9 @@ export class Session {
 
   cutOff(id: string): Promise<void> {
     this.network.isolate(id);
-    const detail = this.#isPair ? " from the other node, not from the witness" : " from the others";
+    const detail = this.#isPair
+      ? " from the other node, but not from the witness"
+      : " from the other nodes";
     return this.changeNetwork(`${id} cut off`, true, detail);
   }
 
@@ -134,7 +136,7 @@ export class Session {
     this.network.setQuality(quality);
     const detail =
       quality === "bad"
-        ? ": messages between the nodes are lost, duplicated, delayed and reordered"
+        ? ": messages between nodes are dropped, duplicated, delayed and reordered"
         : "";
     return this.changeNetwork(`network is ${quality}`, quality === "bad", detail);
   }
@@ -158,8 +160,10 @@ export class Session {
     // in which case there won't be a new leader.
     await this.#until("a new leader", () => this.ledger.lastTerm > term || this.spareNodes < 0);
     if (this.spareNodes < 0) {
-      const cause = this.#isPair ? "the other node cannot continue" : "no majority is left";
-      this.recorder.incident(`${id} restarted`, false, ` at once: ${cause}`);
+      const cause = this.#isPair
+        ? "the other node can't continue alone"
+        : "there's no majority without it";
+      this.recorder.incident(`${id} restarted`, false, ` immediately because ${cause}`);
       await this.cluster.start(id);
     }
     await this.#waitForNewLeader(term);
@@ -177,7 +181,7 @@ export class Session {
     const { id, term } = await this.observer.leader(0, this.#signal);
     await this.cutOff(id);
     if (this.#isPair) return this.#waitForLoser();
-    if (this.spareNodes < 0) this.log.write("no majority is left: writes wait");
+    if (this.spareNodes < 0) this.log.write("there's no majority, so writes are blocked");
     else await this.#waitForNewLeader(term);
     return id;
   }
@@ -187,7 +191,7 @@ export class Session {
     const startedMs = performance.now();
     this.recorder.incident(`${id} restarted`, false);
     if (!this.cluster.isRunning(id)) await this.cluster.start(id);
-    if (this.network.isCutOff(id)) this.log.write(`${id} is back, and still cut off`);
+    if (this.network.isCutOff(id)) this.log.write(`${id} is back, but is still cut off`);
     else if (this.#nodesBeyondMajority >= 0) await this.catchUp(id, startedMs);
   }
 
@@ -196,7 +200,7 @@ export class Session {
     const { lastIndex } = this.ledger;
     await this.observer.applied(lastIndex, [id], this.#signal);
     const tookMs = Math.round(performance.now() - sinceMs);
-    this.log.write(`${id} is back and has applied index ${lastIndex}, after ${tookMs} ms`);
+    this.log.write(`${id} is back and caught up to index ${lastIndex} in ${tookMs} ms`);
   }
 
   /** Repairs all faults, stops the workload, and checks every replica against the ledger. */
@@ -212,7 +216,7 @@ export class Session {
     await this.#workload?.stop(settleWithinMs);
     await this.#endFaults();
     this.log.write(
-      `load ended, reading ${ledger.acknowledged} acknowledged writes from each replica`,
+      `load stopped; reading ${ledger.acknowledged} acknowledged writes from each replica`,
     );
     const verdict = await proveReplicas(cluster, ledger, { signal: this.#signal });
     await this.#sample();
@@ -271,7 +275,7 @@ export class Session {
    */
   async #waitUntilWhole(): Promise<void> {
     if (!this.#isPair) return;
-    await this.#until("the pair to be whole", async () => {
+    await this.#until("the pair to become healthy", async () => {
       await this.#sample();
       return this.spareNodes === 1 || this.#nodesBeyondMajority < 0;
     });
@@ -286,7 +290,10 @@ export class Session {
     const winner = await this.#until("a node to run alone", () =>
       [...recorder.statuses.values()].find(runsAlone),
     );
-    await this.#until(`a write on ${winner.id} alone`, () => ledger.lastIndex > winner.commitIndex);
+    await this.#until(
+      `node "${winner.id}" to acknowledge a write alone`,
+      () => ledger.lastIndex > winner.commitIndex,
+    );
     return cluster.ids.find((id) => id !== winner.id) ?? winner.id;
   }
 
@@ -295,7 +302,7 @@ export class Session {
    */
   async #waitForNewLeader(term: number): Promise<void> {
     const isDone = () => this.ledger.lastTerm > term && this.recorder.loggedTerm > term;
-    await this.#until("a write acknowledged by a new leader", isDone);
+    await this.#until("a new leader to acknowledge a write", isDone);
   }
 
   /** Polls `probe` and resolves with its first truthy result. */

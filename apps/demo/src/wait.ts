@@ -32,8 +32,8 @@ export async function until<Value>(
         code: "QUORATE_DEMO_TIMEOUT",
         message: `Timed out after ${withinMs} ms while waiting for ${what}.`,
         hint:
-          "The machine may be too busy to meet the election timeout. " +
-          "If it is idle, please report this as a defect.",
+          "This host may be too busy to meet the election timeout. If it's idle, please report " +
+          "this as a bug.",
       });
     }
     await delay(everyMs);

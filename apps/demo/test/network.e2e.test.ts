@@ -51,7 +51,7 @@ describe("the keys", () => {
     await session.catchUp(first);
     expect((await session.prove()).problems).toEqual([]);
     expect(lines.join("\n")).toMatch(
-      new RegExp(`${first} cut off from the others[^]*all cuts healed[^]*blocked by cuts`),
+      new RegExp(`${first} cut off from the other nodes[^]*all cuts healed[^]*blocked by cuts`),
     );
   });
 
@@ -71,7 +71,7 @@ describe("the keys", () => {
     const lonely = await session.cutOffLeader();
     await session.cluster.kill(lonely);
     await press("r");
-    await expect.poll(() => lines).toContain(`${lonely} is back, and still cut off`);
+    await expect.poll(() => lines).toContain(`${lonely} is back, but is still cut off`);
     const { term } = await session.observer.leader();
     const statuses = await session.observer.statuses();
     expect(statuses.get(lonely)).toMatchObject({ leader: null });

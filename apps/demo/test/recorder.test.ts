@@ -64,12 +64,12 @@ test("an open addition explains one missing value of its own counter", () => {
 test("the log explains an election once, with the pause that clients measured", () => {
   expect(logOf({ value: 1, atMs: 0 }, { value: 2 }, { value: 3, atMs: 5900 })).toEqual([
     "n3 LEADER term 2",
-    `${why}; writes paused for 900 ms, none was lost`,
+    `${why}; writes paused for 900 ms, none lost`,
   ]);
 });
 
 test("the log reports a write that the new leader lost", () => {
-  expect(logOf({ value: 1 }, { value: 1, atMs: 5900 }).at(-1)).toContain("1 was lost");
+  expect(logOf({ value: 1 }, { value: 1, atMs: 5900 }).at(-1)).toContain(", 1 lost");
 });
 
 test("the log waits until every counter was written under the new leader", () => {

@@ -31,9 +31,9 @@ test.each([
   ["1 writes lost: Ada", fileWith({ ...ada, id: 7 })],
   ["1 writes applied more than once: Ada", fileWith(ada, { ...ada, id: 7 })],
   ["1 writes applied more than once: Cy", fileWith(ada, cy, { ...cy, id: 7 })],
-  ["1 writes rejected or never sent, but stored: Ben", fileWith(ada, ben)],
-  ["n2 has sold 2 of 6 tea, and 6 remain", { ...fileWith(), orders: [ada] }],
-  ["integrity_check of n2: page 3 is unused", { ...fileWith(ada), integrity: "page 3 is unused" }],
+  ["1 writes stored despite being rejected or never sent: Ben", fileWith(ada, ben)],
+  [`stock doesn't add up on node "n2": sold 2 of 6 tea, with 6 left`, { ...fileWith(), orders: [ada] }],
+  ['integrity_check failed on node "n2": page 3 is unused', { ...fileWith(ada), integrity: "page 3 is unused" }],
   ["the files differ: abc, def", { ...fileWith(ada), sha256: "def" }],
 ])("one wrong file fails the proof with: %s", (problem, file) => {
   const verdict = proveShop(sent, [fileWith(ada), file]);
@@ -43,7 +43,7 @@ test.each([
 test("a failure of the shop fails the proof", () => {
   const failed = { customer: "Di", ...tea, result: { kind: "failed", reason: "500" } } as const;
   expect(proveShop([...sent, failed], [fileWith(ada)]).problems).toEqual([
-    "the shop has failed: 500",
+    "the shop returned an error: 500",
   ]);
 });
 

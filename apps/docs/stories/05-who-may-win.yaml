@@ -56,7 +56,8 @@ scenes:
     prepare:
       - { do: [isolate s1, x = 1 at s1, x = 2 at s1, fire s2], until: s3 has committed 2 }
       - { do: [stop s1, stop s2, favour s3], wait: 20 }
-      # s1 uses up term 2 while it is cut off. Otherwise s3 would reject it for its earlier vote.
+      # Make s1 use up term 2 while it's partitioned. Otherwise s3 would reject s1 because it has
+      # already voted in that term, rather than because s1's log is behind.
       - { do: [start s1, fire s1], wait: 20 }
       - { do: [stop s1] }
     steps:

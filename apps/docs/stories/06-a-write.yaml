@@ -50,7 +50,7 @@ scenes:
     scenarios: S18
     nodes: 3
     leader: s1
-    # Otherwise a heartbeat would reveal the gap before x = 7 does.
+    # Shift the timing so that a heartbeat doesn't reveal the gap before x = 7 does.
     prepare:
       - { wait: 25 }
     steps:

@@ -46,7 +46,7 @@ test.each([
 });
 
 test("a link to a missing file stops the build, and names both files", () => {
-  expect(() => onSite("[a](lost.md)")).toThrow("docs/README.md links to lost.md");
+  expect(() => onSite("[a](lost.md)")).toThrow('broken link in "docs/README.md": "lost.md"');
 });
 
 test("the first heading is the title, and the first sentence is the description", () => {
@@ -56,7 +56,7 @@ test("the first heading is the title, and the first sentence is the description"
     description: "It is one file.",
     body: "It is **one**\nfile. Copy it.\n",
   });
-  expect(() => parseDocument("Text.", "a.md")).toThrow("a.md has no title");
+  expect(() => parseDocument("Text.", "a.md")).toThrow(`"a.md" doesn't have a title`);
 });
 
 test("functions, classes and methods are found on their lines", () => {

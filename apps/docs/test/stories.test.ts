@@ -48,5 +48,7 @@ test("Chinese captions are Chinese, and have no space where their lines were joi
 });
 
 test("a sentence of an unknown form is rejected with the known forms", () => {
-  expect(() => parse(facts, "s1 rules")).toThrow(/"s1 rules" has none of these forms: no node/);
+  expect(() => parse(facts, "s1 rules")).toThrow(
+    /can't parse "s1 rules"; expected one of these patterns: no node/,
+  );
 });

@@ -27,7 +27,7 @@ export function ignoreAbsence(root: string, key: string): (error: unknown) => Pr
 export async function checkDirectory(path: string): Promise<void> {
   const stats = await stat(path);
   if (stats.isDirectory()) return;
-  throw Object.assign(new Error(`${path} is not a directory`), { code: "ENOTDIR" });
+  throw Object.assign(new Error(`"${path}" is not a directory`), { code: "ENOTDIR" });
 }
 
 async function rejectBrokenLink(path: string): Promise<void> {
@@ -35,7 +35,7 @@ async function rejectBrokenLink(path: string): Promise<void> {
   if (entry?.isSymbolicLink() !== true) return;
   const target = await stat(path).catch(ignoreNoEntry);
   if (target !== undefined) return;
-  throw Object.assign(new Error(`${path} is a broken link`), { code: "BROKEN_LINK" });
+  throw Object.assign(new Error(`"${path}" is a broken symlink`), { code: "BROKEN_LINK" });
 }
 
 function ignoreNoEntry(error: unknown): undefined {

@@ -27,7 +27,7 @@ const CHUNK_BYTES = 256 * 1024;
  * `s3:`.
  */
 const pathSchema = schema.is(
-  "the path of a directory",
+  "a directory path",
   (value) => typeof value === "string" && value !== "" && !/^\w{2,}:\/\//.test(value),
 );
 
@@ -45,7 +45,8 @@ export function directoryArchive(path: string): Archive {
   const archive: Archive = {
     name: root,
     whyNoWitness:
-      "a directory that two machines share may cache its listings, and both would continue alone",
+      "a directory shared between two hosts may return cached listings, which could let both " +
+      "nodes continue alone",
     async put(key, chunks, { signal }) {
       checkArgument(archiveKey, "key", key);
       await putFile({ root, key, chunks, signal });

@@ -30,7 +30,9 @@ export async function* listFiles(listing: Listing, folder: string): AsyncIterabl
     // Reject symlinks to directories. Skipping one could hide a cluster, and following it could
     // loop forever.
     if (file?.isDirectory() === true) {
-      throw Object.assign(new Error(`${path} is a link to a folder`), { code: "LINKED_FOLDER" });
+      throw Object.assign(new Error(`"${path}" is a symlink to a directory`), {
+        code: "LINKED_FOLDER",
+      });
     }
     if (file?.isFile() === true) yield { key, sizeBytes: file.size };
   }

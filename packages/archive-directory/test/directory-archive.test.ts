@@ -58,7 +58,7 @@ describe.each<[string, (root: string) => Promise<unknown>]>([
 ])("%s", (_, call) => {
   test("rejects a missing directory, and does not create it", async () => {
     const root = `${newLocation()}-missing`;
-    await expect(call(root)).rejects.toMatchObject(denied("create its directory"));
+    await expect(call(root)).rejects.toMatchObject(denied("create the directory"));
     expect(existsSync(root)).toBe(false);
   });
 
@@ -102,7 +102,7 @@ test("the directory may be a link, but a listing rejects a linked folder inside 
   await put(root, "a/b");
   expect(await list(root)).toEqual(["a/b"]);
   symlinkSync(newLocation(), join(root, "moved"));
-  await expect(list(root)).rejects.toMatchObject(denied("replace the link"));
+  await expect(list(root)).rejects.toMatchObject(denied("replace the symlink"));
 });
 
 test("only the owner can read the files and folders", async () => {
@@ -139,7 +139,7 @@ test("a listing skips foreign names", async () => {
 });
 
 test("a URL is not taken for a relative path", () => {
-  expect(() => directoryArchive("s3://shop")).toThrow("path must be the path of a directory");
+  expect(() => directoryArchive("s3://shop")).toThrow("path must be a directory path");
 });
 
 test("a large folder is listed in order", async () => {

@@ -12,21 +12,25 @@ type Call = Pick<ArchiveFailure, "archive" | "action" | "key"> & {
 type SdkError = Partial<S3ServiceException> & { readonly Region?: string };
 
 const correctKeys =
-  "correct AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or the option credentials";
-const renewToken = "renew AWS_SESSION_TOKEN, or use a role, whose credentials the SDK renews";
+  "check `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, or the `credentials` option";
+const renewToken =
+  "renew `AWS_SESSION_TOKEN`, or use an IAM role so that the SDK refreshes credentials " +
+  "automatically";
 
 /** Hints for errors that won't go away until an operator fixes them, keyed by error name. */
 const remedies: Readonly<Record<string, string>> = {
   CredentialsProviderError:
-    "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE, or give the machine a role",
+    "set `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, set `AWS_PROFILE`, or attach an IAM " +
+    "role to the host",
   InvalidAccessKeyId: correctKeys,
   SignatureDoesNotMatch: correctKeys,
   ExpiredToken: renewToken,
   InvalidToken: renewToken,
   InvalidListing:
-    "check that the endpoint is an S3 server with ListObjectsV2, and that no proxy interferes",
-  NoSuchBucket: "create the bucket, or correct its name or the endpoint",
-  RequestTimeTooSkewed: "correct the clock of this machine: S3 allows a difference of 15 minutes",
+    "check that the endpoint is an S3 server that supports ListObjectsV2, and that a proxy " +
+    "isn't interfering",
+  NoSuchBucket: "create the bucket, or check the bucket name and endpoint",
+  RequestTimeTooSkewed: "fix this host's clock; S3 only tolerates 15 minutes of clock skew",
 };
 
 const WRONG_REGION = /Redirect$|^AuthorizationHeaderMalformed$|Region|LocationConstraint/;
@@ -52,7 +56,7 @@ export function failedTo({ signal, ...call }: Call): (error: unknown) => never {
       // Don't attach the original error. It may contain the signed request and its session token,
       // which would end up in logs.
       cause: describeError(Object(error)),
-      hint: remedy ?? "check the endpoint, the network and the status of the S3 service",
+      hint: remedy ?? "check the endpoint, your network connection and the S3 service's status",
     });
   };
 }
@@ -68,21 +72,22 @@ function remedyOf(error: SdkError): string | undefined {
   if (Object.hasOwn(remedies, name)) return remedies[name];
   if (WRONG_REGION.test(name)) {
     const region = error.$response?.headers["x-amz-bucket-region"] ?? error.Region;
-    return `set the option region, or AWS_REGION, to ${region ?? "the region of the bucket"}`;
+    return `set the \`region\` option or \`AWS_REGION\` to ${region ?? "the bucket's region"}`;
   }
   if (/CERT|UNABLE_TO_VERIFY/.test(codeOf(error) ?? "")) {
-    return "correct the server's certificate, or name its authority in NODE_EXTRA_CA_CERTS";
+    return "fix the server's certificate, or add its CA to `NODE_EXTRA_CA_CERTS`";
   }
   if (status === 401 || status === 403) {
     return (
-      "check the credentials, and allow them s3:ListBucket, s3:GetObject, s3:PutObject, " +
-      "s3:DeleteObject, s3:AbortMultipartUpload and the use of any KMS key"
+      "check that the credentials are valid and allow s3:ListBucket, s3:GetObject, " +
+      "s3:PutObject, s3:DeleteObject and s3:AbortMultipartUpload, plus access to the KMS key " +
+      "if you use one"
     );
   }
   if (TRANSIENT_NAMES.has(name) || TRANSIENT_STATUSES.has(status)) return undefined;
   const isRejected = (status >= 300 && status < 500) || status === 501;
   return isRejected
-    ? "check that the endpoint is an S3 server, and that it supports the options of the archive"
+    ? "check that the endpoint is an S3 server and that it supports the archive options you've set"
     : undefined;
 }
 

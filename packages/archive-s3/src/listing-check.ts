@@ -30,7 +30,7 @@ export function addListingCheck(client: S3): void {
 
 /** Builds an `InvalidListing` error. failure.ts looks up the hint using that name. */
 export function invalidListing(cause: string): Error {
-  const error = new Error(`the response is not a complete listing: ${cause}`);
+  const error = new Error(`the server returned an invalid or incomplete listing: ${cause}`);
   return Object.assign(error, { name: "InvalidListing" });
 }
 
@@ -40,7 +40,7 @@ async function checkResponse(response: HttpResponse): Promise<void> {
   if (statusCode >= 300) return;
   const bytes = await buffer(response.body);
   response.body = Readable.from([bytes]);
-  if (statusCode !== 200) throw invalidListing(`it has the HTTP status ${statusCode}`);
+  if (statusCode !== 200) throw invalidListing(`unexpected HTTP status ${statusCode}`);
   if (END_OF_LISTING.test(bytes.toString())) return;
-  throw invalidListing(`its ${bytes.length} bytes do not end with </ListBucketResult>`);
+  throw invalidListing(`the ${bytes.length}-byte response doesn't end with </ListBucketResult>`);
 }

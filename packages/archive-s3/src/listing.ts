@@ -24,7 +24,7 @@ export async function* listObjects(client: S3, listing: Listing): AsyncIterable<
   let lastYielded = "";
   for await (const page of pagesOf(client, listing)) {
     if (page.some(({ key }) => key <= lastYielded)) {
-      throw new Error("the server does not list objects in the order of their keys");
+      throw new Error("the server doesn't list objects in key order");
     }
     const isSorted = page.every(({ key }, at) => key > (page[at - 1]?.key ?? ""));
     if (isSorted && unsorted.length === 0) {
@@ -55,7 +55,9 @@ async function* pagesOf(client: S3, { object, prefix, after, sending }: Listing)
     // folders.
     yield objects.filter(({ key }) => key > after && archiveKey(key, "key") === undefined);
     if (page.IsTruncated !== true) return;
-    if (page.NextContinuationToken === ContinuationToken) throw invalidListing("a page repeats");
+    if (page.NextContinuationToken === ContinuationToken) {
+      throw invalidListing("the same page was returned twice");
+    }
     ContinuationToken = page.NextContinuationToken;
   }
 }
@@ -66,15 +68,17 @@ async function* pagesOf(client: S3, { object, prefix, after, sending }: Listing)
  */
 function checkPage(page: ListObjectsV2Output, folder: string): void {
   const { Contents = [], CommonPrefixes = [], IsTruncated, NextContinuationToken } = page;
-  if (IsTruncated === undefined) throw invalidListing("it lacks IsTruncated");
+  if (IsTruncated === undefined) throw invalidListing("the IsTruncated field is missing");
   if (IsTruncated && !NextContinuationToken) {
-    throw invalidListing("the server lacks the pages of ListObjectsV2");
+    throw invalidListing("the server doesn't support ListObjectsV2 pagination");
   }
-  if (CommonPrefixes.length > 0) throw invalidListing("it has folders instead of their objects");
+  if (CommonPrefixes.length > 0) {
+    throw invalidListing("it lists folders instead of the objects in them");
+  }
   if (Contents.length === 0 && (page.KeyCount ?? 0) > 0) {
-    throw invalidListing("it counts objects, but has none");
+    throw invalidListing("KeyCount is nonzero, but there are no objects");
   }
   if (Contents.some(({ Key }) => !Key?.startsWith(folder))) {
-    throw invalidListing("an object has no key with the requested prefix");
+    throw invalidListing("an object's key doesn't start with the requested prefix");
   }
 }

@@ -40,7 +40,7 @@ export type S3ArchiveOptions = {
 };
 
 const URL_PARAMETERS = ["region", "endpoint", "forcePathStyle", "serverSideEncryption", "kmsKeyId"];
-const HINT = "the README of @quorate/archive-s3 describes each option, and the form of the URL";
+const HINT = "see the @quorate/archive-s3 README for the available options and the URL format";
 
 const { exactObject, flag, is, oneOf, optional, text } = schema;
 
@@ -51,10 +51,10 @@ const credentialsSchema = exactObject<S3Credentials>({
 });
 
 const optionsSchema = exactObject<S3ArchiveOptions>({
-  bucket: is("the name of a bucket, without a scheme or a slash", isName),
+  bucket: is("a bucket name without a scheme or slashes", isName),
   prefix: optional(is("a folder such as shop/production", isPrefix)),
   region: optional(is("a region such as eu-west-1", isName)),
-  endpoint: optional(is("a URL with http:// or https://, and without a login", isEndpoint)),
+  endpoint: optional(is("an http:// or https:// URL without a username or password", isEndpoint)),
   forcePathStyle: optional(flag),
   credentials: optional(credentialsSchema),
   serverSideEncryption: optional(oneOf("AES256", "aws:kms", "aws:kms:dsse")),
@@ -66,11 +66,11 @@ export function parseOptions(given: S3ArchiveOptions | string): S3ArchiveOptions
   const options = typeof given === "string" ? parseUrl(given) : given;
   // Handle this case separately, because the schema's error message would leak the secret string.
   if (typeof options?.credentials === "string") {
-    throw invalid("credentials must be an object with accessKeyId and secretAccessKey.");
+    throw invalid("`credentials` must be an object with `accessKeyId` and `secretAccessKey`.");
   }
   check(optionsSchema, { name: "", value: options, hint: HINT });
   if (options.kmsKeyId !== undefined && options.serverSideEncryption === "AES256") {
-    throw invalid('kmsKeyId requires the serverSideEncryption "aws:kms" or "aws:kms:dsse".');
+    throw invalid('`kmsKeyId` requires `serverSideEncryption` to be "aws:kms" or "aws:kms:dsse".');
   }
   return options;
 }
@@ -90,9 +90,13 @@ export function keyPrefixOf({ prefix = "" }: S3ArchiveOptions): string {
  */
 function parseUrl(url: string): S3ArchiveOptions {
   const [, bucket, prefix, query] = /^s3:\/\/([\w.-]+)(\/[^?]*)?(\?.*)?$/.exec(url) ?? [];
-  const hint = "correct the URL; credentials belong in AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY";
+  const hint =
+    "fix the URL, and put any credentials in `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`";
   if (bucket === undefined) {
-    throw invalid("the URL of the archive must be s3://bucket/prefix, without a login.", hint);
+    throw invalid(
+      "the archive URL must have the form s3://bucket/prefix, without a username or password.",
+      hint,
+    );
   }
   const parameters: Record<string, unknown> = Object.fromEntries(new URLSearchParams(query));
   check(schema.onlyKeys(...URL_PARAMETERS), { name: "the URL's query", value: parameters, hint });

@@ -26,13 +26,13 @@ test.each([
 });
 
 test.each([
-  ["s3://id:hunter2@shop", "without a login"],
+  ["s3://id:hunter2@shop", "s3://bucket/prefix, without a username"],
   ["s3://shop?secretAccessKey=hunter2", 'not "secretAccessKey"'],
   ["s3://shop?endpoint=http://id:hunter2@host", "endpoint must be"],
   ["s3://shop?endpoint=host:9000", "endpoint must be"],
   ["s3://shop/../other", "prefix must be"],
   ["s3://shop?forcePathStyle=no", "true or false"],
-  ["s3://shop?kmsKeyId=k&serverSideEncryption=AES256", "kmsKeyId requires"],
+  ["s3://shop?kmsKeyId=k&serverSideEncryption=AES256", "`kmsKeyId` requires"],
 ])("%s is rejected, and the error has no secret", (url, message) => {
   expect(() => s3Archive(url)).toThrow(message);
   expect(() => s3Archive(url)).not.toThrow("hunter2");
@@ -89,18 +89,18 @@ const listing = (content: string) => `<ListBucketResult>${content}</ListBucketRe
 const next = (token: number) => `${MORE}<NextContinuationToken>${token}</NextContinuationToken>`;
 
 test.each([
-  [200, "", "0 bytes"],
-  [200, "<html><body>Log in</body></html>", "do not end with"],
-  [200, "{}", "do not end with"],
-  [200, `<ListVersionsResult>${LAST}</ListVersionsResult>`, "do not end with"],
-  [200, `<ListBucketResult>${LAST}`, "do not end with"],
-  [200, listing(""), "lacks IsTruncated"],
-  [200, listing(MORE), "pages of ListObjectsV2"],
-  [200, listing(next(1)), "a page repeats"],
-  [200, listing(`${LAST}<KeyCount>1</KeyCount>`), "counts objects"],
+  [200, "", "the 0-byte response"],
+  [200, "<html><body>Log in</body></html>", "</ListBucketResult>"],
+  [200, "{}", "</ListBucketResult>"],
+  [200, `<ListVersionsResult>${LAST}</ListVersionsResult>`, "</ListBucketResult>"],
+  [200, `<ListBucketResult>${LAST}`, "</ListBucketResult>"],
+  [200, listing(""), "IsTruncated"],
+  [200, listing(MORE), "ListObjectsV2 pagination"],
+  [200, listing(next(1)), "same page"],
+  [200, listing(`${LAST}<KeyCount>1</KeyCount>`), "KeyCount"],
   [200, listing(`${LAST}<CommonPrefixes><Prefix>a/b/</Prefix></CommonPrefixes>`), "folders"],
-  [200, listing(`${LAST}<Contents><Size>1</Size></Contents>`), "no key"],
-  [200, listing(`${LAST}<Contents><Key>a%2Fb</Key></Contents>`), "no key"],
+  [200, listing(`${LAST}<Contents><Size>1</Size></Contents>`), "requested prefix"],
+  [200, listing(`${LAST}<Contents><Key>a%2Fb</Key></Contents>`), "requested prefix"],
   [204, "", "204"],
   [206, listing(LAST), "206"],
   [301, "", "301"],
@@ -134,7 +134,7 @@ test("pages that are out of order are sorted, unless a later key was already lis
       .toArray();
   };
   expect(await listOf(["a", "a/"], ["d", "c"], ["b"])).toEqual(["a", "b", "c", "d"]);
-  await expect(listOf(["b"], ["a"])).rejects.toThrow("in the order of their keys");
+  await expect(listOf(["b"], ["a"])).rejects.toThrow("in key order");
 });
 
 test.each([1, 9 * MiB])("an upload of %i bytes requests the encryption", async (sizeBytes) => {

@@ -16,13 +16,13 @@ const POLL_MS = 100;
 /** The environment data key that tells worker threads that their parent thread is active. */
 const IS_ACTIVE = "quorate.isActive";
 const WAITING_NOTICE =
-  "quorate: this process waits until its node is active. " +
-  "To run a command beside a standby at once, give it QUORATE_STANDBY=false";
+  "quorate: waiting for this node to become active. To run a one-off command on a standby " +
+  "without waiting, set QUORATE_STANDBY=false";
 
 const noLongerActive = {
   code: "QUORATE_LOCK_LOST",
-  message: `this program is no longer the active one, and exits with ${EXIT_CODE}`,
-  hint: "let a process manager start it again, as a standby",
+  message: `this application instance is no longer active; exiting with code ${EXIT_CODE}`,
+  hint: "use a process manager to restart it as a standby",
   outcome: "none",
 } as const;
 

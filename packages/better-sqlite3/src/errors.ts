@@ -35,7 +35,7 @@ export function errorOf({ code, message, hint, outcome, retryable = false }: Fai
   // Append the hint, because most tools only print the message. SQLite's own messages are left
   // unchanged because tools parse them.
   const period = /[.?]$/.test(message) ? "" : ".";
-  const remedy = hint === "" ? "" : `${period} To do: ${hint}`;
+  const remedy = hint === "" ? "" : `${period} Hint: ${hint}`;
   const text = code.startsWith("SQLITE_") ? message : `${code}: ${message}${remedy}`;
   return Object.assign(new SqliteError(text, code), { outcome, retryable, hint });
 }
@@ -60,7 +60,7 @@ export function busy(): TypeError {
 export const cannotOpen = {
   code: "SQLITE_CANTOPEN",
   message: "unable to open database file",
-  hint: "correct the filename, or create the database without readonly and fileMustExist",
+  hint: "check the filename, or omit the `readonly` and `fileMustExist` options to create the database",
   outcome: "none",
 } as const;
 

@@ -16,9 +16,9 @@ const extendedCodes = new Map<unknown, string>([
 ]);
 
 export const IGNORED_FILE_HINT: string =
-  "stop any program that writes it. Then move the file away to keep the replicated database. " +
-  "To import the file instead, begin with only that file, in new data directories, " +
-  "and with a new QUORATE_ARCHIVE if you set one";
+  "stop any application that writes to the file. To keep the replicated database, move the " +
+  "file away. To import the file instead, start again from that file alone, with new data " +
+  "directories and, if you use one, a new QUORATE_ARCHIVE";
 
 export function failureOf(error: unknown): Failure {
   const message = messageOf(error);
@@ -41,13 +41,16 @@ function hintOf(error: QuorateError): string {
   const { code, hint, details } = error;
   if (reasonOf(error) === "notImported") return IGNORED_FILE_HINT;
   if (code === "QUORATE_ADDRESS_IN_USE") {
-    return `Give a command the QUORATE_DATA of its server. For a further node: ${hint}`;
+    return (
+      "If this is a one-off command, give it the same QUORATE_DATA as its server. If it's an " +
+      `additional node: ${hint}`
+    );
   }
   const { option } = details;
   // Users don't set `from`, because the driver points it at the application's database file.
   if (option === undefined || option === "from" || "variable" in details) return hint;
-  if (option === "listen") return `${hint} (for listen, set QUORATE_LISTEN)`;
-  return `${hint} (options without a variable are in the module that QUORATE_OPTIONS_FILE names)`;
+  if (option === "listen") return `${hint} (use QUORATE_LISTEN to set \`listen\`)`;
+  return `${hint} (options that have no environment variable go in your QUORATE_OPTIONS_FILE module)`;
 }
 
 /** Creates the error for a call that's known to have had no effect. */

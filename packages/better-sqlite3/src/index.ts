@@ -58,8 +58,8 @@ function loadOriginal(): DatabaseConstructor {
     if (Object(error).code !== "MODULE_NOT_FOUND") throw error;
   }
   throw invalidSetting(
-    "a database that is not replicated, such as :memory:, needs the original driver",
-    "run npm install better-sqlite3@latest",
+    'unreplicated databases such as ":memory:" require the original better-sqlite3 package',
+    "run `npm install better-sqlite3@latest`",
   );
 }
 

@@ -101,14 +101,15 @@ function fileInManifest(): string | undefined {
 
 function secondFile(file: string, first: string): Error {
   return invalidSetting(
-    `this process replicates ${first}, so it cannot replicate ${file} too`,
-    "name one of them in the variable QUORATE_DATABASE; the other then stays a local file",
+    `this process is already replicating "${first}", so it can't also replicate "${file}"`,
+    "set QUORATE_DATABASE to the file you want to replicate; the other will remain a local file",
   );
 }
 
 function openedInBackground(file: string): Error {
   return invalidSetting(
-    `a module of --require, --import or QUORATE_OPTIONS_FILE opens ${file} in the node's thread`,
-    "open it in that module only if isMainThread of node:worker_threads is true",
+    "a module loaded by `--require`, `--import` or QUORATE_OPTIONS_FILE tried to open " +
+      `"${file}" on the node thread`,
+    "in that module, only open the database if `isMainThread` (from node:worker_threads) is true",
   );
 }

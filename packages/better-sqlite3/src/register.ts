@@ -66,7 +66,7 @@ function configuredFileOrThrow(): string {
   const file = configuredFile();
   if (file !== undefined) return file;
   throw invalidSetting(
-    "the variable QUORATE_DATABASE is not set, so nothing would be replicated",
-    "set it to the path of the program's SQLite file, before the program starts",
+    "the QUORATE_DATABASE environment variable isn't set, so nothing would be replicated",
+    "set it to the path of your SQLite file before starting the application",
   );
 }

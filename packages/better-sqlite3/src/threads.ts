@@ -79,8 +79,8 @@ export function checkRuntime(): void {
   const runtime = other ?? process.version;
   throw errorOf({
     code: "QUORATE_RUNTIME_UNSUPPORTED",
-    message: `a replicated database needs Node ^24.16 or >=26.1, and this is ${runtime}`,
-    hint: "use the latest release of Node 24, or of Node 26 or later",
+    message: `a replicated database requires Node.js ^24.16 or >=26.1, but this is ${runtime}`,
+    hint: "use the latest release of Node.js 24, or of Node.js 26 or later",
     outcome: "none",
   });
 }
@@ -96,7 +96,7 @@ function scriptFor(folder: string): string {
   const file = url.replace(/\/threads\.([jt]s)(\?.*)?$/, `/${folder}/main.$1`);
   if (file !== url && existsSync(new URL(file))) return `import(${JSON.stringify(file)})`;
   throw notStarted(
-    "the files of the database's thread are missing, probably because of a bundler",
-    "keep the package external, as with --external:@quorate/better-sqlite3 of esbuild",
+    "can't find the database thread's source files, probably because the package was bundled",
+    "mark the package as external, for example with esbuild's `--external:@quorate/better-sqlite3`",
   );
 }

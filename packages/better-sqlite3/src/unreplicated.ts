@@ -21,8 +21,9 @@ export function reportLocalFile(file: string, configured: string): void {
   if (reported.has(file) || reported.size >= MAX_REPORTED) return;
   reported.add(file);
   print(
-    `quorate: ${file} is not replicated. QUORATE_DATABASE names ${configured}, which the program ` +
-      "has not opened yet. If you meant the first file, correct the variable.",
+    `quorate: "${file}" is not replicated. QUORATE_DATABASE is set to "${configured}", which ` +
+      "the application hasn't opened yet. If you meant to replicate the first file, update " +
+      "QUORATE_DATABASE.",
   );
 }
 
@@ -41,8 +42,9 @@ export function watchForBypass(file: string): void {
     if (reported.has(file) || size < MIN_DATABASE_BYTES || lastWrite() === atStart) return;
     reported.add(file);
     print(
-      `quorate: ${file} is not replicated: it was written without the driver. The program must ` +
-        "load better-sqlite3 from node_modules, and not from a bundle, sqlite3 or node:sqlite.",
+      `quorate: "${file}" is not replicated, because it was modified without going through the ` +
+        "driver. The application must load better-sqlite3 from node_modules, rather than using a " +
+        "bundled copy, sqlite3 or node:sqlite.",
     );
   };
   setInterval(check, CHECK_EVERY_MS).unref();

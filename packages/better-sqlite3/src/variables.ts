@@ -105,9 +105,10 @@ export function rememberVariables(): () => void {
     const changed = Object.keys(process.env).find(hasChanged);
     if (changed === undefined) return;
     throw invalidSetting(
-      `the program has set the variable ${changed} after its node had started`,
-      "set it before the program starts, for example with node --env-file=.env. If several machines " +
-        "have now begun without their peers, keep the data directory of only one",
+      `the application set the ${changed} environment variable after the node had already started`,
+      "set it before the application starts, for example with `node --env-file=.env`. If " +
+        "several servers have already started without their peers, keep the data directory on " +
+        "only one of them",
     );
   };
 }
@@ -116,7 +117,10 @@ function flagIn(name: string): boolean | undefined {
   const text = process.env[name];
   if (!text) return undefined;
   if (text === "true" || text === "false") return text === "true";
-  throw invalidSetting(`the variable ${name} is ${text}`, "use true or false");
+  throw invalidSetting(
+    `environment variable ${name} has invalid value "${text}"`,
+    'set it to "true" or "false"',
+  );
 }
 
 function pathIn(name: string): string | undefined {
@@ -124,5 +128,8 @@ function pathIn(name: string): string | undefined {
   if (text === undefined) return undefined;
   const isPath = text !== "" && text !== ":memory:" && !/^(?:file|sqlite3?):/.test(text);
   if (isPath) return resolve(startDirectory, text);
-  throw invalidSetting(`the variable ${name} is invalid: "${text}" is no path`, "set it to a path");
+  throw invalidSetting(
+    `environment variable ${name} is invalid: "${text}" isn't a file system path`,
+    "set it to a path",
+  );
 }

@@ -40,7 +40,7 @@ test("nodes that share one file import it, and keep one copy of it", async () =>
   const names = readdirSync(project.cwd).filter((name) => name.startsWith("shop.db"));
   expect(names).toEqual(["shop.db", "shop.db.before-quorate", "shop.db.before-quorate-wal"]);
   expect(readPlain(`${project.file}.before-quorate`)).toEqual(["old"]);
-  expect(all.map(({ log }) => log).join()).not.toMatch(/not imported|no marker/);
+  expect(all.map(({ log }) => log).join()).not.toMatch(/(wasn't|never) imported|can't (replace|write) .*marker/);
 });
 
 test("each node whose file was not the imported one is rejected until it is moved", async () => {
@@ -59,7 +59,7 @@ test("each node whose file was not the imported one is rejected until it is move
 
   const [served, ...others] = await Promise.all(starting);
 
-  const rejection = expect.stringMatching(/was not imported.*move the file away/);
+  const rejection = expect.stringMatching(/(wasn't|never) imported.*move the file away/);
   expect(rejections).toEqual([rejection, rejection]);
   expect(others).toEqual([served, served]);
 });

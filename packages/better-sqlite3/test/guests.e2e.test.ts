@@ -71,7 +71,7 @@ test("a process with a new archive does not write through a node with the old on
 
   const other = project.start({ QUORATE_ARCHIVE: temporaryDirectory() });
 
-  await expect(other.open()).rejects.toThrow(/another QUORATE_ARCHIVE.*stop that process/);
+  await expect(other.open()).rejects.toThrow(/different QUORATE_ARCHIVE.*stop that process/);
   await project.start({ QUORATE_ARCHIVE: `${old}/` }).open();
 });
 
@@ -82,7 +82,7 @@ test("a command without the server's archive does not take over", async () => {
 
   await host.exit();
 
-  await expect(guest.values("select 1")).rejects.toThrow("take over without QUORATE_ARCHIVE");
+  await expect(guest.values("select 1")).rejects.toThrow(/can't take over .*QUORATE_ARCHIVE/);
 });
 
 describe("if the guest dies", () => {

@@ -281,7 +281,7 @@ test("a backup and a serialized database have the rows", async () => {
 describe("differences from better-sqlite3", () => {
   const rejected: Record<string, [(db: Database) => unknown, RegExp]> = {
     table: [(db) => db.table("x", {}), /json_each/],
-    loadExtension: [(db) => db.loadExtension("x.so"), /option setup/],
+    loadExtension: [(db) => db.loadExtension("x.so"), /`setup` option/],
     nativeBinding: [
       () => new Database(ours.file, { nativeBinding: "x.node" }),
       /remove the option/,
@@ -289,7 +289,7 @@ describe("differences from better-sqlite3", () => {
     "a function that replaces one of SQLite": [(db) => db.function("lower", () => 1), /setup/],
     "a function in a write": [
       (db) => db.function("one", () => 1).exec("update t set name = id + one()"),
-      /option setup/,
+      /`setup` option/,
     ],
     "a function in a transaction that then writes": [
       (db) =>
@@ -297,14 +297,14 @@ describe("differences from better-sqlite3", () => {
           .function("one", () => 1)
           .exec("begin; select one()")
           .exec("delete from t"),
-      /option setup/,
+      /`setup` option/,
     ],
     "an UPDATE with LIMIT": [
       (db) => db.prepare("update t set name = 'z' order by id limit 1"),
       /where rowid in \(select rowid/,
     ],
     "a DELETE with LIMIT in a script": [(db) => db.exec("delete from t limit 1"), /subquery/],
-    attach: [(db) => db.exec("attach ':memory:' as other"), /one database/],
+    attach: [(db) => db.exec("attach ':memory:' as other"), /single database/],
   };
   test.for(Object.entries(rejected))("%s is rejected with a remedy", ([, [use, remedy]]) => {
     const { error } = completionOf(() => use(fresh()));
@@ -378,7 +378,7 @@ describe("QUORATE_BEGIN_IMMEDIATE", () => {
   test("makes a BEGIN take the lock, for which the same thread cannot wait", () => {
     connectWith("true").prepare("BEGIN;").run();
     expect(() => connectWith("true").exec("begin")).toThrow(
-      expect.objectContaining({ code: "SQLITE_BUSY", hint: expect.stringMatching(/pool of one/) }),
+      expect.objectContaining({ code: "SQLITE_BUSY", hint: expect.stringMatching(/pool to one/) }),
     );
   });
 
@@ -389,14 +389,14 @@ describe("QUORATE_BEGIN_IMMEDIATE", () => {
   });
 
   test("must be true or false", () => {
-    expect(() => connectWith("yes")).toThrow("use true or false");
+    expect(() => connectWith("yes")).toThrow('"true" or "false"');
   });
 });
 
 test("a trigger that calls a function of the program is rejected when it is created", () => {
   const db = fresh().function("shout", (text) => `${text}!`);
   const trigger = "create trigger loud after insert on t begin select shout(1); end";
-  const rejection = /a trigger cannot call shout\(\).*option setup/;
+  const rejection = /trigger can't call shout\(\).*`setup` option/;
 
   expect(() => db.exec(`select 1; ${trigger}`)).toThrow(rejection);
   expect(() => db.prepare(trigger).run()).toThrow(rejection);
@@ -421,13 +421,13 @@ describe("the meaning of a filename", () => {
   test("the constructor reports a file that is no database", () => {
     const file = join(folder, "text.db");
     writeFileSync(file, "not a database, but long enough ".repeat(10));
-    expect(() => new Database(file)).toThrow(/cannot be imported/);
+    expect(() => new Database(file)).toThrow(/failed to import .*text\.db/);
   });
 
   test("a remedy names a variable, because the program does not call openDatabase", () => {
     expect(() => fresh().pragma("secure_delete = on")).toThrow("QUORATE_OPTIONS_FILE");
     vi.stubEnv("QUORATE_PEERS", "127.0.0.1:1,127.0.0.1:2");
-    expect(() => new Database(join(folder, "portless.db"))).toThrow("set QUORATE_LISTEN");
+    expect(() => new Database(join(folder, "portless.db"))).toThrow("use QUORATE_LISTEN");
   });
 
   test("a function of the option setup works in a write", () => {

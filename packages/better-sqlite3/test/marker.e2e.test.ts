@@ -28,7 +28,7 @@ test("an imported file is moved aside with its WAL, and other tools fail on its 
   expect(await program.values("select a from t")).toEqual(["old", "new"]);
   expect(readPlain(`${project.file}.before-quorate`)).toEqual(["old"]);
   expect(() => readPlain(project.file)).toThrow("file is not a database");
-  await expect.poll(() => program.log).toContain("cp is no backup");
+  await expect.poll(() => program.log).toContain("no longer a backup");
 });
 
 test("a template that is copied after the node's start is imported", async () => {
@@ -46,7 +46,7 @@ test("a marker without data is rejected, until a backup replaces it", async () =
   writeMarker(project.file);
   const program = project.start();
 
-  await expect(program.open()).rejects.toThrow(/not have its data.*the marker with a backup/);
+  await expect(program.open()).rejects.toThrow(/data is missing.*the marker with a backup/);
   expect(existsSync(project.path("shop.db.quorate/sqlite"))).toBe(false);
 
   await program.exit();
@@ -59,7 +59,7 @@ test("a marker without data is rejected if the archive is empty", async () => {
   writeMarker(project.file);
 
   const program = project.start({ QUORATE_ARCHIVE: temporaryDirectory() });
-  await expect(program.open()).rejects.toThrow("does not have its data");
+  await expect(program.open()).rejects.toThrow("data is missing");
 });
 
 test("a file in a read-only folder needs QUORATE_DATA, and works with a warning", async () => {
@@ -72,5 +72,5 @@ test("a file in a read-only folder needs QUORATE_DATA, and works with a warning"
 
   const program = project.start({ QUORATE_DATABASE: file, QUORATE_DATA: "data" });
   await program.run(({ Database }, name) => Database(name).exec("create table t (a)"), file);
-  await expect.poll(() => program.log).toContain("no marker can be written");
+  await expect.poll(() => program.log).toContain("can't write the marker");
 });

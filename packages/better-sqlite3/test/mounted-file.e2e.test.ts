@@ -46,7 +46,7 @@ test.for([
 
   const running = runContainer(newVolume(script), "shop.db", { QUORATE_ARCHIVE: archive });
 
-  await expect(running).rejects.toThrow(/mount the folder.*set QUORATE_DATA/);
+  await expect(running).rejects.toThrow(/mount the directory.*set QUORATE_DATA/);
   expect(readdirSync(archive)).toEqual([]);
 });
 

@@ -93,7 +93,7 @@ test("a misspelt name is reported, and no database is created under it", async (
   const program = await project.start({ QUORATE_DATABASE: "shpo.db" }).open();
   await program.exit();
 
-  expect(program.log).toMatch(/shop\.db is not replicated\. QUORATE_DATABASE names .*shpo\.db/);
+  expect(program.log).toMatch(/shop\.db" is not replicated.*QUORATE_DATABASE .*shpo\.db/);
   expect(existsSync(project.path("shpo.db"))).toBe(false);
 });
 
@@ -102,7 +102,7 @@ test("a write to the named file with another driver is reported", async () => {
 
   const { output } = await new Project().launch(script, preload).ended;
 
-  expect(output).toContain("shop.db is not replicated: it was written without the driver");
+  expect(output).toMatch(/shop\.db" is not replicated.* without .*the driver/);
 });
 
 test.for([undefined, "", ":memory:", "file:shop.db"])(
@@ -110,7 +110,7 @@ test.for([undefined, "", ":memory:", "file:shop.db"])(
   async (QUORATE_DATABASE) => {
     const ended = await new Project().launch("", { ...preload, QUORATE_DATABASE }).ended;
 
-    expect(ended.output).toContain("QUORATE_OPTIONS_INVALID: the variable QUORATE_DATABASE is");
+    expect(ended.output).toMatch(/QUORATE_OPTIONS_INVALID: .*QUORATE_DATABASE .*(isn't set|is invalid)/);
     expect(ended.exitCode).toBe(1);
   },
 );
@@ -120,7 +120,7 @@ test("a variable that is set after the node's start, as by dotenv, is rejected",
 
   await program.run(() => (process.env["QUORATE_PEERS"] = "a:1,b:1,c:1"));
 
-  await expect(program.open()).rejects.toThrow(/QUORATE_PEERS after its node.*--env-file/);
+  await expect(program.open()).rejects.toThrow(/QUORATE_PEERS .*after the node.*--env-file/);
 });
 
 test("a loader that reads CommonJS itself, as tsx does, gets the driver too", async () => {
@@ -154,5 +154,5 @@ test("a program that deletes its file to begin afresh does not get the old rows"
   await program.run(() => process.getBuiltinModule("node:fs").rmSync("shop.db"));
 
   const opening = program.run(({ Database }) => Database("shop.db").name);
-  await expect(opening).rejects.toThrow("was deleted, but it was only the marker");
+  await expect(opening).rejects.toThrow(/was deleted.*only a marker/);
 });

@@ -62,17 +62,17 @@ test("the constructor throws if no majority runs, and the script still ends", as
   const { launch } = newProject("export default { onEvent() {}, timeoutMs: 100 }");
   const [alone] = await threeNodes();
   const { exitCode, output } = await launch(`new Database("shop.db")`, alone).ended;
-  expect(output).toMatch(/raise timeoutMs[^]*QUORATE_NO_LEADER[^]*outcome: 'none'/);
+  expect(output).toMatch(/increase `timeoutMs`[^]*QUORATE_NO_LEADER[^]*outcome: 'none'/);
   expect(exitCode).toBe(1);
 });
 
 test("the constructor throws if the data is lost and the archive has it", async () => {
   const variables = { QUORATE_ARCHIVE: temporaryDirectory() };
   const first = newProject("export default {}").launch(`Database("shop.db").close()`, variables);
-  expect((await first.ended).output).toContain(`the archive ${variables.QUORATE_ARCHIVE} is empty`);
+  expect((await first.ended).output).toContain(`archive "${variables.QUORATE_ARCHIVE}" is empty`);
   const { launch } = newProject("export default { onEvent() {}, timeoutMs: 100 }");
   const { exitCode, output } = await launch(`new Database("shop.db")`, variables).ended;
-  expect(output).toMatch(/already has a cluster[^]*quorate restore/);
+  expect(output).toMatch(/already contains a cluster[^]*quorate restore/);
   expect(exitCode).toBe(1);
 });
 

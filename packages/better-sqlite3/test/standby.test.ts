@@ -44,7 +44,7 @@ test("the leader becomes active, and each node names it once", async () => {
   await cluster.clock.run(4000);
 
   expect([...active]).toEqual([id]);
-  expect(lines).toEqual(Array(3).fill(expect.stringContaining(`${id} is active`)));
+  expect(lines).toEqual(Array(3).fill(expect.stringContaining(`"${id}" is active`)));
   expect(cluster.follower.engine.status().activeNodeId).toBe(id);
 });
 

@@ -20,7 +20,7 @@ test.for([
   ["regexp", "when new.a regexp ('x') begin select 1; end"],
   ["added_later", "begin select added_later(1); end"],
 ] as const)("the call of %s is rejected in: %s", ([name, body]) => {
-  expect(() => check(body)).toThrow(`a trigger cannot call ${name}()`);
+  expect(() => check(body)).toThrow(`can't call ${name}()`);
 });
 
 test.for([
@@ -32,5 +32,5 @@ test.for([
   "select count(*) filter (where (1)) over () from t order by (a) limit (1) offset (1)",
 ])("a trigger may %s", (statement) => {
   expect(() => check(`begin ${statement}; end`)).not.toThrow();
-  expect(() => check(`begin ${statement}; select slug(1); end`)).toThrow("cannot call slug()");
+  expect(() => check(`begin ${statement}; select slug(1); end`)).toThrow("can't call slug()");
 });

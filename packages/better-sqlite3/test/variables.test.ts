@@ -26,5 +26,5 @@ test.each([
 
 test("a misspelt QUORATE_STANDBY does not let the program run on every node", () => {
   vi.stubEnv("QUORATE_STANDBY", "1");
-  expect(usesStandby).toThrow("use true or false");
+  expect(usesStandby).toThrow(/QUORATE_STANDBY .*"true" or "false"/);
 });

@@ -48,6 +48,6 @@ test("a witness without an archive stops the program, and leaves its file as it 
   const ended = await project.launch('require("better-sqlite3")("shop.db")', variables).ended;
 
   expect(ended.exitCode).toBe(1);
-  expect(ended.output).toContain("QUORATE_WITNESS is invalid: witness needs an archive");
+  expect(ended.output).toMatch(/QUORATE_WITNESS: .*requires an archive/);
   expect(readPlain(project.file)).toEqual(["old"]);
 });

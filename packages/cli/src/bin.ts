@@ -11,4 +11,4 @@ const descriptors = process.argv.includes("lock") ? inheritedDescriptors() : [];
 
 const { version }: { readonly version: string } = createRequire(import.meta.url)("../package.json");
 const { runCli } = await import("./run-cli.ts");
-await runCli({ name: "quorate", description: "Operates a Quorate cluster.", version, descriptors });
+await runCli({ name: "quorate", description: "Manage a Quorate cluster.", version, descriptors });

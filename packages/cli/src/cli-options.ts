@@ -51,7 +51,7 @@ const adapters = exactObject<Adapters>({
 
 const cliOptions = exactObject<CliOptions<State>>({
   name: is(
-    "a name of lowercase letters, digits and hyphens that begins with a letter",
+    "a name that starts with a letter and contains only lowercase letters, digits and hyphens",
     (name) => typeof name === "string" && /^[a-z][a-z\d-]*$/.test(name),
   ),
   version: text,
@@ -72,6 +72,6 @@ const cliOptions = exactObject<CliOptions<State>>({
  * Validates the options for `runCli`. Throws `QUORATE_OPTIONS_INVALID` or `QUORATE_STATE_INVALID`.
  */
 export function checkCliOptions<S extends State>(options: CliOptions<S>): void {
-  check(cliOptions, { name: "", value: options, hint: "correct this option of runCli" });
+  check(cliOptions, { name: "", value: options, hint: "fix this option in your call to `runCli`" });
   if (options.state !== undefined) checkState(options.state);
 }

@@ -63,10 +63,12 @@ async function startNode<S extends State>(
   flags: Readonly<Record<string, unknown>>,
 ): Promise<number> {
   const { state, adapters } = options;
-  if (state === undefined) throw new Error("a program without a state has no command start");
+  if (state === undefined) {
+    throw new Error("the `start` command isn't available without the `state` option");
+  }
   const problem = nodeVersionProblem(process.versions.node);
   if (problem !== undefined) {
-    const hint = "Use a newer version of Node.";
+    const hint = "Upgrade to a newer version of Node.js.";
     throw new UsageError(problem, hint);
   }
   // Load the server lazily so that the other commands, which don't need it, start faster.
@@ -100,7 +102,7 @@ function catchInterrupt(): AbortSignal {
   for (const name of ["SIGINT", "SIGTERM"]) {
     process.on(name, () => {
       const message = `the command was interrupted by ${name}`;
-      const hint = "It has removed its incomplete files. Run it again.";
+      const hint = "Any incomplete files have been removed. Run the command again.";
       interrupt.abort(new QuorateError({ code: "QUORATE_ABORTED", message, hint }));
     });
   }

@@ -12,14 +12,14 @@ export function tooManyCalls(message: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_BUSY",
     message,
-    hint: "await some calls before you begin more",
+    hint: "wait for some calls to finish before starting more",
   });
 }
 
 export function tooLarge(callName: string, sizeBytes: number): QuorateError {
   return new QuorateError({
     code: "QUORATE_TOO_LARGE",
-    message: `${callName} has ${sizeBytes} bytes, the limit is ${maxContentBytes}`,
+    message: `${callName} is ${sizeBytes} bytes, which exceeds the limit of ${maxContentBytes} bytes`,
     hint: "nothing was sent; use a smaller input",
   });
 }
@@ -27,8 +27,8 @@ export function tooLarge(callName: string, sizeBytes: number): QuorateError {
 export function unreadableResponse(endpoint: string, cause: unknown): QuorateError {
   return new QuorateError({
     code: "QUORATE_RESPONSE_INVALID",
-    message: `the response of ${endpoint} cannot be read`,
-    hint: "use a client and nodes of compatible versions",
+    message: `couldn't decode the response from ${endpoint}`,
+    hint: "check that the client and the nodes are running compatible versions",
     outcome: "unknown",
     cause,
   });
@@ -37,8 +37,10 @@ export function unreadableResponse(endpoint: string, cause: unknown): QuorateErr
 export function missingClusterId(endpoint: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_RESPONSE_INVALID",
-    message: `the response of ${endpoint} does not contain the id of its cluster`,
-    hint: "let proxies pass the header Raft-Cluster-Id of requests and responses",
+    message: `the response from ${endpoint} doesn't include a cluster ID`,
+    hint:
+      "configure your proxies to forward the `Raft-Cluster-Id` header in both requests and " +
+      "responses",
     retryable: false,
     outcome: "none",
   });
@@ -51,7 +53,7 @@ export function missingClusterId(endpoint: string): QuorateError {
  */
 export function withOutcome(cause: QuorateError, outcome: Outcome): QuorateError {
   if (cause.outcome === outcome) return cause;
-  const doubt = "; an earlier attempt of the same call may have taken effect";
+  const doubt = "; an earlier attempt at this call may have taken effect";
   const message = outcome === "none" ? cause.message : cause.message + doubt;
   return copyError(cause, { message, outcome, cause });
 }

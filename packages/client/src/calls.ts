@@ -102,7 +102,7 @@ export class ClientCalls {
     if (this.isClosed) {
       call.onClientClosed();
     } else if (this.#pending.size > MAX_CALLS) {
-      call.end(tooManyCalls(`${MAX_CALLS} calls of this client are pending`));
+      call.end(tooManyCalls(`this client has reached its limit of ${MAX_CALLS} pending calls`));
     } else {
       this.#scheduleTick();
     }

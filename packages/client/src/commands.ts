@@ -56,7 +56,7 @@ type Session = {
 };
 
 const opening: CallKind = { name: "opening a session", needsLeader: true, effect: "none" };
-const keeping: CallKind = { name: "keeping a session", needsLeader: true, effect: "none" };
+const keeping: CallKind = { name: "updating the session", needsLeader: true, effect: "none" };
 const identifying: CallKind = { name: "finding the leader", needsLeader: true, effect: "none" };
 /** The timeout for background requests that acknowledge results or close a session. */
 const KEEP_SESSION_TIMEOUT_MS = 5000;
@@ -140,7 +140,7 @@ export class Commands {
 
   #sendBundle(request: OutgoingRequest): Promise<CallResult> {
     const { path, body, isBundle, isRetry, traceparents, timeoutMs } = request;
-    const name = isBundle ? `${path} and other calls` : path;
+    const name = isBundle ? `a bundle of calls including ${path}` : path;
     const kind: CallKind = { name, needsLeader: true, effect: "once", isRetry };
     return this.#send(kind, { body, isBundle, isRetry, traceparents }, { timeoutMs });
   }
@@ -202,7 +202,11 @@ class Sessions {
     }
     const requestId = session.caller.next();
     if (requestId === undefined) {
-      pending.end(tooManyCalls("too many calls of this client wait for the oldest one"));
+      pending.end(
+        tooManyCalls(
+          "this client has issued too many calls while its oldest call is still pending",
+        ),
+      );
       return undefined;
     }
     session.inFlight += 1;

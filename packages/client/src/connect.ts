@@ -34,7 +34,7 @@ import { changesOfStatus, QueryWatch } from "./query-watch.ts";
 
 const STATUS_TIMEOUT_MS = 1000;
 const transferring: CallKind = {
-  name: "the transfer of leadership",
+  name: "the leadership transfer",
   needsLeader: true,
   effect: "each time",
 };
@@ -201,7 +201,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
     const address = endpointOf(endpoint);
     const endpoints = new Endpoints([address]);
     const kind: CallKind = {
-      name: `the status of ${address}`,
+      name: `the status request to ${address}`,
       needsLeader: false,
       effect: "none",
       endpoints,

@@ -133,7 +133,7 @@ const connectOptions = exactObject<ConnectOptions>({
   insecure: optional(flag),
   endpoints: listOf(text),
   clusterId: optional(
-    is("the id of a cluster", (id) => typeof id === "string" && /^[0-9a-f]{16,128}$/.test(id)),
+    is("a cluster ID", (id) => typeof id === "string" && /^[0-9a-f]{16,128}$/.test(id)),
   ),
   timeoutMs: optional(duration),
   tls: optional(
@@ -177,7 +177,7 @@ export const argumentSchemas: Readonly<
   // The remaining options are validated by `followChanges`.
   changes: optional(object({ onStatus: optional(callback) })),
   memberId: optional(
-    is("the id of a node", (id) => typeof id === "string" && id !== "" && id.isWellFormed()),
+    is("a node ID", (id) => typeof id === "string" && id !== "" && id.isWellFormed()),
   ),
 };
 
@@ -186,10 +186,14 @@ export const argumentSchemas: Readonly<
  * `QUORATE_TLS_FAILED/required`.
  */
 export function completeConnectOptions(options: ConnectOptions): ConnectSettings {
-  check(connectOptions, { name: "", value: options, hint: "correct this option of connect" });
+  check(connectOptions, {
+    name: "",
+    value: options,
+    hint: "fix this option in the call to `connect`",
+  });
   const endpoints = [...new Set(options.endpoints.map(endpointOf))];
   if (endpoints.length === 0) {
-    throw invalid("endpoints is empty", "give the address of at least one node");
+    throw invalid("the `endpoints` option is empty", "pass the address of at least one node");
   }
   const {
     timeoutMs = 10_000,
@@ -220,21 +224,24 @@ export function completeConnectOptions(options: ConnectOptions): ConnectSettings
 export function endpointOf(address: string): string {
   const page: Record<string, string | undefined> = Object(Reflect.get(globalThis, "location"));
   const url = URL.parse(address, address.startsWith("/") ? page["href"] : undefined);
-  const subject = `the endpoint "${address}"`;
+  const subject = `endpoint "${address}"`;
   if (url === null || !/^(?:https?|tcp|tls):$/.test(url.protocol) || url.hostname === "") {
     const hint =
-      "write it as tcp://HOST:PORT, tls://HOST:PORT, http://HOST:PORT or https://HOST:PORT";
-    throw invalid(`${subject} is no address of a node`, hint);
+      "use the form tcp://HOST:PORT, tls://HOST:PORT, http://HOST:PORT or https://HOST:PORT";
+    throw invalid(`${subject} isn't a valid node address`, hint);
   }
   const endpoint = baseOf(url);
   if (url.search + url.hash !== "") {
-    throw invalid(`${subject} has a query or a fragment`, `write ${endpoint}`);
+    throw invalid(
+      `${subject} must not include a query string or fragment`,
+      `use ${endpoint} instead`,
+    );
   }
   if (isClientPort(endpoint) && !/^\/?$/.test(url.pathname)) {
-    throw invalid(`${subject} has a path`, `write ${url.protocol}//${url.host}`);
+    throw invalid(`${subject} must not include a path`, `use ${url.protocol}//${url.host} instead`);
   }
   if (isClientPort(endpoint) && url.port === "") {
-    throw invalid(`${subject} has no port`, `write ${endpoint}:PORT`);
+    throw invalid(`${subject} is missing a port`, `use the form ${endpoint}:PORT`);
   }
   return endpoint;
 }

@@ -236,12 +236,12 @@ export class PendingCall {
   }
 
   #cancel(code: "QUORATE_ABORTED" | "QUORATE_CLOSED", cause?: unknown): void {
-    const reason = code === "QUORATE_CLOSED" ? "ended: the client is closed" : "aborted";
+    const reason = code === "QUORATE_CLOSED" ? "cancelled because the client is closed" : "aborted";
     const message = `${this.#kind.name} was ${reason}`;
     const outcome = this.#isOutcomeUnknown ? "unknown" : "none";
     const hint = this.#isOutcomeUnknown
-      ? "it may still take effect: read back before you retry it"
-      : "it has no effect";
+      ? "the call may still take effect, so check whether it did before retrying"
+      : "the call didn't take effect";
     this.end(new QuorateError({ code, message, hint, outcome, cause }));
   }
 
@@ -546,12 +546,12 @@ export class PendingCall {
   /** Builds a timeout error that summarizes what happened at each endpoint. */
   #timeoutError(nowMs: number): QuorateError {
     const errors = [...(this.#errors?.values() ?? [])];
-    const silent = this.#attempts.open.map(({ endpoint }) => `${endpoint} has not responded yet`);
+    const silent = this.#attempts.open.map(({ endpoint }) => `${endpoint} hasn't responded yet`);
     const reasons = [...errors.map((error) => error.message), ...silent].join("; ");
-    const effort = `${Math.round(nowMs - this.startedAtMs)} ms and ${this.#attemptCount} attempts`;
-    const message = `${this.#kind.name} had no result within ${effort}: ${reasons}`;
+    const effort = `${Math.round(nowMs - this.startedAtMs)} ms (attempts: ${this.#attemptCount})`;
+    const message = `${this.#kind.name} timed out after ${effort}: ${reasons}`;
     const fields = { message, details: { attempts: this.#attemptCount }, cause: errors.at(-1) };
-    const hint = "read back before you retry it, or give it an idempotency key";
+    const hint = "check whether the call took effect before retrying it, or use an idempotency key";
     if (this.#isOutcomeUnknown) {
       return new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", hint, ...fields });
     }

@@ -99,8 +99,8 @@ export class QueryWatch implements Receiver {
     } catch (cause) {
       const fields = {
         code: "QUORATE_CLOSED",
-        message: "the watch has ended",
-        hint: "watch again",
+        message: "the watch ended unexpectedly",
+        hint: "start a new watch",
         cause,
       };
       this.onLost(isQuorateError(cause) ? cause : new QuorateError(fields));
@@ -169,7 +169,7 @@ export class QueryWatch implements Receiver {
     this.#cancelTimer = clock.schedule(silentAtMs, () => {
       outage.sinceMs += clock.now() - silentAtMs;
       outage.silences += 1;
-      this.onLost(lost(this.#endpoint, `no response within ${limitMs} ms`, "none"));
+      this.onLost(lost(this.#endpoint, `timed out after ${limitMs} ms`, "none"));
     });
     try {
       this.#sent = this.#calls.send(this.#endpoint, request, this);
@@ -210,9 +210,9 @@ export function changesOfStatus(
 
 function watchLost({ path }: Call, timeoutMs: number, cause: QuorateError): QuorateError {
   const message =
-    `the watch on ${path} was lost: no node served it for ${timeoutMs} ms; ` +
-    `the last error: ${cause.message}`;
+    `lost the watch on ${path} because no node could serve it for ${timeoutMs} ms; last error: ` +
+    `${cause.message}`;
   const hint =
-    "check that the nodes are running and that the endpoints are correct, then watch again";
+    "check that the nodes are running and the endpoints are correct, then start a new watch";
   return new QuorateError({ code: "QUORATE_UNREACHABLE", message, hint, cause, outcome: "none" });
 }

@@ -42,20 +42,20 @@ test("an async function can return the functions of a client", async () => {
 
 test.each<[string, unknown, RegExp]>([
   ["a misspelled option", { endpoints: ["tcp://node:1"], timeout: 5 }, /timeout/],
-  ["no options", undefined, /^the argument with the options must be an object, not undefined/],
-  ["no endpoints", { endpoints: [] }, /^endpoints is empty/],
+  ["no options", undefined, /^the options argument must be an object, not undefined/],
+  ["no endpoints", { endpoints: [] }, /`endpoints`.* empty/],
   [
     "another protocol",
     { endpoints: ["ftp://a"] },
-    /^the endpoint "ftp:\/\/a" is no address of a node/,
+    /"ftp:\/\/a" .*valid node address/,
   ],
-  ["a path of a client port", { endpoints: ["tcp://a:1/v1"] }, /^the endpoint .* has a path/],
-  ["a query", { endpoints: ["http://a/v1?b"] }, /^the endpoint .* has a query/],
-  ["a path alone outside of a page", { endpoints: ["/v1"] }, /^the endpoint .* is no address/],
+  ["a path of a client port", { endpoints: ["tcp://a:1/v1"] }, /"tcp:\/\/a:1\/v1" .*a path/],
+  ["a query", { endpoints: ["http://a/v1?b"] }, /"http:\/\/a\/v1\?b" .*a query/],
+  ["a path alone outside of a page", { endpoints: ["/v1"] }, /"\/v1" .*valid node address/],
   [
     "a client port without a port",
     { endpoints: ["tcp://a"] },
-    /^the endpoint "tcp:\/\/a" has no port/,
+    /"tcp:\/\/a" .*missing a port/,
   ],
   ["a name as cluster id", { endpoints: ["tcp://a:1"], clusterId: "shop" }, /^clusterId must be /],
   ["a time of a wrong type", { endpoints: ["tcp://a:1"], timeoutMs: "1s" }, /^timeoutMs must be /],
@@ -106,7 +106,7 @@ test("a command that waits for the session of an earlier one ends at its own dea
     client.call.counters.add({ name: "hits", by: 1 }, { timeoutMs: 100 }),
   );
   await expect(hurried).rejects.toMatchObject({ code: "QUORATE_UNREACHABLE", outcome: "none" });
-  await expect(hurried).rejects.toThrow("tcp://a:1 has not responded yet");
+  await expect(hurried).rejects.toThrow("tcp://a:1 hasn't responded yet");
   expect(clock.now()).toBeLessThan(200);
 });
 

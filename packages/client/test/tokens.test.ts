@@ -52,12 +52,12 @@ test.each([
 test.each(["http://node", "tcp://10.0.0.1:1", "http://127.0.0.1.example"])(
   "no client has a token for %s",
   (endpoint) => {
-    expect(() => connect({ endpoints: [endpoint], token: "secret" })).toThrow("unencrypted");
+    expect(() => connect({ endpoints: [endpoint], token: "secret" })).toThrow("isn't encrypted");
   },
 );
 
 test("the error for a malformed token does not contain it", () => {
   expect(() => connect({ endpoints: ["https://node"], token: "secret\n" })).toThrow(
-    /^the token must have(?!.*secret)/,
+    /^the token must be(?!.*secret)/,
   );
 });

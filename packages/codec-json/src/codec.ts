@@ -61,11 +61,11 @@ function read(bytes: Uint8Array): unknown {
   // Unlike `JSON.parse`, don't allow leading or trailing whitespace, so that any stray bytes around
   // an envelope are rejected.
   if (bytes.at(0) !== 0x7b || bytes.at(-1) !== 0x7d) {
-    throw decodeFailed("does not begin with { and end with }");
+    throw decodeFailed('input must start with "{" and end with "}"');
   }
   const envelope: Values = JSON.parse(utf8.decode(bytes));
   if (envelope["v"] !== version) {
-    throw decodeFailed(`only version ${version} is known`, { field: "v" });
+    throw decodeFailed(`only format version ${version} is supported`, { field: "v" });
   }
   return {
     ...convert(envelope, envelopeFields, fromBase64),

@@ -63,26 +63,26 @@ function rejectionWith(name: string, changes: Readonly<Record<string, unknown>>)
 }
 
 test.each([
-  ["heartbeat", { v: 2 }, "v", /only version 1/],
-  ["heartbeat", { v: undefined }, "v", /only version 1/],
-  ["heartbeat", { clusterName: 7 }, "clusterName", /is not text/],
+  ["heartbeat", { v: 2 }, "v", /only format version 1/],
+  ["heartbeat", { v: undefined }, "v", /only format version 1/],
+  ["heartbeat", { clusterName: 7 }, "clusterName", /is not a string/],
   ["heartbeat", { clusterName: "x".repeat(257) }, "clusterName", /1 to 256/],
-  ["heartbeat", { incarnation: "\ud800" }, "incarnation", /is not text/],
+  ["heartbeat", { incarnation: "\ud800" }, "incarnation", /is not a string/],
   ["heartbeat", { incarnation: -1 }, "incarnation", /incarnation/],
-  ["heartbeat", { message: [] }, "type", /not a known type/],
+  ["heartbeat", { message: [] }, "type", /not a known message type/],
   ["heartbeat", { message: null }, "message", /not an object/],
   ["heartbeat", { "message.type": "gossip" }, "type", /not/],
   ["heartbeat", { "message.type": "constructor" }, "type", /not/],
-  ["heartbeat", { "message.term": "7" }, "term", /whole number/],
-  ["heartbeat", { "message.term": 1.5 }, "term", /whole number/],
-  ["heartbeat", { "message.term": 2 ** 53 }, "term", /whole number/],
+  ["heartbeat", { "message.term": "7" }, "term", /not an integer/],
+  ["heartbeat", { "message.term": 1.5 }, "term", /not an integer/],
+  ["heartbeat", { "message.term": 2 ** 53 }, "term", /not an integer/],
   ["heartbeat", { "message.round": undefined }, "round", /is missing/],
-  ["granted", { "message.granted": 1 }, "granted", /true or false/],
+  ["granted", { "message.granted": 1 }, "granted", /not a boolean/],
   ["granted", { "message.reason": "logBehind" }, "reason", /granted/],
   ["rejected", { "message.reason": "mood" }, "reason", /not/],
   ["accepted", { "message.accepted": false }, "prevLogIndex", /is missing/],
   ["append", { "message.entries": {} }, "entries", /not an array/],
-  ["append", { "message.entries": [null] }, "entries[0]", /not an entry/],
+  ["append", { "message.entries": [null] }, "entries[0]", /not a log entry/],
 ])("rejects %s with %j", (name, changes, field, problem) => {
   const rejection = rejectionWith(name, changes);
   expect(rejection.code).toBe("QUORATE_DECODE_FAILED");
@@ -91,15 +91,15 @@ test.each([
 });
 
 test.each([
-  [{ index: 43 }, "index", /42 must follow/],
-  [{ term: 5 }, "term", /is 5 after term 6/],
-  [{ kind: "empty" }, "data", /in an empty entry/],
+  [{ index: 43 }, "index", /is 43.* 42\b/],
+  [{ term: 5 }, "term", /is 5.* term 6/],
+  [{ kind: "empty" }, "data", /kind is "empty"/],
   [{ kind: "toString" }, "kind", /not/],
-  [{ data: "AAA" }, "data", /not bytes/],
-  [{ data: "AA==\n" }, "data", /not bytes/],
-  [{ data: "AB==" }, "data", /not bytes/],
-  [{ data: "_-==" }, "data", /not bytes/],
-  [{ data: [1] }, "data", /not bytes/],
+  [{ data: "AAA" }, "data", /not a byte array/],
+  [{ data: "AA==\n" }, "data", /not a byte array/],
+  [{ data: "AB==" }, "data", /not a byte array/],
+  [{ data: "_-==" }, "data", /not a byte array/],
+  [{ data: [1] }, "data", /not a byte array/],
 ])("rejects an entry with %j", (change, field, problem) => {
   const changed = { index: 42, term: 6, kind: "command", data: "AA==", ...change };
   const rejection = rejectionWith("append", { "message.entries": [changed] });
@@ -191,5 +191,5 @@ test("skips fields that a newer minor version adds, wherever they are", () => {
 });
 
 test.each(["Q\u0001", "{ no JSON }", '{"v":1}'])("the error for %j names the codec", (text) => {
-  expect(() => codec.decode(utf8(text))).toThrow(/^Codec json: Not a Raft message/);
+  expect(() => codec.decode(utf8(text))).toThrow(/^Codec "json": Not a Raft message/);
 });

@@ -20,7 +20,7 @@ describe("structure", () => {
     ["the unused byte 0xc1", [0xc1]],
   ])("rejects %s inside the array", (_what, element) => {
     const error = catchDecodeError(codec, Uint8Array.of(0x51, 1, 0x91, ...element));
-    expect(error.message).toMatch(/this format does not use/);
+    expect(error.message).toMatch(/unsupported type byte/);
     expect(error.details["offset"]).toBe(3);
   });
 
@@ -43,7 +43,7 @@ describe("structure", () => {
   test("rejects 100,000 nested arrays without running out of stack", () => {
     const bytes = new Uint8Array(100_002).fill(0x91);
     bytes.set([0x51, 1]);
-    expect(catchDecodeError(codec, bytes).message).toMatch(/more than 8 nested arrays/);
+    expect(catchDecodeError(codec, bytes).message).toMatch(/nested more than 8/);
   });
 
   test("rejects 8 MiB of empty byte strings at the start of their array", () => {
@@ -62,7 +62,7 @@ describe("structure", () => {
 
   test("reports how many bytes follow the end", () => {
     const bytes = Uint8Array.of(...codec.encode(fieldsOf.heartbeat.envelope), 0xc0, 0xc0);
-    expect(catchDecodeError(codec, bytes).message).toMatch(/2 bytes after its end/);
+    expect(catchDecodeError(codec, bytes).message).toMatch(/\b2 unexpected trailing bytes/);
   });
 
   test.each([2, 20, 200])("rejects text of %i bytes that is not UTF-8", (length) => {
@@ -73,7 +73,7 @@ describe("structure", () => {
 
   test("rejects text longer than any name", () => {
     const bytes = envelopeBytes(["x".repeat(1025)]);
-    expect(catchDecodeError(codec, bytes).message).toMatch(/text of 1025 bytes/);
+    expect(catchDecodeError(codec, bytes).message).toMatch(/string declares 1025 bytes/);
   });
 });
 
@@ -81,7 +81,7 @@ describe("version", () => {
   test("reports the received and the supported version", () => {
     const bytes = codec.encode(fieldsOf.heartbeat.envelope);
     bytes[1] = 2;
-    expect(catchDecodeError(codec, bytes).message).toMatch(/version 2, but only version 1/);
+    expect(catchDecodeError(codec, bytes).message).toMatch(/version 2.* expected 1/);
   });
 
   test("skips elements that a newer minor version puts after the known ones", () => {
@@ -132,7 +132,7 @@ describe("shape", () => {
       codec,
       envelopeBytes(["c", "i", 3, "n1", "n2", 7, null, true, 1]),
     );
-    expect(error.message).toMatch(/the vote is granted/);
+    expect(error.message).toMatch(/reason .* granted/);
   });
 
   test("rejects an unknown reason", () => {
@@ -148,15 +148,15 @@ describe("entries", () => {
   const { before, entries } = fieldsOf.append.fields;
   const [first = [], second = []] = entries;
   test.each([
-    ["a gap in the indexes", [first, second.with(0, 44)], /index is 44 where 43 must follow/],
-    ["an index twice", [first, second.with(0, 42)], /index is 42 where 43 must follow/],
-    ["entries that do not follow prevLogIndex", [second], /index is 43 where 42 must follow/],
-    ["a decreasing term", [first, second.with(1, 5)], /term is 5 after term 6/],
-    ["a term below prevLogTerm", [first.with(1, 5)], /term is 5 after term 6/],
+    ["a gap in the indexes", [first, second.with(0, 44)], /index is 44.* 43\b/],
+    ["an index twice", [first, second.with(0, 42)], /index is 42.* 43\b/],
+    ["entries that do not follow prevLogIndex", [second], /index is 43.* 42\b/],
+    ["a decreasing term", [first, second.with(1, 5)], /term is 5.* term 6/],
+    ["a term below prevLogTerm", [first.with(1, 5)], /term is 5.* term 6/],
     ["an unknown kind", [first.with(2, 3)], /kind is not one of/],
-    ["data that is text", [first.with(3, "abc")], /data is not bytes/],
-    ["data on an empty entry", [first.with(2, 0)], /has 3 bytes in an empty entry/],
-    ["an entry that is a number", [5], /entries\[0\] is not an entry/],
+    ["data that is text", [first.with(3, "abc")], /data is not a byte array/],
+    ["data on an empty entry", [first.with(2, 0)], /has 3 bytes.* "empty"/],
+    ["an entry that is a number", [5], /entries\[0\] is not a log entry/],
     ["a list that is a number", 5, /entries is not an array/],
   ])("rejects %s", (_what, list, message) => {
     expect(catchDecodeError(codec, envelopeBytes([...before, list])).message).toMatch(message);
@@ -173,22 +173,22 @@ describe("size", () => {
   test("refuses to write a name that could not be read back", () => {
     const { envelope } = fieldsOf.heartbeat;
     expect(() => codec.encode({ ...envelope, clusterName: "x".repeat(257) })).toThrow(
-      /cannot be written: clusterName/,
+      /Cannot encode.*`clusterName`/,
     );
     expect(() => codec.encode({ ...envelope, incarnation: "\ud800" })).toThrow(
-      /cannot be written: incarnation/,
+      /Cannot encode.*`incarnation`/,
     );
   });
 
   test.each(["\uFEFF", "\uFFFD"])("refuses to write a name that decoding confuses, %#", (start) => {
     const envelope = { ...fieldsOf.heartbeat.envelope, clusterName: start + "x".repeat(70) };
-    expect(() => codec.encode(envelope)).toThrow(/cannot be written: clusterName/);
+    expect(() => codec.encode(envelope)).toThrow(/Cannot encode.*`clusterName`/);
   });
 
   test("carries as many entries as a leader sends, and refuses to write more", () => {
     const { message } = codec.decode(codec.encode(withEntries(8192)));
     expect(message).toHaveProperty("entries.length", 8192);
-    expect(() => codec.encode(withEntries(8193))).toThrow(/8193 entries; the limit is 8192/);
+    expect(() => codec.encode(withEntries(8193))).toThrow(/8193 entries.* 8192\b/);
   });
 
   test("a short message after a large message keeps little memory", () => {

@@ -66,7 +66,8 @@ export function declareSuite<Options extends { readonly name: string }, Session>
   checkArgument(object({ name: text }), "options", options);
   assertThat(
     globalThis.process?.env[CHILD_VARIABLE] === undefined,
-    "the `module` of a setup declares no tests, because each child process would run them again",
+    "the file named by the `module` option doesn't register any tests, because every child " +
+      "process would run them again",
   );
   const plan = new TestPlan(framework);
   const omit = (reason: string) => (title: string) => plan.omit({ title, reason });
@@ -95,7 +96,7 @@ export function declareSuite<Options extends { readonly name: string }, Session>
   };
   plan.group(`${options.name} satisfies the ${contract.port} contract`, () => declare(suite));
   plan.register();
-  plan.listOmitted(`Not checked for ${options.name}, of the ${contract.port} contract:`);
+  plan.listOmitted(`Not checked for ${options.name} (${contract.port} contract):`);
 }
 
 /** An assertion failure, as opposed to an error thrown by the adapter. */
@@ -135,7 +136,7 @@ export function assertThrows(call: () => unknown, code: string, what: string): v
     assertCode(error, code, what);
     return;
   }
-  throw new Error(`Expected: ${what} throws ${code}, but it returned`);
+  throw new Error(`Expected: ${what} throws ${code}, but it didn't throw`);
 }
 
 /**
@@ -149,8 +150,8 @@ export function hasCode(error: unknown, code: string): boolean {
 /** Asserts that the error has the given code. */
 export function assertCode(cause: unknown, code: string, what: string): void {
   if (hasCode(cause, code)) return;
-  const actual = fullCodeOf(cause) || `without a code: ${String(cause)}`;
-  throw new Error(`Expected: ${what} fails with ${code}, but the failure was ${actual}`, { cause });
+  const actual = fullCodeOf(cause) || `an error that has no code: ${String(cause)}`;
+  throw new Error(`Expected: ${what} fails with ${code}, but it failed with ${actual}`, { cause });
 }
 
 /** Waits for the promise, and returns its rejection reason or undefined if it resolved. */
@@ -214,7 +215,9 @@ export async function eventually(
   deadlineMs = 4000,
 ): Promise<void> {
   for (let waitedMs = 0; !condition(); waitedMs += 2) {
-    if (waitedMs > deadlineMs) throw new Error(`Expected within ${deadlineMs} ms: ${what}`);
+    if (waitedMs > deadlineMs) {
+      throw new Error(`Timed out after ${deadlineMs} ms. Expected: ${what}`);
+    }
     await new Promise((resolve) => setTimeout(resolve, 2));
   }
 }
@@ -262,7 +265,7 @@ export class SeededRandom {
 
   pick<Value>(values: readonly Value[]): Value {
     const value = values[this.integer(0, values.length - 1)];
-    assertThat(value !== undefined, "there is a value to pick");
+    assertThat(value !== undefined, "`pick` is given a non-empty list");
     return value;
   }
 

@@ -10,7 +10,7 @@ export const cannotCountFiles: string | undefined = ["linux", "darwin"].includes
   globalThis.process?.platform,
 )
   ? undefined
-  : "only Linux and macOS list the open files of a process";
+  : "open files can only be counted on Linux and macOS";
 
 /** Runs `work` repeatedly and asserts that the number of open files doesn't keep growing. */
 export async function assertNoLeak(what: string, work: () => Promise<unknown>): Promise<void> {
@@ -24,6 +24,7 @@ export async function assertNoLeak(what: string, work: () => Promise<unknown>): 
   const leak = await failureOf(eventually(() => growth() < REPETITIONS / 2, what));
   assertThat(
     leak === undefined,
-    `${what} leaves no file or socket open, but ${REPETITIONS} repetitions left ${growth()}`,
+    `${what} doesn't leak files or sockets, but ${growth()} were left open after ` +
+      `${REPETITIONS} repetitions`,
   );
 }

@@ -19,7 +19,7 @@ export type TrackedSetup<Setup> = {
 export function trackStores<Setup extends StoreSetup<unknown, Closable>>(
   setup: Setup,
 ): TrackedSetup<Setup> {
-  checkArgument(port("the setup of a suite", "open"), "options", setup);
+  checkArgument(port("an options object", "open"), "options", setup);
   const stores: Closable[] = [];
   const tracked = (open: Setup["open"]) => {
     const openAndRecord = async (location: unknown) => {
@@ -50,5 +50,5 @@ export function trackStores<Setup extends StoreSetup<unknown, Closable>>(
  */
 export async function closeAll(resources: readonly Closable[]): Promise<void> {
   const closings = resources.map(async (resource) => resource.close());
-  await failureOf(withDeadline(Promise.allSettled(closings), "everything is closed"));
+  await failureOf(withDeadline(Promise.allSettled(closings), "all resources close"));
 }

@@ -86,9 +86,9 @@ export type StoreSession<Store extends AnyStore> = {
   reopen(): Promise<Loaded<Store>>;
 };
 
-export const noCrashes = "the test setup cannot simulate a loss of power (crashes)";
-export const noFiles = "the test setup has no access to the files (files)";
-export const noSmallDisk = "the test setup has no small disk (openOnSmallDisk)";
+export const noCrashes = "simulating a power failure requires the `crashes` option";
+export const noFiles = "the `files` option isn't set";
+export const noSmallDisk = "the `openOnSmallDisk` option isn't set";
 
 /** Opens and loads a store, then runs `check`. The store is always closed afterwards. */
 export async function withStore<Store extends AnyStore>(
@@ -122,15 +122,15 @@ export function inTime<Session>(check: Check<Session>, title: string): Check<Ses
 }
 
 export function declareCloseLaws({ law, options }: StoreSuite<{ readonly store: AnyStore }>): void {
-  law("close may be called again, even while the first close is running", async ({ store }) => {
+  law("close() is idempotent, even when called concurrently", async ({ store }) => {
     await Promise.all([store.close(), store.close()]);
     await store.close();
   });
 
-  law("a store that was never loaded can be closed", async () => {
+  law("a store can be closed without being loaded", async () => {
     const store = await options.open(await options.newLocation());
     await store.close();
-    await assertRejects(store.load(), "QUORATE_CLOSED", "load after close");
+    await assertRejects(store.load(), "QUORATE_CLOSED", "`load` after `close`");
   });
 }
 
@@ -152,8 +152,9 @@ type StoredContent = {
 type Corruptions = (name: string, bytes: Uint8Array) => Iterable<readonly [string, Uint8Array]>;
 
 const SILENT_CORRUPTION =
-  "A node that takes corrupted data for right may vote twice, and lose writes. Add checksums, " +
-  "and keep a count of your records apart from them. Or remove `files`, and tell your users.";
+  "A node that doesn't detect corruption can vote twice and lose writes. Add checksums, and " +
+  "store a record count separately from the records. Alternatively, omit the `files` option " +
+  "and warn your users about the risk.";
 
 /**
  * Returns the acceptable error codes for corrupted data. A version mismatch counts, because a
@@ -187,10 +188,10 @@ export function declareFileLaws(
         await files.write(copy, name, bytes);
         const failure = await failureOf(content.verify(copy));
         if (failure === undefined) continue;
-        const expectation = `${what} is rejected with ${codes.join(" or ")}, or harmless`;
+        const expectation = `${what} is either harmless or reported as ${codes.join(" or ")}`;
         assertThat(
           codes.some((code) => hasCode(failure.reason, code)),
-          `${expectation}; but: ${messageOf(failure.reason)}\n${SILENT_CORRUPTION}`,
+          `${expectation}. Actual: ${messageOf(failure.reason)}\n${SILENT_CORRUPTION}`,
         );
         rejected += 1;
       }
@@ -198,30 +199,30 @@ export function declareFileLaws(
     return rejected;
   };
 
-  law("a flipped bit in a closed store is rejected or harmless", async (files) => {
+  law("a flipped bit in a closed store is either detected or harmless", async (files) => {
     const random = new SeededRandom(content.seed);
     await countRejected(files, function* (name, bytes) {
       const flips = Math.min(options.flipsPerFile ?? 100, bytes.length * 8);
       for (let count = 0; count < flips; count += 1) {
         const bit = random.integer(0, bytes.length * 8 - 1);
-        yield [`bit ${bit} of ${name} flipped`, withFlippedBit(bytes, bit)];
+        yield [`flipping bit ${bit} of "${name}"`, withFlippedBit(bytes, bit)];
       }
     });
   });
 
-  law("a truncated or replaced file is rejected or harmless", async (files) => {
+  law("a truncated or overwritten file is either detected or harmless", async (files) => {
     const rejected = await countRejected(files, function* (name, bytes) {
       if (bytes.length < 2) return;
-      yield [`${name} truncated to half`, bytes.slice(0, bytes.length >>> 1)];
+      yield [`truncating "${name}" to half its size`, bytes.slice(0, bytes.length >>> 1)];
       yield [
-        `${name} replaced by unrelated bytes`,
+        `overwriting "${name}" with unrelated data`,
         Uint8Array.from(bytes, (_, at) => 65 + (at % 23)),
       ];
     });
     assertThat(rejected > 0, "at least one corrupted file is detected");
   });
 
-  law("unrelated files are not modified", async (files) => {
+  law("doesn't modify unrelated files", async (files) => {
     const location = await options.newLocation();
     const note = Uint8Array.of(1, 2, 3);
     await files.write(location, "unrelated-note", note);
@@ -253,26 +254,29 @@ export function declareAccessLaws<Session extends { readonly location: unknown }
     await store.close();
   };
 
-  const noReadOnly = "the test setup has no such location (readOnlyLocation)";
+  const noReadOnly = "the `readOnlyLocation` option isn't set";
   const readOnlyLaw = lawWith(options.readOnlyLocation?.bind(options), noReadOnly);
-  readOnlyLaw("a read-only location is rejected, with a remedy", async (readOnlyLocation) => {
-    await assertLoadFails(
-      await readOnlyLocation(),
-      "QUORATE_STORAGE_FAILED",
-      "load from a read-only location",
-    );
-  });
+  readOnlyLaw(
+    "rejects a read-only location with a hint on how to fix it",
+    async (readOnlyLocation) => {
+      await assertLoadFails(
+        await readOnlyLocation(),
+        "QUORATE_STORAGE_FAILED",
+        "`load` on a read-only location",
+      );
+    },
+  );
 
   const lockLaw = lawUnless(options.cannotLock ?? use.needsNoLock);
   lockLaw(
-    "a second process cannot open the store until the first has closed it",
+    "a second process can't open the store until the first has closed it",
     async (session) => {
       await use.before(session);
-      await assertLoadFails(session.location, "QUORATE_DATA_LOCKED", "load by a second process");
+      await assertLoadFails(session.location, "QUORATE_DATA_LOCKED", "`load` in a second process");
       await assertLoadFails(
         session.location,
         "QUORATE_DATA_LOCKED",
-        "load after the second process was closed",
+        "another `load` after closing the rejected store",
       );
       await use.after(session);
     },
@@ -289,24 +293,31 @@ export function declareLockLaw(
 ): void {
   const { options } = suite;
   const law = suite.testUnless(options.cannotLock ?? subject.isNotDurable ?? options.cannotKill);
-  law("the lock excludes other processes, and ends when its process is killed", async () => {
+  law("the lock excludes other processes and is released when its holder is killed", async () => {
     const location = await options.newLocation();
     const trials = [{ location, fault: { type: "none" } } as const];
     const holder = await startChild(subject, { script: [], trials });
     const store = await options.open(location);
     try {
       await holder.until(() => holder.trials[0]?.isFinished === true);
-      await assertRejects(store.load(), "QUORATE_DATA_LOCKED", "load beside another process");
+      await assertRejects(
+        store.load(),
+        "QUORATE_DATA_LOCKED",
+        "`load` while another process holds the lock",
+      );
     } finally {
       await holder.kill();
     }
     const loading = whenUnlocked(() => store.load());
-    await explained(loading, "load may be called again, and succeeds after the holder's end");
+    await explained(loading, "`load` can be retried, and succeeds once the lock holder has exited");
   });
 }
 
 /** Asserts that the error includes a hint. */
 export function assertRemedy(error: unknown): void {
   const hint: unknown = error instanceof Error && "hint" in error ? error.hint : undefined;
-  assertThat(typeof hint === "string" && hint.length > 10, "the error has a hint with a remedy");
+  assertThat(
+    typeof hint === "string" && hint.length > 10,
+    "the error has a `hint` that explains how to fix the problem",
+  );
 }

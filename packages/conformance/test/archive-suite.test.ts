@@ -12,24 +12,24 @@ import { archiveConformance } from "../src/index.ts";
 import { brokenLaws, collectLaws } from "./suite-runner.ts";
 
 const lawByMistake = {
-  "shows parts": "a small object is invisible until it is complete",
+  "shows parts": "doesn't expose a small object until the upload is complete",
   "wraps the source's error":
-    "a large object whose chunks throw is not stored, and keeps that error",
-  "deletes after a failure": "a second put that fails leaves the object intact",
-  "rejects a second put": "several puts of one key succeed, even at the same time",
-  "reuses its buffer": "a large object keeps its bytes and its size",
-  "returns nothing for no object": "a new archive is empty, and reports an object as missing",
-  "hides empty objects": "an object may be empty",
-  "rejects a second delete": "delete removes only its object, and may be repeated",
-  "sorts by locale": "keys ascend by their characters, across folders",
-  "drops the slash": "a folder has the objects at any depth below it, and no others",
-  "includes after": "after is exclusive, and need not be a key",
-  "lists one page": "a long listing is complete",
-  "accepts any key": "every call rejects a key that could leave the archive",
-  "ignores signals": "every call rejects if its signal is aborted",
-  "ignores a late abort": "an abort ends the put of a small object",
-  "always reports denied": "every call reports that the server is unreachable",
-  "always reports unreachable": "every call reports that access is denied",
+    "rethrows the source's error and doesn't store a large object if the source fails",
+  "deletes after a failure": "a failed overwrite leaves the existing object intact",
+  "rejects a second put": "allows repeated and concurrent puts to the same key",
+  "reuses its buffer": "preserves the contents and size of a large object",
+  "returns nothing for no object": "a new archive is empty and reports objects as missing",
+  "hides empty objects": "supports empty objects",
+  "rejects a second delete": "delete() is idempotent and only removes the given key",
+  "sorts by locale": "returns keys in lexicographic order across folders",
+  "drops the slash": "lists a folder recursively and excludes objects outside it",
+  "includes after": "the after option is exclusive and doesn't have to be an existing key",
+  "lists one page": "returns every key in a long listing",
+  "accepts any key": "every method rejects keys that could escape the archive",
+  "ignores signals": "every method rejects if its signal is already aborted",
+  "ignores a late abort": "rejects if the upload of a small object is aborted",
+  "always reports denied": "every method reports when the server is unreachable",
+  "always reports unreachable": "every method reports when access is denied",
 };
 
 type Mistake = keyof typeof lawByMistake;

@@ -94,50 +94,50 @@ function cachingByInput(): Functions {
 }
 
 const namesOfModule: string[] = [];
-const noState = "Broken rule: every message can be decoded on its own";
+const noState = "Rule violated: every message must be decodable on its own";
 
 test("plainCodec passes the codec suite", async () => {
   expect(await brokenLaws(lawsOf(() => ({})))).toEqual([]);
 });
 
 test.each([
-  { mistake: () => withTable([]), law: "is read by another instance", rule: noState },
+  { mistake: () => withTable([]), law: "messages can be decoded by another instance", rule: noState },
   {
     mistake: () => withTable(namesOfModule),
-    law: "puts ids and data into every message, not into a shared table",
+    law: "includes IDs and data in every message instead of using a shared table",
     rule: noState,
   },
   {
     mistake: sendingOnlyChanges,
-    law: "is read by a receiver that has just started, and has missed all earlier messages",
+    law: "messages can be decoded by a new instance that missed all earlier messages",
     rule: noState,
   },
   {
     mistake: sendingOnlyChanges,
-    law: "reads messages that were lost in part, duplicated and reordered",
+    law: "tolerates dropped, duplicated and reordered messages",
     rule: noState,
   },
   {
     mistake: sendingOnlyChanges,
-    law: "serves several peers with one instance, while nodes restart",
+    law: "a single instance can talk to several peers while nodes restart",
     rule: noState,
   },
   {
     mistake: sendingOnlyChanges,
-    law: "writes a message after one that was too large",
+    law: "encodes a valid message after rejecting an oversized one",
     rule: noState,
   },
-  { mistake: stuckAfterGarbage, law: "reads a message after garbage", rule: noState },
+  { mistake: stuckAfterGarbage, law: "decodes a valid message after receiving garbage", rule: noState },
   {
     mistake: decodingIntoOneBuffer,
-    law: "does not change an envelope that it decoded earlier",
-    rule: "Broken rule: a call changes neither its argument nor the result of an earlier call",
+    law: "doesn't modify envelopes that it has already decoded",
+    rule: "Rule violated: a codec must not modify its input",
   },
   {
     mistake: cachingByInput,
-    law: "reads one message after another from the same buffer",
-    rule: "Broken rule: bytes may be any view into a buffer",
+    law: "decodes successive messages from a reused buffer",
+    rule: "Rule violated: a codec must accept any view into a buffer",
   },
-])("a codec with state fails the law that it $law", async ({ mistake, law, rule }) => {
+])("a codec with state fails the test: $law", async ({ mistake, law, rule }) => {
   expect(await failureOf(lawsOf(mistake), law)).toContain(rule);
 });

@@ -147,55 +147,55 @@ describe("the codec suite", () => {
 
   test.each<{ mistake: Mistake; law: string }>([
     { mistake: "has version 0", law: "has a name and a version of at least 1" },
-    { mistake: "forgets a reason", law: "decodes every kind of message to what was encoded" },
-    { mistake: "cuts numbers to 32 bits", law: "decodes random messages to what was encoded" },
+    { mistake: "forgets a reason", law: "round-trips every message type" },
+    { mistake: "cuts numbers to 32 bits", law: "round-trips random messages" },
     {
       mistake: "writes into its last result",
-      law: "does not write again to bytes that it returned",
+      law: "doesn't overwrite bytes that it has already returned",
     },
     {
       mistake: "remembers a list with its whole message",
-      law: "encodes the same list of entries correctly for every peer",
+      law: "encodes the same entries correctly for several different peers",
     },
     {
       mistake: "returns its cached bytes",
-      law: "is not changed by a caller that overwrites the bytes it got",
+      law: "isn't affected if the caller overwrites the encoded bytes",
     },
     {
       mistake: "changes its input",
-      law: "leaves the input of decode as it was, and reads it the same way twice",
+      law: "decode() doesn't modify its input, and returns the same result when called again",
     },
     {
       mistake: "reads the buffer around its input",
-      law: "reads bytes that are a part of a larger buffer",
+      law: "decodes a view into a larger buffer",
     },
-    { mistake: "returns a Buffer", law: "returns the bytes of entries as plain Uint8Array" },
+    { mistake: "returns a Buffer", law: "decodes entry data as a plain Uint8Array" },
     { mistake: "throws errors without a code", law: "rejects empty input" },
     { mistake: "throws a code instead of an error", law: "rejects empty input" },
     { mistake: "throws errors without a code", law: "rejects a message truncated at any byte" },
     { mistake: "accepts bytes after the end", law: "rejects trailing bytes" },
     {
       mistake: "accepts whatever can be parsed",
-      law: "rejects a message with one flipped bit, or decodes it to a well-formed message",
+      law: "either rejects a message with a flipped bit or decodes it to a well-formed message",
     },
     {
       mistake: "throws errors without a code",
-      law: "rejects random bytes, or decodes them to a well-formed message",
+      law: "either rejects random bytes or decodes them to a well-formed message",
     },
     {
       mistake: "throws errors without a code",
-      law: "rejects a long run of the same byte after any valid prefix, at any nesting depth",
+      law: "rejects a valid prefix followed by a long run of one byte, however deeply it nests",
     },
-    { mistake: "has no limit", law: "rejects messages over its limit, in both directions" },
+    { mistake: "has no limit", law: "rejects oversized messages when encoding and decoding" },
     {
       mistake: "has a lower limit than it declares",
-      law: "carries the largest messages of a node with the default limits",
+      law: "round-trips the largest messages a node can send with the default limits",
     },
     {
       mistake: "pads text that is not ASCII",
-      law: "encodes no message larger than a node has measured",
+      law: "never exceeds the message sizes that a node measures at startup",
     },
-  ])("catches a codec that $mistake: it $law", async ({ mistake, law }) => {
+  ])("catches a codec that $mistake ($law)", async ({ mistake, law }) => {
     expect(await brokenLaws(lawsOf(mistake), law)).toEqual([law]);
   });
 });

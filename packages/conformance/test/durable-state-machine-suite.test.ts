@@ -21,28 +21,28 @@ function declareFor(framework: TestFramework, mistake: Mistake): void {
 
 declareFor({ describe, test }, "none");
 
-const CRASH_LAW = "a crash at any step leaves the previous or the next durable state";
+const CRASH_LAW = "recovers either the old or the new durable state after a crash at any step";
 
 const lawsOf = (mistake: Mistake) => collectLaws((framework) => declareFor(framework, mistake));
 
 test.each<[Mistake, string]>([
-  ["counts batches", "results and state do not depend on how the log is cut into batches"],
-  ["keeps its journal behind the marker", "a machine that has persisted nothing starts empty"],
+  ["counts batches", "results and state don't depend on how commands are batched"],
+  ["keeps its journal behind the marker", "restarts with an empty state if nothing was persisted"],
   [
     "persists what was applied meanwhile",
-    "persist stores the state at its call, whatever is applied meanwhile",
+    "persist() stores the state as of the call, even if more commands are applied meanwhile",
   ],
   [
     "streams its current state",
-    "an open snapshot keeps its state while the machine applies and persists",
+    "an open snapshot isn't affected by later calls to apply() and persist()",
   ],
-  ["forgets the ticket", "persist stores the state at its call, whatever is applied meanwhile"],
-  ["switches when it receives", "a received snapshot changes nothing unless it is installed"],
+  ["forgets the ticket", "persist() stores the state as of the call, even if more commands are applied meanwhile"],
+  ["switches when it receives", "a received snapshot has no effect until it's installed"],
   [
     "keeps its journal in install",
-    "install replaces the whole state, and the machine can pass it on",
+    "install() replaces the entire state, and the snapshot can be sent on to another node",
   ],
-  ["forgets a received snapshot", "persist never replaces a later snapshot that was received"],
+  ["forgets a received snapshot", "persist() never overwrites a newer snapshot received from the leader"],
 ])("the suite catches a machine that %s", async (mistake, law) => {
   expect(await brokenLaws(lawsOf(mistake), law)).toEqual([law]);
 });

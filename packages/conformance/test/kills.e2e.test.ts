@@ -18,10 +18,10 @@ import {
 } from "./killed-stores.ts";
 import { brokenLaws, collectLaws, failureOf } from "./suite-runner.ts";
 
-const STEPS = "a kill at any step keeps what was acknowledged, and no call in part";
-const RANDOM = "kills at random times keep what was acknowledged, and no call in part";
-const DISK = "a failure of the disk is reported, and loses nothing";
-const SYNC = "a call that writes to a file resolves only after a successful sync";
+const STEPS = "calls are durable and atomic when the process is killed at any step";
+const RANDOM = "calls are durable and atomic when the process is killed at random times";
+const DISK = "reports disk failures without losing data";
+const SYNC = "calls that write to a file only resolve after a successful fsync";
 
 const placesWith = (mistake: Mistake) => () => ({ directory: temporaryDirectory(), mistake });
 
@@ -56,8 +56,8 @@ describe("a log in a native database", () => {
   });
 
   test.each<[Mistake, string, string | RegExp]>([
-    ["uses no transaction", RANDOM, /whole or absent|and is lost after a kill/],
-    ["ignores the errors of its database", DISK, "a call resolves only when its data is durable"],
+    ["uses no transaction", RANDOM, /completely or not at all|was lost after a SIGKILL/],
+    ["ignores the errors of its database", DISK, "only resolves once its data is durable"],
   ])("fails if it %s", async (mistake, law, rule) => {
     expect(await failureOf(logLaws(mistake), law)).toMatch(rule);
   });
@@ -65,7 +65,7 @@ describe("a log in a native database", () => {
   test("passes the test of syncs, which says that it has seen none", async () => {
     const laws = logLaws("none");
     expect(await failureOf(laws, SYNC)).toBeUndefined();
-    expect(laws.printed.at(-1)).toMatch(/^Not checked for a native log: .* saw no sync[^]*strace/);
+    expect(laws.printed.at(-1)).toMatch(/^Not checked for a native log: .* saw no fsync[^]*strace/);
   });
 });
 
@@ -84,10 +84,10 @@ describe("a durable state machine", () => {
   });
 
   test.each<[Mistake, string, string]>([
-    ["persists later", STEPS, "the store keeps its data in a child process too"],
-    ["overwrites its file", STEPS, "the store opens after a kill halfway through writeFile"],
-    ["never syncs", SYNC, "wrote to a file, and resolved without a sync"],
-    ["syncs before its last write", SYNC, "undid the unsynced writes to counts"],
+    ["persists later", STEPS, "when no faults are injected"],
+    ["overwrites its file", STEPS, "reopened after a SIGKILL halfway through writeFile"],
+    ["never syncs", SYNC, "resolved without calling fsync"],
+    ["syncs before its last write", SYNC, "discarded unflushed writes to counts"],
   ])("fails if it %s", async (mistake, law, rule) => {
     expect(await failureOf(machineLaws(mistake), law)).toContain(rule);
   });
@@ -95,8 +95,8 @@ describe("a durable state machine", () => {
 
 test.each([
   ["no module", { module: undefined }, "set `module` to its URL"],
-  ["a missing module", { module: `${module}.gone` }, "can import the setup's module"],
-  ["a function that the module lacks", { open: () => {} }, 'exports no function "open"'],
+  ["a missing module", { module: `${module}.gone` }, "can import the file named by the `module` option"],
+  ["a function that the module lacks", { open: () => {} }, 'a function named "open"'],
   ["a location that is no plain data", { newLocation: () => () => {} }, "Use plain data"],
 ])("a durable store fails if its setup has %s", async (_, changes, advice) => {
   expect(await failureOf(logLaws("none", changes), STEPS)).toContain(advice);

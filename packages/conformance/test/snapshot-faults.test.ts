@@ -60,15 +60,16 @@ async function* crashesOf(
 }
 
 const crash =
-  "after a crash at any time, " +
-  "the store has the latest committed snapshot or the one being written, complete";
-const bits = "a flipped bit in a closed store is rejected or harmless";
+  "after a power failure, holds a complete copy of the " +
+      "last committed or in-progress snapshot";
+const bits = "a flipped bit in a closed store is either detected or harmless";
 const full =
-  "on a full disk a snapshot fails, alone or with the store, and the previous one is kept";
-const broken = "a truncated or replaced file is rejected or harmless";
-const foreign = "unrelated files are not modified";
-const readOnly = "a read-only location is rejected, with a remedy";
-const opener = "a second process cannot open the store until the first has closed it";
+  "when the disk is full, fails the new snapshot or the " +
+      "whole store but keeps the previous snapshot";
+const broken = "a truncated or overwritten file is either detected or harmless";
+const foreign = "doesn't modify unrelated files";
+const readOnly = "rejects a read-only location with a hint on how to fix it";
+const opener = "a second process can't open the store until the first has closed it";
 
 describe("the fault tests of snapshot stores", () => {
   test.each([crash, bits, full, broken, foreign, readOnly, opener])(
@@ -82,12 +83,12 @@ describe("the fault tests of snapshot stores", () => {
     {
       mistake: "ignores the checksum",
       law: bits,
-      reports: "is rejected with QUORATE_SNAPSHOT_CORRUPT",
+      reports: "reported as QUORATE_SNAPSHOT_CORRUPT",
     },
     {
       mistake: "treats a corrupted file as an empty store",
       law: broken,
-      reports: "snapshot truncated to half",
+      reports: 'truncating "snapshot" to half',
     },
     { mistake: "shows half a snapshot", law: crash, reports: "in the middle" },
     { mistake: "resolves before it has stored", law: crash, reports: "after the commit" },
@@ -96,9 +97,9 @@ describe("the fault tests of snapshot stores", () => {
     {
       mistake: "goes on after a failed write",
       law: full,
-      reports: "openLatest after a failed write",
+      reports: "`openLatest` after a failed write",
     },
-    { mistake: "gives no hint", law: readOnly, reports: "a hint with a remedy" },
+    { mistake: "gives no hint", law: readOnly, reports: "has a `hint`" },
     { mistake: "has no lock", law: opener, reports: "QUORATE_DATA_LOCKED" },
   ])("catch a store that $mistake", async ({ mistake, law, reports }) => {
     expect(await failureOf(lawsOf(mistake), law)).toContain(reports);
@@ -114,6 +115,6 @@ describe("the fault tests of snapshot stores", () => {
       }),
     );
     expect(inapplicable).toHaveLength(12);
-    expect(inapplicable).toContain(`${opener} (reason: the store is not durable)`);
+    expect(inapplicable).toContain(`${opener} (reason: the store isn't durable)`);
   });
 });

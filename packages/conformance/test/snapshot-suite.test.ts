@@ -167,58 +167,58 @@ describe("the snapshot suite", () => {
   });
 
   test.each<{ mistake: Mistake; law: string }>([
-    { mistake: "shows what is not committed", law: "alone makes a snapshot the latest one" },
+    { mistake: "shows what is not committed", law: "a snapshot doesn't become the latest until it's committed" },
     { mistake: "forgets the latest on restart", law: "replaces the previous snapshot" },
     {
       mistake: "forgets the outgoing voters",
-      law: "is found again as it was written, in chunks of 1000 bytes",
+      law: "persists a snapshot written in 1000-byte chunks",
     },
     {
       mistake: "forgets the ticket",
-      law: "is found again as it was written, in chunks of 1000 bytes",
+      law: "persists a snapshot written in 1000-byte chunks",
     },
-    { mistake: "loses the last byte", law: "may have 1 bytes" },
-    { mistake: "computes another checksum", law: "may have 65536 bytes" },
+    { mistake: "loses the last byte", law: "persists a 1-byte snapshot" },
+    { mistake: "computes another checksum", law: "persists a 65536-byte snapshot" },
     {
       mistake: "takes whatever was expected",
-      law: "rejects another checksum than expected, and keeps the previous snapshot",
+      law: "rejects a checksum mismatch and keeps the previous snapshot",
     },
     {
       mistake: "drops the old one when it rejects the new one",
-      law: "rejects fewer bytes than expected, and keeps the previous snapshot",
+      law: "rejects an expected size that's too small and keeps the previous snapshot",
     },
     {
       mistake: "takes stale snapshots",
-      law: "a snapshot whose index is not higher than that of the latest one is rejected",
+      law: "rejects a snapshot that isn't newer than the latest one",
     },
     {
       mistake: "lets the slower one win",
-      law: "of two snapshots that are written concurrently, the one with the higher index is kept",
+      law: "keeps the newer of two snapshots that are written concurrently",
     },
-    { mistake: "writes on after commit", law: "ends the writer" },
+    { mistake: "writes on after commit", law: "closes the writer" },
     {
       mistake: "mixes two writers",
-      law: "two snapshots at the same index are written independently",
+      law: "concurrent writers for the same index don't interfere with each other",
     },
     {
       mistake: "counts no bytes",
-      law: "continues at the writer's size, even with chunks that are views of a larger buffer",
+      law: "appends at the writer's sizeBytes, even when chunks are views into a larger buffer",
     },
     {
       mistake: "reads over the end",
-      law: "return any range, fewer bytes at the end and none after it",
+      law: "can read any range, and return a short or empty result at the end of the snapshot",
     },
     {
       mistake: "reads the newer one",
-      law: "keep reading their snapshot after a newer one has replaced it",
+      law: "can keep reading a snapshot after it has been replaced",
     },
     {
       mistake: "goes on after close",
-      law: "every call after close is rejected, even on writers and readers",
+      law: "rejects all calls after close(), including calls to writers and readers",
     },
     {
       mistake: "fails the second close",
-      law: "close may be called again, even while the first close is running",
+      law: "close() is idempotent, even when called concurrently",
     },
   ])("catches a store that $mistake", async ({ mistake, law }) => {
     expect(await brokenLaws(lawsOf(mistake), law)).toEqual([law]);
@@ -234,8 +234,8 @@ describe("the snapshot suite", () => {
       }),
     );
     expect(inapplicable).toContain(
-      "a second process cannot open the store until the first has closed it " +
-        "(reason: it has no files)",
+      "a second process can't open the store until the first " +
+      "has closed it (reason: it has no files)",
     );
   });
 });

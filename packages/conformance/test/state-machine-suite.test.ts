@@ -101,33 +101,33 @@ describe("the state machine suite", () => {
   });
 
   test.each<{ mistake: Mistake; law: string }>([
-    { mistake: "restores only the last chunk", law: "restore replaces the whole previous state" },
-    { mistake: "uses randomness", law: "the same log gives the same results and the same bytes" },
+    { mistake: "restores only the last chunk", law: "restore() replaces all existing state" },
+    { mistake: "uses randomness", law: "the same log always produces the same results and snapshot" },
     {
       mistake: "counts batches",
-      law: "results and state do not depend on how the log is cut into batches",
+      law: "results and state don't depend on how commands are batched",
     },
     {
       mistake: "returns too many results",
-      law: "returns one result for each command, and none for an empty batch",
+      law: "returns one result per command, and none for an empty batch",
     },
-    { mistake: "changes in a query", law: "queries and snapshots change nothing" },
-    { mistake: "changes in a snapshot", law: "queries and snapshots change nothing" },
+    { mistake: "changes in a query", law: "queries and snapshots don't modify the state" },
+    { mistake: "changes in a snapshot", law: "queries and snapshots don't modify the state" },
     {
       mistake: "omits a key from its snapshot",
-      law: "a snapshot and the rest of the log give the same state as the whole log",
+      law: "restoring a snapshot and applying the rest of the log matches applying the whole log",
     },
     {
       mistake: "keeps its old state in restore",
-      law: "restore replaces the whole previous state",
+      law: "restore() replaces all existing state",
     },
     {
       mistake: "makes snapshot chunks of the current state",
-      law: "a snapshot describes the state when it was begun, however late its chunks are produced",
+      law: "a snapshot captures the state when it was started, even if its chunks are produced later",
     },
     {
       mistake: "blocks until a snapshot is read",
-      law: "a snapshot that is not read to its end affects neither the state nor the next one",
+      law: "abandoning a snapshot partway through doesn't affect the state or the next snapshot",
     },
   ])("catches a machine that $mistake", async ({ mistake, law }) => {
     expect(await brokenLaws(lawsOf(mistake), law)).toEqual([law]);

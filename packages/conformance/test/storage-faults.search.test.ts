@@ -70,31 +70,31 @@ async function* crashesOf(
 }
 
 const crash =
-  "after a crash at any time, the store has everything acknowledged, and no call in part";
-const bits = "a flipped bit in a closed store is rejected or harmless";
+  "calls are durable and atomic when power is lost at any point";
+const bits = "a flipped bit in a closed store is either detected or harmless";
 const full =
-  "on a full disk a write fails, later writes are rejected, and everything acknowledged is kept";
+  "when the disk is full, rejects the write and all later ones but keeps acknowledged data";
 
 describe("the fault tests of log storages", () => {
   test.each([
     crash,
     bits,
     full,
-    "a truncated or replaced file is rejected or harmless",
-    "unrelated files are not modified",
-    "a read-only location is rejected, with a remedy",
-    "a second process cannot open the store until the first has closed it",
+    "a truncated or overwritten file is either detected or harmless",
+    "doesn't modify unrelated files",
+    "rejects a read-only location with a hint on how to fix it",
+    "a second process can't open the store until the first has closed it",
   ])("hold for a correct store: %s", async (law) => {
     expect(await failureOf(lawsOf("none"), law)).toBeUndefined();
   });
 
   test.each<{ mistake: Mistake; law: string; reports: string }>([
-    { mistake: "ignores the checksum", law: bits, reports: "is rejected with QUORATE_LOG_CORRUPT" },
+    { mistake: "ignores the checksum", law: bits, reports: "reported as QUORATE_LOG_CORRUPT" },
     { mistake: "treats a corrupted file as an empty store", law: bits, reports: "bit" },
     {
       mistake: "treats a corrupted file as an empty store",
-      law: "a truncated or replaced file is rejected or harmless",
-      reports: "store.json truncated to half",
+      law: "a truncated or overwritten file is either detected or harmless",
+      reports: 'truncating "store.json" to half',
     },
     {
       mistake: "resolves before it has stored",
@@ -104,20 +104,20 @@ describe("the fault tests of log storages", () => {
     { mistake: "stores half a write first", law: crash, reports: "hard state" },
     {
       mistake: "deletes files that it does not know",
-      law: "unrelated files are not modified",
+      law: "doesn't modify unrelated files",
       reports: "the unrelated file",
     },
-    { mistake: "goes on after a failed write", law: full, reports: "a read after a failed write" },
-    { mistake: "forgets on a full disk", law: full, reports: "summary of the log" },
-    { mistake: "gives no hint", law: full, reports: "a hint with a remedy" },
+    { mistake: "goes on after a failed write", law: full, reports: "a read following a failed write" },
+    { mistake: "forgets on a full disk", law: full, reports: "the log summary" },
+    { mistake: "gives no hint", law: full, reports: "has a `hint`" },
     {
       mistake: "gives no hint",
-      law: "a read-only location is rejected, with a remedy",
-      reports: "a hint with a remedy",
+      law: "rejects a read-only location with a hint on how to fix it",
+      reports: "has a `hint`",
     },
     {
       mistake: "has no lock",
-      law: "a second process cannot open the store until the first has closed it",
+      law: "a second process can't open the store until the first has closed it",
       reports: "QUORATE_DATA_LOCKED",
     },
   ])("catch a store that $mistake ($law)", async ({ mistake, law, reports }) => {
@@ -134,30 +134,27 @@ describe("the fault tests of log storages", () => {
         cannotLock: "its disk has no locks",
       }),
     );
+    const noLocks = "(reason: its disk has no locks)";
+    const needs = (option: string) => `(reason: the \`${option}\` option isn't set)`;
     expect(inapplicable).toEqual([
-      "the lock excludes other processes, and ends when its process is killed " +
-        "(reason: its disk has no locks)",
-      "after a kill, a flipped bit is rejected, or costs at most the last write " +
-        "(reason: the test setup has no access to the files (files))",
-      `${crash} (reason: the test setup cannot simulate a loss of power (crashes))`,
-      `${bits} (reason: the test setup has no access to the files (files))`,
-      "a truncated or replaced file is rejected or harmless " +
-        "(reason: the test setup has no access to the files (files))",
-      "unrelated files are not modified " +
-        "(reason: the test setup has no access to the files (files))",
-      `${full} (reason: the test setup has no small disk (openOnSmallDisk))`,
-      "a read-only location is rejected, with a remedy " +
-        "(reason: the test setup has no such location (readOnlyLocation))",
-      "a second process cannot open the store until the first has closed it " +
-        "(reason: its disk has no locks)",
+      `the lock excludes other processes and is released when its holder is killed ${noLocks}`,
+      "after a kill, a flipped bit is either detected or loses at most the last write " +
+        needs("files"),
+      `${crash} (reason: simulating a power failure requires the \`crashes\` option)`,
+      `${bits} ${needs("files")}`,
+      `a truncated or overwritten file is either detected or harmless ${needs("files")}`,
+      `doesn't modify unrelated files ${needs("files")}`,
+      `${full} ${needs("openOnSmallDisk")}`,
+      `rejects a read-only location with a hint on how to fix it ${needs("readOnlyLocation")}`,
+      `a second process can't open the store until the first has closed it ${noLocks}`,
     ]);
   });
 });
 
 describe("the test of stores that reserve space", () => {
   const law =
-    "a disk that fills up is reported early: " +
-    "a vote still fits, larger writes wait, and opening needs no space";
+    "on a nearly full disk, warns early, holds back large " +
+      "writes, and can still vote and reopen";
   const failureWith = (mistake: ReservingMistake): Promise<string | undefined> => {
     const laws = collectLaws((framework) =>
       logStorageConformance<Place>(framework, {
@@ -179,16 +176,16 @@ describe("the test of stores that reserve space", () => {
   });
 
   test.each<{ mistake: ReservingMistake; reports: string }>([
-    { mistake: "never reports a lack of space", reports: "while isDiskLow is false" },
+    { mistake: "never reports a lack of space", reports: "while `isDiskLow` is false" },
     {
       mistake: "always reports a lack of space",
-      reports: "isDiskLow of a store that has space",
+      reports: "`isDiskLow` when there's plenty of space",
     },
-    { mistake: "fails instead of waiting", reports: "waits for space" },
+    { mistake: "fails instead of waiting", reports: "waits for disk space" },
     { mistake: "stops reading while it waits", reports: "no space" },
     {
       mistake: "never settles delayed writes",
-      reports: "a write that waited for space when the store was closed",
+      reports: "a write that was waiting for space when the store closed",
     },
   ])("catches a store that $mistake", async ({ mistake, reports }) => {
     expect(await failureWith(mistake)).toContain(reports);
@@ -196,14 +193,14 @@ describe("the test of stores that reserve space", () => {
 });
 
 test("a random history that fails is shrunk before it is reported", async () => {
-  const law = "random histories leave the same log as an array";
+  const law = "matches an in-memory model after random sequences of calls";
   // This store ignores maxBytes, so some entries and one read suffice to fail.
   const failure = await failureOf(lawsOf("none"), law);
   expect(failure).toMatch(
     /^Failed with seed \d+\. entries \d+ to \d+: got \d+ elements, expected \d+/,
   );
   expect(failure).toMatch(
-    /found that fails:(\n {2}[1-3]\. write [^\n]*){1,3}\n {2}[2-4]\. read entries [^\n]*$/,
+    /failing sequence found:(\n {2}[1-3]\. write [^\n]*){1,3}\n {2}[2-4]\. read entries [^\n]*$/,
   );
 });
 
@@ -214,7 +211,7 @@ test("the suite also declares all other tests for such a store", async () => {
   expect(
     await brokenLaws(
       lawsOf("none"),
-      "an identity is found again, with everything else still empty",
+      "initialise() persists the identity and leaves everything else empty",
     ),
   ).toEqual([]);
 });

@@ -276,95 +276,95 @@ async function brokenLaws(mistake: Mistake): Promise<readonly string[]> {
 /** The law that each mistake breaks. */
 const caught: readonly { readonly mistake: Mistake; readonly law: string }[] = [
   { mistake: "claims that it is durable", law: "reports the expected guarantees" },
-  { mistake: "initialises twice", law: "a second identity is rejected" },
+  { mistake: "initialises twice", law: "rejects a second call to initialise()" },
   {
     mistake: "forgets the metadata",
-    law: "only the latest metadata is kept, and it leaves log, term and vote unchanged",
+    law: "writeMetadata() replaces earlier metadata without affecting the log, term or vote",
   },
   {
     mistake: "drops metadata in flight when it closes",
-    law: "close waits for the metadata that were written before it",
+    law: "close() waits for a pending metadata write",
   },
   {
     mistake: "forgets the identity",
-    law: "an identity is found again, with everything else still empty",
+    law: "initialise() persists the identity and leaves everything else empty",
   },
-  { mistake: "forgets the vote", law: "the latest term and vote are kept" },
+  { mistake: "forgets the vote", law: "persists the latest term and vote" },
   {
     mistake: "keeps what a truncation removes",
-    law: "a truncation deletes the entry at its index and all after it",
+    law: "truncation deletes the entry at truncateFrom and all later entries",
   },
   {
     mistake: "truncates one entry too many",
-    law: "a truncation deletes the entry at its index and all after it",
+    law: "truncation deletes the entry at truncateFrom and all later entries",
   },
   {
     mistake: "takes entries that leave a gap",
-    law: "a rejection does not disturb the writes in flight around it",
+    law: "a rejected write doesn't affect other writes in flight",
   },
   {
     mistake: "takes a hard state although it rejects the entries",
-    law: "rejects the whole write, and stays usable: entries that overlap the log",
+    law: "rejects the whole write and remains usable: entries that overlap the log",
   },
-  { mistake: "loses the last write", law: "entries of many writes make one log" },
+  { mistake: "loses the last write", law: "combines entries from many writes into a single log" },
   {
     mistake: "resolves writes in reverse",
-    law: "of several writes in flight each resolves after all before it",
+    law: "concurrent writes resolve in call order",
   },
   {
     mistake: "applies a write late",
-    law: "a read sees the writes that were called before it and are still in flight",
+    law: "a read sees earlier writes that are still in flight",
   },
-  { mistake: "reads one byte too many", law: "a read stops before it passes maxBytes of data" },
+  { mistake: "reads one byte too many", law: "stops reading before the data exceeds maxBytes" },
   {
     mistake: "returns nothing over maxBytes",
-    law: "a read returns one entry even if that one alone passes maxBytes",
+    law: "returns at least one entry, even if it exceeds maxBytes",
   },
-  { mistake: "reads outside of the log", law: "the first entry of an empty log is out of range" },
+  { mistake: "reads outside of the log", law: "rejects a read from an empty log" },
   {
     mistake: "reads what is there later",
-    law: "a read that began before a truncation gives what the log was when it was called",
+    law: "a read isn't affected by a truncation that starts after it",
   },
   {
     mistake: "hands out bytes that it goes on using",
-    law: "bytes that were read stay as they are while the store goes on",
+    law: "later operations don't modify data that has already been read",
   },
-  { mistake: "goes on after close", law: "every call after close is rejected" },
+  { mistake: "goes on after close", law: "rejects all calls after close()" },
   {
     mistake: "keeps configurations that were truncated",
-    law: "one write truncates and appends in its place, term runs and configurations included",
+    law: "a single write can replace entries, updating term runs and configurations",
   },
-  { mistake: "begins a term run at every write", law: "entries of many writes make one log" },
+  { mistake: "begins a term run at every write", law: "combines entries from many writes into a single log" },
   {
     mistake: "keeps the base among the entries",
-    law: "a compaction to any entry of the log keeps exactly the entries after it",
+    law: "compacting to any entry keeps exactly the entries after it",
   },
   {
     mistake: "keeps the log of another term",
     law:
-      "a compaction to a base with a lower term than the log's entry " +
-      "replaces the log with an empty one after the base",
+      "compacting to a base with a lower term than the entry at that index " +
+      "discards the whole log and continues from that base",
   },
   {
     mistake: "ignores a base after the end",
     law:
-      "a compaction to a base directly after the end of the log " +
-      "replaces the log with an empty one after the base",
+      "compacting to a base just past the end of the log discards " +
+      "the whole log and continues from that base",
   },
-  { mistake: "moves the base back", law: "a base at or before the present one changes nothing" },
-  { mistake: "forgets the base", law: "an empty log can be compacted, and goes on after the base" },
+  { mistake: "moves the base back", law: "compacting to the current base or an earlier one has no effect" },
+  { mistake: "forgets the base", law: "an empty log can be compacted, and continues from the new base" },
   {
     mistake: "forgets the vote when it compacts",
-    law: "a compaction leaves identity, term and vote as they were",
+    law: "compaction doesn't affect the identity, term or vote",
   },
-  { mistake: "compacts late", law: "compactions and writes in flight take effect in call order" },
+  { mistake: "compacts late", law: "concurrent compactions and writes are applied in call order" },
   {
     mistake: "resolves a compaction late",
-    law: "compactions and writes in flight resolve in call order",
+    law: "concurrent compactions and writes resolve in call order",
   },
   {
     mistake: "takes a compaction's base for an entry of term 0",
-    law: "rejects the whole write, and stays usable: an entry whose term is lower than the base's",
+    law: "rejects the whole write and remains usable: an entry with a lower term than the base",
   },
 ];
 
@@ -390,8 +390,8 @@ describe("the storage suite", () => {
     expect([...bodies.keys()].join()).not.toContain("a second process");
     expect(inapplicable).toHaveLength(13);
     expect(inapplicable).toContain(
-      "a second process cannot open the store until the first has closed it " +
-        "(reason: it has no files)",
+      "a second process can't open the store until the first " +
+      "has closed it (reason: it has no files)",
     );
   });
 

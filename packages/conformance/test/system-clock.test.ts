@@ -34,5 +34,5 @@ test("the suite detects a clock that calls back early", async () => {
   const laws = collectLaws((framework) =>
     clockConformance(framework, { name: "early", clock: early }),
   );
-  expect(await brokenLaws(laws)).toEqual(["a callback is never called early"]);
+  expect(await brokenLaws(laws)).toEqual(["never runs a callback early"]);
 });

@@ -270,91 +270,91 @@ function lawsOf(
 const stressMistakes: readonly { mistake: Mistake; law: string }[] = [
   {
     mistake: "does not report dropped messages",
-    law: "drops and counts messages that exceed its queue, and continues",
+    law: "drops and reports messages when its queue is full, and keeps working",
   },
   {
     mistake: "keeps whatever is sent",
-    law: "drops and counts messages that exceed its queue, and continues",
+    law: "drops and reports messages when its queue is full, and keeps working",
   },
   {
     mistake: "delivers invalid data",
-    law: "reports invalid data, delivers nothing of it, and continues",
+    law: "reports invalid data, doesn't deliver it, and keeps working",
   },
   {
     mistake: "does not report invalid data",
-    law: "reports invalid data, delivers nothing of it, and continues",
+    law: "reports invalid data, doesn't deliver it, and keeps working",
   },
 ];
 
 const addressBookMistakes: readonly { mistake: Mistake; law: string }[] = [
   {
     mistake: "rejects servers that are not peers",
-    law: "delivers messages of a node that was never a peer",
+    law: "delivers messages from a node that was never a peer",
   },
   {
     mistake: "rejects servers that are not peers",
-    law: "loses no message of a peer that is removed",
+    law: "doesn't lose messages from a peer that has been removed",
   },
   {
     mistake: "never accepts a peer again",
-    law: "sends no messages to a removed peer until it is added again",
+    law: "doesn't send to a removed peer until it's added again",
   },
   {
     mistake: "sends to removed peers",
-    law: "sends no messages to a removed peer until it is added again",
+    law: "doesn't send to a removed peer until it's added again",
   },
-  { mistake: "forgets the peers at start", law: "uses the peers that were set before start" },
+  { mistake: "forgets the peers at start", law: "uses peers that were set before start()" },
   {
     mistake: "uses a new peer only after a pause",
-    law: "delivers a message that is sent directly after its peer was added",
+    law: "delivers a message that's sent immediately after adding the peer",
   },
   {
     mistake: "keeps only the latest process of an id",
-    law: "delivers the messages of two processes with one id and one store",
+    law: "delivers messages from two processes with the same node ID and the same incarnation",
   },
   {
     mistake: "reports only the first link",
-    law: "reports peerConnected for every new link to a peer",
+    law: "emits peerConnected for every new connection to a peer",
   },
 ];
 
 const basicMistakes: readonly { mistake: Mistake; law: string }[] = [
-  { mistake: "delivers nothing to n1", law: "delivers in both directions" },
-  { mistake: "alters entries", law: "delivers messages of all lanes unchanged" },
+  { mistake: "delivers nothing to n1", law: "delivers messages in both directions" },
+  { mistake: "alters entries", law: "delivers messages unchanged on every lane" },
   {
     mistake: "names the store of the receiver",
     law: "reports the sender's incarnation with every message",
   },
   {
     mistake: "loses one in a hundred",
-    law: "delivers every message exactly once while there are no failures, in any order",
+    law: "delivers every message exactly once, in any order, when there are no failures",
   },
   {
     mistake: "repeats one in a hundred",
-    law: "delivers every message exactly once while there are no failures, in any order",
+    law: "delivers every message exactly once, in any order, when there are no failures",
   },
   {
     mistake: "delivers once per peer and turn",
-    law: "delivers every message exactly once while there are no failures, in any order",
+    law: "delivers every message exactly once, in any order, when there are no failures",
   },
-  { mistake: "delivers inside send", law: "never delivers inside a call of send" },
-  { mistake: "delivers nothing to n1", law: "can respond from inside a delivery" },
+  { mistake: "delivers inside send", law: "never delivers a message synchronously from send()" },
+  { mistake: "delivers nothing to n1", law: "allows send() to be called from onMessage" },
   {
     mistake: "cannot carry its largest message",
-    law: "delivers a message of the declared maximum size, and control messages after it",
+    law: "delivers a message of the declared maximum size, followed by control messages",
   },
   {
     mistake: "carries what is too large",
-    law: "drops and reports a message that is too large, and delivers the next one",
+    law: "drops and reports an oversized message, then delivers the next one",
   },
-  { mistake: "keeps what is sent before start", law: "ignores messages sent before start" },
+  { mistake: "keeps what is sent before start", law: "ignores messages sent before start()" },
   {
     mistake: "delivers after close",
-    law: "ignores messages sent after close, and delivers none",
+    law: "doesn't send or deliver messages after close()",
   },
   {
     mistake: "hangs in a second close",
-    law: "can be closed twice, at the same time, and without having been started",
+    law: "close() can be called repeatedly, concurrently or before start()",
   },
   {
     mistake: "hangs in close while messages are in flight",
@@ -362,18 +362,18 @@ const basicMistakes: readonly { mistake: Mistake; law: string }[] = [
   },
   {
     mistake: "does not notice a restart",
-    law: "reaches a peer that starts later, and one that was restarted",
+    law: "connects to a peer that starts late or restarts",
   },
   {
     mistake: "delivers messages of unknown servers",
-    law: "ignores a message to an unknown node",
+    law: "ignores messages addressed to an unknown node",
   },
-  { mistake: "delivers to itself", law: "does not deliver a message to its sender" },
+  { mistake: "delivers to itself", law: "ignores messages that a node addresses to itself" },
   {
     mistake: "keeps everything for a peer that is down",
-    law: "bounds the queue of an unreachable peer",
+    law: "limits the send queue for an unreachable peer",
   },
-  { mistake: "mixes clusters", law: "keeps two clusters apart" },
+  { mistake: "mixes clusters", law: "doesn't deliver messages between different clusters" },
 ];
 
 describe("the transport suite", () => {
@@ -385,13 +385,13 @@ describe("the transport suite", () => {
     ...basicMistakes,
     ...addressBookMistakes,
     ...stressMistakes,
-  ])("catches a transport that $mistake: it $law", async ({ mistake, law }) => {
+  ])("catches a transport that $mistake ($law)", async ({ mistake, law }) => {
     expect(await brokenLaws(lawsOf(mistake), law)).toEqual([law]);
   });
 
   // This test is not concurrent, because all tests share the count of open transports.
   test("catches a transport that leaves something open", async () => {
-    const law = "leaves nothing open when it is closed";
+    const law = "close() doesn't leak sockets or timers";
     expect(await brokenLaws(lawsOf("none"), law)).toEqual([]);
     expect(await brokenLaws(lawsOf("leaks a handle"), law)).toEqual([law]);
   });
@@ -416,7 +416,7 @@ describe("the transport suite", () => {
     expect([...groups.keys()]).toContain("size");
     expect([...groups.keys()]).not.toContain("stress");
     expect(printed).toEqual([
-      expect.stringMatching(/^Not checked for bare[^]*leaves nothing open/),
+      expect.stringMatching(/^Not checked for bare[^]*doesn't leak sockets/),
     ]);
   });
 
@@ -432,7 +432,7 @@ describe("the transport suite", () => {
     );
     expect(inapplicable).toHaveLength(8);
     expect(inapplicable).toContain(
-      "reconnects each time that a connection is reset (reason: it sends packets)",
+      "reconnects every time a connection is reset (reason: it sends packets)",
     );
   });
 
@@ -446,8 +446,8 @@ describe("the transport suite", () => {
     expect(lawsWith({ hasDiscovery: true }).inapplicable).toEqual([]);
     expect(() => lawsWith({ hasNoAddresses: true })).toThrow("hasNoAddresses");
     expect(() => lawsWith({ hasNoTcp: "" })).toThrow("hasNoTcp");
-    const noiseLaw = "reports invalid data, delivers nothing of it, and continues";
-    expect(await failureOf(lawsWith({ usesBroker: true }), noiseLaw)).toMatch("has sendNoise");
+    const noiseLaw = "reports invalid data, doesn't deliver it, and keeps working";
+    expect(await failureOf(lawsWith({ usesBroker: true }), noiseLaw)).toMatch("the `sendNoise` option is set");
   });
 
   // This test is not concurrent, because an unhandled error fails all tests in progress.
@@ -459,16 +459,16 @@ describe("the transport suite", () => {
         process.listeners("unhandledRejection"),
       ];
       const before = listeners();
-      const failure = await failureOf(lawsOf(mistake), "delivers in both directions");
-      expect(failure).toMatch(/handles every error.*: planted$/);
+      const failure = await failureOf(lawsOf(mistake), "delivers messages in both directions");
+      expect(failure).toMatch(/unhandled error.*: planted$/);
       expect(listeners()).toEqual(before);
     },
   );
 
   test("names the rule in every test if the very first delivery fails", async () => {
     const laws = lawsOf("ignores addresses", {});
-    const rule = "a message from n1 reaches n2 at the address that setPeers gave";
-    expect(await failureOf(laws, "delivers in both directions")).toMatch(rule);
-    expect(await failureOf(laws, "reports peerConnected after a peer has moved")).toMatch(rule);
+    const rule = '"n1" reaches "n2" at the address passed to `setPeers`';
+    expect(await failureOf(laws, "delivers messages in both directions")).toMatch(rule);
+    expect(await failureOf(laws, "emits peerConnected after a peer's address changes")).toMatch(rule);
   }, 30_000);
 });

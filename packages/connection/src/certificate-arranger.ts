@@ -129,7 +129,7 @@ function parseCertificates(
     try {
       return { pem, certificate: new crypto.X509Certificate(pem) };
     } catch (error) {
-      throw unusable(source, `certificate ${position + 1} in it cannot be read`, error);
+      throw unusable(source, `certificate ${position + 1} can't be parsed`, error);
     }
   });
   const distinct = new Map(parsed.map((each) => [each.certificate.fingerprint256, each]));

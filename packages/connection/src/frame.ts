@@ -84,27 +84,27 @@ export type FrameHeader = {
  * @throws QuorateError `QUORATE_VERSION_MISMATCH` or `QUORATE_DECODE_FAILED`.
  */
 export function readHeader(bytes: Uint8Array, limits: FrameLimits): FrameHeader {
-  if (uint32(bytes, 0) !== magic) throw notAFrame("it does not begin with QRFT");
+  if (uint32(bytes, 0) !== magic) throw notAFrame('it doesn\'t start with "QRFT"');
   const version = bytes[4];
   if (version !== protocolVersion) {
     throw notAFrame(
-      `frame version ${version}, expected ${protocolVersion}`,
+      `unsupported version ${version} (expected ${protocolVersion})`,
       "QUORATE_VERSION_MISMATCH",
     );
   }
   if (uint32(bytes, 16) !== crc32(bytes.subarray(0, 16))) {
-    throw notAFrame("its header's checksum is wrong");
+    throw notAFrame("header checksum mismatch");
   }
   const number = bytes[5] ?? 0;
   const type = frameTypes[number - 1];
   const limit = type === undefined ? undefined : limits[type];
   if (type === undefined || limit === undefined) {
-    throw notAFrame(`type ${number} is not expected now`);
+    throw notAFrame(`unexpected frame type ${number}`);
   }
-  if (bytes[6] !== 0 || bytes[7] !== 0) throw notAFrame("reserved bytes are set");
+  if (bytes[6] !== 0 || bytes[7] !== 0) throw notAFrame("reserved bytes must be zero");
   const payloadBytes = uint32(bytes, 8);
   if (payloadBytes > limit) {
-    throw notAFrame(`${type} declares ${payloadBytes} bytes, at most ${limit} are allowed`);
+    throw notAFrame(`${type} frame declares ${payloadBytes} bytes, but the limit is ${limit}`);
   }
   return { type, payloadBytes, payloadCrc: uint32(bytes, 12) };
 }
@@ -115,7 +115,7 @@ export function readHeader(bytes: Uint8Array, limits: FrameLimits): FrameHeader 
  */
 export function checkPayload(header: FrameHeader, payload: Uint8Array): void {
   if (crc32(payload) !== header.payloadCrc) {
-    throw notAFrame(`the checksum of a ${header.type} is wrong`);
+    throw notAFrame(`payload checksum mismatch in ${header.type} frame`);
   }
 }
 
@@ -143,11 +143,11 @@ function setUint32(bytes: Uint8Array, at: number, value: number): void {
 
 function notAFrame(problem: string, code = "QUORATE_DECODE_FAILED"): QuorateError {
   const hint =
-    "Check that only nodes and clients of this cluster, in compatible versions, " +
-    "connect to this port.";
+    "Check that only this cluster's nodes and clients connect to this port, and that they're " +
+    "running compatible versions.";
   return new QuorateError({
     code,
-    message: `Not a frame of this protocol: ${problem}.`,
+    message: `Invalid frame: ${problem}.`,
     hint,
     details: { problem },
   });

@@ -42,9 +42,9 @@ export function handshakeFrame(type: HandshakeType, content: object): Uint8Array
   throw new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
     message:
-      "The names of this cluster and its nodes are too long: " +
-      `a ${type} takes ${payload.length} of ${maxHandshakeBytes} bytes.`,
-    hint: "Use shorter names: 64 characters are plenty.",
+      `The cluster name and node IDs are too long: the ${type} frame needs ${payload.length} ` +
+      `bytes, but the limit is ${maxHandshakeBytes}.`,
+    hint: "Use shorter names; 64 characters should be plenty.",
   });
 }
 
@@ -80,10 +80,10 @@ export function readHandshake<Content>(
   const field = mismatch.path || "JSON";
   throw new QuorateError({
     code: "QUORATE_DECODE_FAILED",
-    message: `Not a handshake of this protocol: ${field} of the ${type} is missing or wrong.`,
+    message: `Invalid handshake: missing or invalid ${field} in the ${type} frame.`,
     hint:
-      "Check that nodes connect to peer ports and clients to client ports, " +
-      "in compatible versions.",
+      "Check that nodes are connecting to peer ports and clients to client ports, and that " +
+      "they're running compatible versions.",
     details: { field },
   });
 }

@@ -15,13 +15,13 @@ import {
  */
 export function listenError(cause: unknown, address: HostPort, option: string): QuorateError {
   checkArgument(schema.text, "option", option);
-  const at = `Cannot listen on ${formatHostPort(address)} (${option})`;
+  const at = `Can't listen on ${formatHostPort(address)} (\`${option}\`)`;
   const code = codeOf(cause);
   if (code === "EADDRINUSE") {
-    const message = `${at}: another process does.`;
+    const message = `${at}: the address is already in use.`;
     const hint =
-      `Stop the other process, or choose another port in ${option}. ` +
-      "Is this node running twice?";
+      "Check whether this node is already running. Stop the process that's using the port, or " +
+      `choose a different port in \`${option}\`.`;
     return new QuorateError({
       code: "QUORATE_ADDRESS_IN_USE",
       message,
@@ -30,7 +30,7 @@ export function listenError(cause: unknown, address: HostPort, option: string): 
       cause,
     });
   }
-  const unusable = (problem: string, hint = `Check ${option}.`) =>
+  const unusable = (problem: string, hint = `Check the \`${option}\` setting.`) =>
     new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
       reason: "address",
@@ -38,9 +38,11 @@ export function listenError(cause: unknown, address: HostPort, option: string): 
       hint,
       cause,
     });
-  if (code === "EACCES") return unusable("not permitted", "Choose a port of 1024 or above.");
-  if (code === "ENOTFOUND" || code === "EAI_AGAIN") return unusable("the name was not found");
+  if (code === "EACCES") return unusable("permission denied", "Use port 1024 or higher.");
+  if (code === "ENOTFOUND" || code === "EAI_AGAIN") return unusable("hostname not found");
   if (code !== "EADDRNOTAVAIL") return unusable(code ?? String(cause));
-  const hint = `Set ${option} to an address of this machine, or to 0.0.0.0 or :: for all of them.`;
-  return unusable("this machine does not have that address", hint);
+  const hint =
+    `Set \`${option}\` to one of this host's addresses, or use 0.0.0.0 or :: to listen on all ` +
+    "interfaces.";
+  return unusable("the address doesn't belong to this host", hint);
 }

@@ -32,9 +32,9 @@ export function certificatesIn(text: string, source: string): readonly string[] 
     ({ label }) => label !== "CERTIFICATE" && !companionPattern.test(label),
   );
   if (unread !== undefined) {
-    throw unusable(source, `it contains a block "${unread.label}", which is not read`);
+    throw unusable(source, `it contains an unsupported "${unread.label}" block`);
   }
-  if (certificates.length === 0) throw unusable(source, "there is no certificate in it");
+  if (certificates.length === 0) throw unusable(source, "it doesn't contain a certificate");
   return certificates.map(({ pem }) => pem);
 }
 
@@ -46,9 +46,9 @@ export function certificatesIn(text: string, source: string): readonly string[] 
  */
 export function privateKeyIn(text: string, source: string): string {
   const key = blocksIn(text, source).find(({ label }) => keyPattern.test(label));
-  if (key === undefined) throw unusable(source, "there is no private key in it");
+  if (key === undefined) throw unusable(source, "it doesn't contain a private key");
   if (key.pem.includes("ENCRYPTED")) {
-    throw unusable(source, "its private key is encrypted; store it decrypted");
+    throw unusable(source, "the private key is encrypted; provide an unencrypted key instead");
   }
   return key.pem;
 }
@@ -58,8 +58,10 @@ export function unusable(source: string, reason: string, cause?: unknown): Quora
   return new QuorateError({
     code: "QUORATE_TLS_FAILED",
     reason: "unusable",
-    message: `${source} cannot be used: ${reason}.`,
-    hint: "Give PEM files that belong together; `quorate tls init` makes a set for development.",
+    message: `${source} can't be used: ${reason}.`,
+    hint:
+      "Provide a matching set of PEM files. For development, you can generate one with " +
+      "`quorate tls init`.",
     details: { source },
     cause,
   });
@@ -76,5 +78,5 @@ function blocksIn(text: string, source: string): readonly Block[] {
   const fragment = fragmentPattern.exec(rest);
   if (fragment === null) return blocks;
   const line = rest.slice(0, fragment.index).split("\n").length;
-  throw unusable(source, `line ${line} belongs to a PEM block that is not complete`);
+  throw unusable(source, `incomplete PEM block at line ${line}`);
 }

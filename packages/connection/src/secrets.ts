@@ -17,8 +17,8 @@ export function readSecrets(option: unknown, name = "secret"): readonly [string,
   const invalid = (problem: string) =>
     new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
-      message: `${problem} Create a secret with: openssl rand -base64 32`,
-      hint: "Give all nodes the same secret. A password is not sufficient.",
+      message: `${problem} Generate a secret with: openssl rand -base64 32`,
+      hint: "Use the same randomly generated secret on every node. A password isn't strong enough.",
       details: { option: name },
     });
   const values = [option].flat().flatMap(partsOf);
@@ -40,14 +40,14 @@ function partsOf(value: unknown): readonly unknown[] {
 }
 
 function describe(value: unknown): string {
-  const unset = "Is its environment variable set?";
+  const unset = "Is the environment variable set?";
   if (value === undefined) return `is undefined. ${unset}`;
   if (typeof value !== "string") return "must be a string.";
   const { length } = value.trim();
   if (length === 0) return `is empty. ${unset}`;
   return (
-    "must be 32 random bytes as base64 (44 characters) or hex (64 characters). " +
-    `The value has ${length} characters and is neither. ` +
-    "Separate several secrets with commas or lines."
+    "must be 32 random bytes encoded as base64 (44 characters) or hex (64 characters), but the " +
+    `${length}-character value provided is neither. Separate multiple secrets with commas or ` +
+    "newlines."
   );
 }

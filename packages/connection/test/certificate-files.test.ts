@@ -15,7 +15,7 @@ test("an option that is undefined has its default", async () => {
     name: undefined as never,
   };
   const files = new CertificateFiles(options, { onLoaded: () => {}, onCondition: () => {} });
-  await expect(files.start()).rejects.toThrow("tls.cert (missing.pem) cannot be used");
+  await expect(files.start()).rejects.toThrow(/^tls\.cert \(missing\.pem\) .*ENOENT/);
 });
 
 test("a renewed certificate in the same file takes over when it becomes valid", async () => {

@@ -55,7 +55,7 @@ describe("a frame", () => {
       const flipped = Uint8Array.from(bytes, (byte, index) =>
         index === bit >> 3 ? byte ^ (1 << (bit & 7)) : byte,
       );
-      expect(() => read([flipped]), `bit ${bit}`).toThrow(/Not a frame/);
+      expect(() => read([flipped]), `bit ${bit}`).toThrow(/Invalid frame/);
     }
   });
 });
@@ -82,21 +82,21 @@ describe("a header", () => {
   }
 
   test.each([
-    ["a wrong magic", { offset: 0, bytes: [0x47, 0x45, 0x54] }, /does not begin with QRFT/],
-    ["another version", { offset: 4, bytes: [2] }, /frame version 2, expected 1/],
-    ["a wrong checksum", { offset: 16, bytes: [0, 0, 0, 0] }, /header's checksum/],
+    ["a wrong magic", { offset: 0, bytes: [0x47, 0x45, 0x54] }, /"QRFT"/],
+    ["another version", { offset: 4, bytes: [2] }, /version 2 .*expected 1/],
+    ["a wrong checksum", { offset: 16, bytes: [0, 0, 0, 0] }, /header checksum/],
   ])("with %s is rejected", (_what, changes, message) => {
     expect(() => read([header(changes)])).toThrow(message);
   });
 
   test.each([
-    ["an unknown type", { offset: 5, bytes: [99] }, /type 99 is not expected/],
-    ["a type that is not expected now", { offset: 5, bytes: [1] }, /type 1 is not expected/],
+    ["an unknown type", { offset: 5, bytes: [99] }, /unexpected frame type 99\b/],
+    ["a type that is not expected now", { offset: 5, bytes: [1] }, /unexpected frame type 1\b/],
     ["reserved bytes", { offset: 6, bytes: [1] }, /reserved/],
     [
       "a payload over the limit",
       { offset: 8, bytes: [0, 1, 0x86, 0xa1] },
-      /declares 100001 bytes, at most 100000/,
+      /100001 bytes.* 100000\b/,
     ],
     ["a payload of 2^31 bytes", { offset: 8, bytes: [0x80, 0, 0, 0] }, /declares 2147483648 bytes/],
     [

@@ -22,7 +22,7 @@ test("a rejection is read as it was sent, with a long reason cut and without con
 
 test("names that are too long for a handshake are rejected before anything is sent", () => {
   expect(() => handshakeFrame("hello", { clusterName: "c".repeat(1024) })).toThrow(
-    /a hello takes 1042 of 1024 bytes/,
+    /hello .*1042 bytes.* 1024\b/,
   );
 });
 
@@ -37,7 +37,7 @@ test.each([
 ])("a field that is no %s is named", (_kind, fields, name) => {
   const payload = encode(JSON.stringify({ number: 1, text: "1", versions: [1, "2"], list: [] }));
   expect(() => readHandshake<object>("hello", payload, fields)).toThrow(
-    `Not a handshake of this protocol: ${name} of the hello is missing or wrong.`,
+    `invalid ${name} in the hello`,
   );
 });
 
@@ -49,5 +49,5 @@ test("unknown fields of a rejection are skipped", () => {
 });
 
 test.each(["", "[]", "null", "{"])("%j is no handshake", (text) => {
-  expect(() => readHandshake("welcome", encode(text), {})).toThrow("JSON of the welcome");
+  expect(() => readHandshake("welcome", encode(text), {})).toThrow("JSON in the welcome");
 });

@@ -33,21 +33,21 @@ describe("a text is rejected", () => {
     [
       "that ends too early",
       older + newer.slice(0, 400),
-      /^ca\.pem cannot be used: line \d+ belongs to a PEM block that/,
+      /^ca\.pem .*incomplete PEM block at line \d+/,
     ],
-    ["whose first certificate lacks its end", older.slice(0, 400) + newer, /line 1 belongs/],
+    ["whose first certificate lacks its end", older.slice(0, 400) + newer, /incomplete .* line 1\b/],
     [
       "with a certificate without its first and last line",
       `${newer}${body}`,
-      /belongs to a PEM block/,
+      /incomplete PEM block/,
     ],
     [
       "with a first line that is misspelt",
       older + newer.replace("-----BEGIN", "----BEGIN"),
-      /belongs to a PEM block/,
+      /incomplete PEM block/,
     ],
-    ["with something else in it", older + crl, /it contains a block "X509 CRL", which is not read/],
-    ["without certificates", key, /there is no certificate in it/],
+    ["with something else in it", older + crl, /unsupported "X509 CRL"/],
+    ["without certificates", key, /doesn't contain a certificate/],
   ])("%s", (_what, text, message) => {
     expect(() => certificatesIn(text, "ca.pem")).toThrow(message);
   });
@@ -58,8 +58,8 @@ test("a private key is found next to certificates", () => {
 });
 
 test.each([
-  ["missing", cert, /there is no private key in it/],
-  ["encrypted", key.replaceAll("PRIVATE", "ENCRYPTED PRIVATE"), /its private key is encrypted/],
+  ["missing", cert, /doesn't contain a private key/],
+  ["encrypted", key.replaceAll("PRIVATE", "ENCRYPTED PRIVATE"), /key is encrypted/],
 ])("a private key that is %s is reported", (_what, text, message) => {
   expect(() => privateKeyIn(text, "key.pem")).toThrow(message);
 });

@@ -30,7 +30,7 @@ export type Condition = {
    */
   readonly lacksInitialVoters?: boolean;
   /** If this node is suspended to prevent a split brain, the nodes in the competing clusters. */
-  readonly rivals?: readonly string[];
+  readonly competingVoters?: readonly string[];
 };
 
 /**

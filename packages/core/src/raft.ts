@@ -167,7 +167,10 @@ export class Raft {
    */
   propose(data: Uint8Array): ProposeResult {
     if (!ArrayBuffer.isView(data)) {
-      throw invalid(`a command is ${typeof data}`, "encode it as a Uint8Array");
+      throw invalid(
+        `a command must be a Uint8Array, but got ${typeof data}`,
+        "encode the command as bytes before calling `propose`",
+      );
     }
     return this.#input(undefined, (server) => proposeCommand(server, data));
   }
@@ -209,7 +212,10 @@ export class Raft {
    */
   reportCommitted(entry: EntryId): void {
     if (!Number.isInteger(entry?.index) || !Number.isInteger(entry.term)) {
-      throw invalid("a committed entry lacks its index or term", "pass a server's lastCommitted");
+      throw invalid(
+        "the committed entry must have an integer `index` and `term`",
+        "pass the value of another server's `lastCommitted` property",
+      );
     }
     this.#input(undefined, (server) => server.commitNotices.onReported(server, entry));
   }
@@ -287,7 +293,7 @@ export class Raft {
     this.#input(undefined, (server) => {
       const { role } = server;
       server.isSuspended = true;
-      if (role.name === "leader") server.stepDown(role, "suspended", "this server is suspended");
+      if (role.name === "leader") server.stepDown(role, "suspended", "this node was suspended");
       server.becomeFollower(undefined);
     });
   }
@@ -406,7 +412,10 @@ export class Raft {
     this.#input(undefined, (server) => {
       checkConfiguration(configuration);
       if (server.log.lastIndex > 0) {
-        throw invalid("the log is not empty", "change the members with proposeConfiguration");
+        throw invalid(
+          "can't set the initial voters because the log is not empty",
+          "use `proposeConfiguration` to change the members of an existing cluster",
+        );
       }
       // Abandon any campaign, so that votes collected under the old initial voters don't count.
       server.endCampaign();
@@ -558,7 +567,10 @@ export class Raft {
     if (now === undefined) return;
     // A single NaN or Infinity would corrupt the clock and permanently break every deadline.
     if (!Number.isFinite(now)) {
-      throw invalid(`now is ${String(now)}`, "pass monotonic milliseconds");
+      throw invalid(
+        `\`now\` must be a finite number, but got ${String(now)}`,
+        "pass the time in milliseconds from a monotonic clock",
+      );
     }
     server.now = Math.max(server.now, now);
   }

@@ -161,7 +161,7 @@ function peersOf(server: Server, leader: Leader): readonly PeerStatus[] {
  */
 export function explain(server: Server): string {
   if (server.removal.isRemoved) {
-    return `${server.id} was removed from the cluster. Stop it, or add it again.`;
+    return `Node "${server.id}" was removed from the cluster. Shut it down or add it back.`;
   }
   switch (server.role.name) {
     case "leader":
@@ -176,24 +176,35 @@ export function explain(server: Server): string {
 
 function explainLeader(server: Server, leader: Leader): readonly string[] {
   const { id, term, commitIndex, log, durability, configuration } = server;
-  const lines = [`${id} leads term ${term}. Committed up to ${commitIndex} of ${log.lastIndex}.`];
+  const lines = [
+    `Node "${id}" is the leader in term ${term} and has committed ${commitIndex} of ` +
+      `${log.lastIndex} entries.`,
+  ];
   for (const [peer, progress] of leader.peers) {
     if (isReplaced(progress)) {
-      lines.push(`${peer} restarted with another store and does not count until it is readmitted.`);
+      lines.push(
+        `Peer "${peer}" came back with a different store and won't count towards a majority ` +
+          "until it is readmitted.",
+      );
     }
   }
   if (commitIndex === log.lastIndex) return lines;
   lines.push(
-    `Entry ${commitIndex + 1} must be durable on ${describeQuorum(configuration)} voters.`,
+    `Entry ${commitIndex + 1} can't be committed until it is durable on ` +
+      `${describeQuorum(configuration)} voters.`,
   );
   const leaseMs = Math.ceil(leader.leases.deadline - server.now);
-  if (Number.isFinite(leaseMs)) lines.push(`A lease for reads delays it by at most ${leaseMs} ms.`);
-  if (durability.durableIndex <= commitIndex) lines.push(`${id} waits for its own disk.`);
+  if (Number.isFinite(leaseMs)) {
+    lines.push(`A read lease is delaying the commit by up to ${leaseMs} ms.`);
+  }
+  if (durability.durableIndex <= commitIndex) {
+    lines.push(`Node "${id}" is waiting for its own disk.`);
+  }
   for (const [peer, progress] of leader.peers) {
     if (progress.matchIndex > commitIndex) continue;
     const silent = Math.round(server.now - progress.lastContact);
-    const stored = `${peer} has entries up to ${progress.matchIndex} (${progress.mode})`;
-    lines.push(`${stored}, last response ${silent} ms ago.`);
+    const stored = `Peer "${peer}" has entries up to index ${progress.matchIndex} (${progress.mode} mode)`;
+    lines.push(`${stored} and last responded ${silent} ms ago.`);
   }
   return lines;
 }
@@ -201,21 +212,29 @@ function explainLeader(server: Server, leader: Leader): readonly string[] {
 function explainFollower(server: Server): string {
   const { id, term, leaderId, now } = server;
   if (leaderId !== undefined) {
-    const silent = Math.round(required(leaderHeardMsAgo(server), "the time of the last contact"));
-    return `${id} follows ${leaderId} in term ${term}, last message ${silent} ms ago.`;
+    const silent = Math.round(
+      required(leaderHeardMsAgo(server), "the time of the leader's last message"),
+    );
+    return (
+      `Node "${id}" is following leader "${leaderId}" in term ${term} and last heard from it ` +
+      `${silent} ms ago.`
+    );
   }
   if (hasLostStore(server)) {
     return (
-      `${id} restarted with another store than the one it voted with, ` +
-      "and waits for a leader to readmit it."
+      `Node "${id}" restarted with a different store from the one it voted with, and is ` +
+      "waiting for a leader to readmit it."
     );
   }
-  if (server.isSuspended) return `${id} is suspended, and starts no election.`;
+  if (server.isSuspended) return `Node "${id}" is suspended and won't start an election.`;
   if (!server.mayCampaign) {
-    return `${id} has no vote and waits for a leader of term ${term} or later.`;
+    return `Node "${id}" can't start an election and is waiting for a leader in term ${term} or later.`;
   }
   const remainingMs = Math.max(0, Math.round((server.electionDeadline ?? now) - now));
-  return `${id} knows no leader in term ${term} and starts an election in ${remainingMs} ms.`;
+  return (
+    `Node "${id}" doesn't know of a leader in term ${term} and will start an election in ` +
+    `${remainingMs} ms.`
+  );
 }
 
 function explainCandidate(
@@ -228,14 +247,14 @@ function explainCandidate(
   const request =
     role === "candidate" ? `votes for term ${term}` : `pre-votes for term ${term + 1}`;
   const needed = server.bootstrap.isInProgress(server)
-    ? `bootstrapping a cluster requires all ${voters.length} voters`
+    ? `needs all ${voters.length} voters to bootstrap the cluster`
     : `needs ${describeQuorum(server.configuration)} votes`;
   const granted = list(voters.filter((voter) => votes.get(voter) === true));
   const rejected = list(voters.filter((voter) => votes.get(voter) === false));
   const silent = list(voters.filter((voter) => !votes.has(voter) && voter !== id));
   const verdict = tallyVotes(server, votes) === "lost" ? " It can no longer win." : "";
   const responses = `Granted: ${granted}. Rejected: ${rejected}. No response: ${silent}.`;
-  return `${id} requests ${request}: ${needed}.\n${responses}${verdict}`;
+  return `Node "${id}" is requesting ${request} and ${needed}.\n${responses}${verdict}`;
 }
 
 /** Describes the quorum, such as "2 of 3", or "2 of 3 old and 3 of 5 new" during a joint change. */

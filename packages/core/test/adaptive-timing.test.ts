@@ -68,12 +68,12 @@ function idleLeader(options: Options = {}): LoneServer {
 
 describe("a follower", () => {
   test.each([
-    ["keeps its timeout while heartbeats are punctual", [50, 60, 60], 225],
+    ["keeps its timeout while heartbeats arrive on time", [50, 60, 60], 225],
     ["keeps its timeout after a single pause", [50, 3000, 50], 225],
     ["extends its timeout after two delays", [150, 150], 875],
     ["extends its timeout by at most two seconds", [3000, 3000], 2225],
     [
-      "returns to its timeout ten seconds after the delays",
+      "returns to its normal timeout ten seconds after the delays",
       [150, 150, ...Array.from({ length: 200 }, () => 50)],
       225,
     ],
@@ -81,13 +81,13 @@ describe("a follower", () => {
     expect(timeoutOf(follower(gapsMs))).toBe(expected);
   });
 
-  test("with fixed timing ignores delays and closed connections", () => {
+  test("ignores delays and closed connections when timing is fixed", () => {
     const server = follower([150, 150], { timing: {} });
     server.raft.reportDisconnect("n2", server.now);
     expect(timeoutOf(server)).toBe(225);
   });
 
-  test("rejects pre-votes between the heartbeats of an idle leader", () => {
+  test("rejects pre-votes between an idle leader's heartbeats", () => {
     const server = follower([]);
     server.tell({ ...heartbeat, nextWithinMs: 550 });
     expect(server.wait(600)).toEqual([]);
@@ -98,7 +98,7 @@ describe("a follower", () => {
     ["n1", 360],
     ["n3", 410],
   ])(
-    "%s waits %i ms for an idle leader, so that the followers campaign in turn",
+    "%s waits %i ms for an idle leader, so that followers campaign one at a time",
     (id, expected) => {
       const server = follower([], { id });
       server.tell({ ...heartbeat, nextWithinMs: 250 });
@@ -106,26 +106,26 @@ describe("a follower", () => {
     },
   );
 
-  test("does not hold up another candidate because of its own delays", () => {
+  test("doesn't block another candidate just because its own timeout is extended", () => {
     const server = follower([150, 150]);
     server.wait(150);
     expect(server.tell(preVote)).toMatchObject([{ granted: true }]);
   });
 
-  test("ends its extension if a candidate with a shorter log misses the leader too", () => {
+  test("drops its extension if a candidate with a shorter log has also lost the leader", () => {
     const server = follower([150, 150], { term: 1, log: logOf(1) });
     server.wait(200);
     server.tell({ ...preVote, lastLogIndex: 0, lastLogTerm: 0 });
     expect(timeoutOf(server)).toBe(100);
   });
 
-  test("limits the grace that a leader requests", () => {
+  test("caps the extra time that a leader can request", () => {
     const server = follower([]);
     server.tell({ ...heartbeat, nextWithinMs: 1e9 });
     expect(timeoutOf(server)).toBe(60_160);
   });
 
-  test("that was paused waits once more for its leader, but only once", () => {
+  test("gives its leader one more chance after being paused, but only one", () => {
     const { raft } = follower([]);
     raft.tick(1000);
     expect(raft.status().leaderId).toBe("n2");
@@ -139,13 +139,13 @@ describe("a closed connection", () => {
     ["n1", "n2", 160],
     ["n3", "n2", 210],
     ["n1", "n3", 875],
-  ])("of %s to %s leaves a timeout of %i ms", (id, peer, expected) => {
+  ])("from %s to %s results in a timeout of %i ms", (id, peer, expected) => {
     const server = follower([150, 150], { id });
     server.raft.reportDisconnect(peer, server.now);
     expect(timeoutOf(server)).toBe(expected);
   });
 
-  test("ends the extension, but not the promise to the leader", () => {
+  test("cancels the timeout extension, but not the leader lease", () => {
     const server = follower([150, 150]);
     server.raft.reportDisconnect("n2", server.now);
     server.wait(149);
@@ -154,7 +154,7 @@ describe("a closed connection", () => {
     expect(server.tell(preVote)).toMatchObject([{ granted: true }]);
   });
 
-  test("is forgotten at the next message of the leader", () => {
+  test("is forgotten when the next message from the leader arrives", () => {
     const server = follower([150, 150]);
     server.raft.reportDisconnect("n2", server.now);
     server.tell(heartbeat);
@@ -167,18 +167,18 @@ describe("an idle leader", () => {
     expect(lead(idleLeader(), 1000)).toEqual([250, 250, 250, 250]);
   });
 
-  test("requests a response to one heartbeat of four", () => {
+  test("only asks for a response to one heartbeat in four", () => {
     const rounds = idleLeader()
       .wait(600)
       .flatMap((message) => (message.type === "heartbeatRequest" ? [message.round > 0] : []));
     expect(rounds).toEqual([false, false, false, false, true, true]);
   });
 
-  test("keeps its rate without adaptive timing", () => {
+  test("keeps its normal heartbeat rate when adaptive timing is off", () => {
     expect(lead(idleLeader({ timing: {} }), 1000)).toHaveLength(20);
   });
 
-  test("repeats heartbeats that a peer has not acknowledged", () => {
+  test("resends heartbeats that a peer hasn't acknowledged", () => {
     expect(lead(idleLeader(), 1500, ["n2"]).length).toBeGreaterThan(10);
   });
 
@@ -187,14 +187,14 @@ describe("an idle leader", () => {
     ["a read", ({ raft }) => raft.readIndex()],
     ["a pre-vote request", (server) => server.tell(preVote)],
     ["a closed connection", ({ raft, now }) => raft.reportDisconnect("n3", now)],
-  ])("ends the grace after %s", (_, act) => {
+  ])("returns to the normal heartbeat rate after %s", (_, act) => {
     const server = idleLeader();
     server.raft.tick(server.now);
     act(server);
     expect(lead(server, 60)).toEqual([50, 50]);
   });
 
-  test("counts its peers as live between two heartbeats", () => {
+  test("treats its peers as alive between heartbeats", () => {
     const server = idleLeader();
     expect(server.tell(preVote)).toMatchObject([{ reason: "hearsLeader" }]);
     expect(
@@ -202,14 +202,14 @@ describe("an idle leader", () => {
     ).toBe(true);
   });
 
-  test("steps down without a majority", () => {
+  test("steps down if it loses contact with a majority", () => {
     const server = idleLeader();
     server.wait(1000);
     expect(server.raft.isLeader).toBe(false);
   });
 });
 
-test("a leader that is paused repeatedly stays the leader and requests a grace", () => {
+test("a leader that is paused repeatedly stays leader and asks its followers for more time", () => {
   const server = idleLeader();
   server.raft.checkPeers(server.now);
   lead(server, 1);
@@ -220,7 +220,7 @@ test("a leader that is paused repeatedly stays the leader and requests a grace",
 });
 
 test.each([true, false])(
-  "a leader announces a single commit at once, a stream at its end: adaptive %s",
+  "a leader announces one commit immediately, but a stream only when it ends (adaptive: %s)",
   (adaptive) => {
     const server = idleLeader({ timing: { adaptive } });
     const commit = () => {
@@ -243,7 +243,7 @@ test.each([true, false])(
   },
 );
 
-test("a leader expects more entries after a large commit, and announces it a moment later", () => {
+test("a leader briefly delays announcing a large commit, since more entries may follow", () => {
   const server = idleLeader();
   server.raft.propose(new Uint8Array(16 * 1024));
   server.wait(1);
@@ -253,7 +253,7 @@ test("a leader expects more entries after a large commit, and announces it a mom
 });
 
 describe("an expected pause", () => {
-  test("is announced at once, and until the leader withdraws it", () => {
+  test("is announced immediately, and in every heartbeat until it's cancelled", () => {
     const server = idleLeader();
     server.raft.propose(bytes("x"));
     lead(server, 10);
@@ -263,7 +263,7 @@ describe("an expected pause", () => {
     expect(lead(server, 10)).toEqual([50]);
   });
 
-  test("does not cost the leader its majority", () => {
+  test("doesn't make the leader step down", () => {
     const server = idleLeader();
     server.raft.propose(bytes("x"));
     lead(server, 10);

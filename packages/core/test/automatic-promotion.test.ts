@@ -29,8 +29,8 @@ function acknowledge(
 
 const voters = (server: LoneServer) => server.raft.status().configuration.voters;
 
-describe("a learner that was promised a vote", () => {
-  test("gets it when it lacks no more entries than the limit, and the promise is over", () => {
+describe("a learner that was added with `promotes`", () => {
+  test("is promoted once its lag is within the limit, which clears the flag", () => {
     const server = withPromise();
     acknowledge(server, "n4", 16);
     expect(voters(server)).not.toContain("n4");
@@ -39,7 +39,7 @@ describe("a learner that was promised a vote", () => {
     expect(server.raft.status().configuration.records).toBeUndefined();
   });
 
-  test("does not get it before its first response, however short the log is", () => {
+  test("isn't promoted before its first response, however short the log is", () => {
     const server = new LoneServer();
     server.elect();
     acknowledge(server, "n2");
@@ -48,7 +48,7 @@ describe("a learner that was promised a vote", () => {
     expect(voters(server)).not.toContain("n4");
   });
 
-  test("does not get it while it is silent, and gets it when it is back", () => {
+  test("isn't promoted while it's unresponsive, but is once it comes back", () => {
     const server = withPromise();
     server.raft.proposeConfiguration({ changes: [{ type: "addLearner", id: "n5" }] });
     acknowledge(server, "n4");
@@ -64,7 +64,7 @@ describe("a learner that was promised a vote", () => {
     expect(voters(server)).toContain("n4");
   });
 
-  test("gets it from the next leader, which finds the promise in its log", () => {
+  test("is promoted by the next leader, which finds the flag in its log", () => {
     const server = withPromise();
     const log = server.disk;
     const next = new LoneServer({ log, term: 1, limits: { maxPromotionLag: 5 } });
@@ -74,7 +74,7 @@ describe("a learner that was promised a vote", () => {
     expect(voters(next)).toContain("n4");
   });
 
-  test("does not get it while another change is in progress", () => {
+  test("isn't promoted while another membership change is in progress", () => {
     const server = withPromise();
     server.raft.proposeConfiguration({ changes: [{ type: "addLearner", id: "n5" }] });
     acknowledge(server, "n4");
@@ -84,7 +84,7 @@ describe("a learner that was promised a vote", () => {
   });
 });
 
-test("a learner without a promise stays one", () => {
+test("a learner that was added without `promotes` stays a learner", () => {
   const server = new LoneServer();
   server.elect();
   acknowledge(server, "n2");

@@ -36,9 +36,9 @@ function sum(one: ChaosReport, other: ChaosReport): ChaosReport {
   };
 }
 
-describe("P77 loss, repetition, reordering, partitions, slow disks, crashes, lost disks, membership changes and snapshots violate no invariant", () => {
+describe("P77 invariants hold under random network, disk and server faults", () => {
   test.each([3, 5])(
-    `P77 %i nodes and two spare ones, ${seedCount} seeds of 10 s each, then convergence`,
+    `P77 %i nodes and two spares converge after 10 s of faults (${seedCount} seeds)`,
     (size) => {
       const seen = runAll(size);
       const { committed, leaders, crashes, truncations, configurations, joint, installed } = seen;

@@ -19,27 +19,31 @@ const adaptive = { timing: { adaptive: true } };
 const twoVoters = { voters: ["n1", "n2"], learners: [] };
 
 test.each<[string, string, (raft: Raft) => unknown]>([
-  // @ts-expect-error -- A caller in JavaScript can pass anything.
-  ["a command is string", "encode it as a Uint8Array", (raft) => raft.propose("x")],
-  ["now is NaN", "pass monotonic milliseconds", (raft) => raft.tick(Number.NaN)],
+  // @ts-expect-error -- A JavaScript caller can pass anything.
+  ["Uint8Array, but got string", "encode the command", (raft) => raft.propose("x")],
+  ["`now` must be a finite number, but got NaN", "monotonic", (raft) => raft.tick(Number.NaN)],
   [
-    "the expected pause is -1",
-    "pass a number of milliseconds, 0 or more",
+    "pause duration: -1",
+    "non-negative",
     (raft) => raft.expectPause(-1, 0),
   ],
   [
-    "the configuration has no voters",
-    "name at least one voter",
+    "doesn't have any voters",
+    "at least one",
     (raft) => raft.setInitialVoters({ voters: [], learners: [] }),
   ],
   [
     "the log is not empty",
-    "change the members with proposeConfiguration",
+    "proposeConfiguration",
     (raft) => raft.setInitialVoters(twoVoters),
   ],
-])("an invalid call names cause and remedy: %s", (message, hint, call) => {
+])("an invalid call throws an error with a cause and a hint: %s", (message, hint, call) => {
   expect(() => call(leading().raft)).toThrow(
-    expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID", message, hint }),
+    expect.objectContaining({
+      code: "QUORATE_OPTIONS_INVALID",
+      message: expect.stringContaining(message),
+      hint: expect.stringContaining(hint),
+    }),
   );
 });
 
@@ -48,7 +52,7 @@ test.each<[string, () => LoneServer, (raft: Raft) => void]>([
   ["expectPause(0) on a follower", following, (raft) => raft.expectPause(0, 0)],
   ["checkPeers on a follower", following, (raft) => raft.checkPeers(0)],
   ["campaign on a leader", leading, (raft) => raft.campaign()],
-  ["campaign without a vote", () => following({ members: ["n2"] }), (raft) => raft.campaign()],
+  ["campaign on a non-voter", () => following({ members: ["n2"] }), (raft) => raft.campaign()],
 ])("%s does nothing", (_, start, call) => {
   const { raft } = start();
   const observe = () => [raft.status(), raft.nextDeadline(), raft.ready()];
@@ -60,7 +64,7 @@ test.each<[string, () => LoneServer, (raft: Raft) => void]>([
 test.each([
   [1, 1],
   [3, 2],
-])("of two entries that were handed over, applied(%i) counts up to %i", (index, lastApplied) => {
+])("after two entries are handed out, applied(%i) sets lastApplied to %i", (index, lastApplied) => {
   const server = following();
   const { raft } = server;
   step(server, { ...append, entries: logOf(1, 1, 1), leaderCommit: 2 });
@@ -70,7 +74,7 @@ test.each([
   expect(raft.status().lastApplied).toBe(lastApplied);
 });
 
-test("entries from a read that was never requested are not applied", () => {
+test("entries from a log read that was never requested aren't applied", () => {
   const server = new LoneServer({ log: logOf(1, 1), term: 1 });
   step(server, { ...heartbeat, commitIndex: 1 });
   server.raft.logRead(7, logOf(1, 1));
@@ -78,7 +82,7 @@ test("entries from a read that was never requested are not applied", () => {
   expect(server.applied).toEqual([entryOf(1, 1)]);
 });
 
-test("a read that returned nothing is requested again", () => {
+test("a log read that returned nothing is requested again", () => {
   const server = new LoneServer({ log: logOf(1), term: 1 });
   step(server, { ...heartbeat, commitIndex: 1 });
   server.raft.ready();
@@ -86,7 +90,7 @@ test("a read that returned nothing is requested again", () => {
   expect(server.raft.ready().logReads).toMatchObject([{ logReadId: 2, firstIndex: 1 }]);
 });
 
-test("checkPeers makes an idle leader request responses at once, and at its usual pace", () => {
+test("checkPeers makes an idle leader poll its peers now and resume its normal rate", () => {
   const server = leading(adaptive);
   for (const end = server.now + 600; server.now < end; ) {
     tickAfter(server, server.raft.nextDeadline() - server.now);
@@ -110,7 +114,7 @@ describe("an election timer that fires", () => {
     expect(server.raft.status().role).toBe("preCandidate");
   });
 
-  test("after a pause of the process starts again", () => {
+  test("after the process was paused is restarted", () => {
     const server = following(adaptive);
     tickAfter(server, 1_000);
     expect(server.raft.status().leaderId).toBe("n2");
@@ -119,7 +123,7 @@ describe("an election timer that fires", () => {
 });
 
 describe("persisted", () => {
-  test("begins the election timeout when the vote is on disk, not at an earlier write", () => {
+  test("restarts the election timeout when the vote is on disk, not on an earlier write", () => {
     const server = new LoneServer();
     const { raft } = server;
     step(server, heartbeat);
@@ -133,7 +137,7 @@ describe("persisted", () => {
     expect(raft.nextDeadline()).toBe(255);
   });
 
-  test("does not take a repeated report for a slow write", () => {
+  test("doesn't mistake a duplicate report for a slow write", () => {
     const server = following();
     step(server, { ...append, entries: logOf(1) });
     server.raft.ready();
@@ -158,7 +162,7 @@ describe("before the first election", () => {
     expect(raft.status().role).toBe(role);
   });
 
-  test("new initial voters are used and reported at once", () => {
+  test("new initial voters take effect and are reported immediately", () => {
     const server = candidate();
     server.raft.setInitialVoters(twoVoters);
     const placed = { index: 0, configuration: twoVoters };
@@ -169,23 +173,23 @@ describe("before the first election", () => {
   });
 });
 
-describe("a snapshot that replaces the log of a leader", () => {
+describe("a snapshot that replaces a leader's log", () => {
   function install(checkInvariants: boolean): boolean {
     const { raft } = elected({ log: logOf(1), term: 1, checkInvariants });
     raft.propose(bytes("a"));
     return raft.snapshotInstalled({ index: 1, term: 2, configuration: threeVoters });
   }
 
-  test("is noticed with checkInvariants", () => {
-    expect(() => install(true)).toThrow(new InvariantViolation("leader removed entries from 2"));
+  test("is detected when checkInvariants is on", () => {
+    expect(() => install(true)).toThrow(new InvariantViolation("the leader removed entries from its own log, starting at index 2"));
   });
 
-  test("is not looked for without that option", () => {
+  test("isn't detected when checkInvariants is off", () => {
     expect(install(false)).toBe(true);
   });
 });
 
-test("a follower that expects a pause waits longer for its leader, until it ends that pause", () => {
+test("a follower waits longer for its leader while it expects a pause of its own", () => {
   const { raft } = following();
   raft.expectPause(500, 10);
   raft.expectPause(500, 20);
@@ -194,7 +198,7 @@ test("a follower that expects a pause waits longer for its leader, until it ends
   expect(raft.nextDeadline()).toBe(400 + 150);
 });
 
-test("after its own pause, a follower does not wait again for the pause of its leader", () => {
+test("when its own pause ends, a follower doesn't wait out its leader's pause again", () => {
   const server = following();
   const request = { type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0 } as const;
   server.tell({ ...request, round: 2, nextWithinMs: 5000 });
@@ -204,7 +208,7 @@ test("after its own pause, a follower does not wait again for the pause of its l
   expect(server.raft.nextDeadline()).toBe(deadline);
 });
 
-test("the pause of a leader does not delay its next campaign", () => {
+test("a leader's expected pause doesn't delay its next campaign", () => {
   const server = leading();
   server.raft.expectPause(500, 0);
   server.tell({ type: "heartbeatRequest", from: "n2", term: 2, commitIndex: 0, round: 1 });

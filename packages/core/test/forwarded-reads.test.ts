@@ -28,8 +28,8 @@ function leader(limits: { readonly maxPendingReads?: number } = {}): LoneServer 
   return server;
 }
 
-describe("at a follower", () => {
-  test("a read is rejected unless it may be forwarded, and without a leader in any case", () => {
+describe("on a follower", () => {
+  test("a read is rejected unless forwarding is allowed and the leader is known", () => {
     const server = new LoneServer();
     expect(server.raft.readIndex({ forward: true })).toMatchObject({
       accepted: false,
@@ -44,7 +44,7 @@ describe("at a follower", () => {
     expect(server.raft.readIndex({ forward: true })).toMatchObject({ accepted: true });
   });
 
-  test("all reads of a turn share one request, and its response confirms them all", () => {
+  test("all reads in a turn share one request, and its response confirms them all", () => {
     const server = follower();
     const reads = [1, 2, 3].map(() => server.raft.readIndex({ forward: true }));
     const asked = requestsIn(server.messages());
@@ -56,7 +56,7 @@ describe("at a follower", () => {
     );
   });
 
-  test("reads that come later wait for a request of their own, because an earlier read index may be too low", () => {
+  test("later reads need their own request, since an earlier read index may be too low", () => {
     const server = follower();
     server.raft.readIndex({ forward: true });
     const first = requestsIn(server.messages());
@@ -68,7 +68,7 @@ describe("at a follower", () => {
     expect(requestsIn(messages)).toHaveLength(1);
   });
 
-  test("the response to another request confirms nothing", () => {
+  test("a response to a different request doesn't confirm any reads", () => {
     const server = follower();
     server.raft.readIndex({ forward: true });
     const asked = requestsIn(server.messages());
@@ -80,7 +80,7 @@ describe("at a follower", () => {
     expect(server.raft.ready().confirmedReads).toEqual([]);
   });
 
-  test("the request is repeated after a heartbeat, in case it was lost", () => {
+  test("the request is resent after a heartbeat, in case it was lost", () => {
     const server = follower();
     server.raft.readIndex({ forward: true });
     const [first] = requestsIn(server.messages());
@@ -89,7 +89,7 @@ describe("at a follower", () => {
     expect(requestsIn(heartbeat(server))).toEqual([first]);
   });
 
-  test("reads end when the leader does not respond for two election timeouts", () => {
+  test("reads fail if the leader doesn't respond within two election timeouts", () => {
     const server = follower();
     server.raft.readIndex({ forward: true });
     server.messages();
@@ -106,7 +106,7 @@ describe("at a follower", () => {
     expect(server.raft.ready().rejectedReads).toMatchObject([{ reason: "noResponse" }]);
   });
 
-  test("reads end when another server leads", () => {
+  test("reads fail if the leader changes", () => {
     const server = follower();
     server.raft.readIndex({ forward: true });
     server.messages();
@@ -117,7 +117,7 @@ describe("at a follower", () => {
     expect(server.raft.ready().rejectedReads).toMatchObject([{ reason: "leaderChanged" }]);
   });
 
-  test("reads end when the leader says that it cannot respond", () => {
+  test("reads fail if the leader responds without an index", () => {
     const server = follower();
     server.raft.readIndex({ forward: true });
     const asked = requestsIn(server.messages());
@@ -125,7 +125,7 @@ describe("at a follower", () => {
     expect(server.raft.ready().rejectedReads).toMatchObject([{ reason: "noResponse" }]);
   });
 
-  test("a read over the limit of those that wait is rejected as busy", () => {
+  test("a read is rejected as busy if too many are already pending", () => {
     const server = follower({ maxPendingReads: 2 });
     server.raft.readIndex({ forward: true });
     server.raft.readIndex({ forward: true });
@@ -136,16 +136,16 @@ describe("at a follower", () => {
   });
 });
 
-describe("at the leader", () => {
+describe("on the leader", () => {
   const request = { type: "readIndexRequest", from: "n3", term: 1, requestId: 77 } as const;
 
-  test("among three voters, the response is the only message", () => {
+  test("with three voters, the leader responds without sending any other messages", () => {
     expect(leader().tell(request)).toEqual([
       { type: "readIndexResponse", from: "n1", to: "n3", term: 1, requestId: 77, index: 1 },
     ]);
   });
 
-  test.each([0, 2])("a request of term %i waits until a majority confirms term 1", (term) => {
+  test.each([0, 2])("a request from term %i waits for a majority to confirm term 1", (term) => {
     const server = leader();
     const asked = server.tell({ ...request, term });
     expect(asked.filter(({ type }) => type === "readIndexResponse")).toEqual([]);
@@ -161,7 +161,7 @@ describe("at the leader", () => {
     });
   });
 
-  test("a request from a server that is not a member is ignored", () => {
+  test("a request from a non-member is ignored", () => {
     const server = leader();
     expect(server.raft.step({ ...request, from: "n9", to: "n1" }, server.now)).toEqual({
       handled: false,
@@ -169,7 +169,7 @@ describe("at the leader", () => {
     });
   });
 
-  test("a request beyond the limit gets a response without an index", () => {
+  test("a request over the limit gets a response without an index", () => {
     const server = leader({ maxPendingReads: 1 });
     server.raft.readIndex();
     expect(server.tell(request)).toContainEqual({
@@ -181,7 +181,7 @@ describe("at the leader", () => {
     });
   });
 
-  test("stepping down rejects no local read in the place of a follower's request", () => {
+  test("stepping down doesn't report a follower's request as a rejected local read", () => {
     const server = leader();
     server.tell({ ...request, term: 0 });
     server.raft.tick(server.now + 1000);
@@ -189,7 +189,7 @@ describe("at the leader", () => {
     expect(server.ready().rejectedReads).toEqual([]);
   });
 
-  test("a server that does not lead responds without an index", () => {
+  test("a server that isn't the leader responds without an index", () => {
     const server = follower();
     expect(server.tell(request)).toMatchObject([
       { type: "readIndexResponse", to: "n3", requestId: 77 },
@@ -197,7 +197,7 @@ describe("at the leader", () => {
   });
 });
 
-test("a follower that was cut off with the old leader gets no index from it", () => {
+test("a follower that's partitioned with the old leader can't get a read index from it", () => {
   const cluster = new Cluster({ size: 5 });
   const old = cluster.elect();
   const others = cluster.ids.filter((id) => id !== old);

@@ -92,7 +92,7 @@ function compacted(): LoneServer {
 
 const roles = [follower, candidate, leader, compacted];
 
-describe("a message with a wrong field is rejected as malformed and changes nothing", () => {
+describe("a message with an invalid field is rejected as malformed and has no effect", () => {
   test.each(sampleFields)("$type: $field", ({ field, sample }) => {
     for (const start of roles) {
       const server = start();
@@ -109,7 +109,7 @@ describe("a message with a wrong field is rejected as malformed and changes noth
     }
   });
 
-  test.each(["index", "term", "kind", "data"])("appendRequest: %s of an entry", (field) => {
+  test.each(["index", "term", "kind", "data"])("appendRequest: an entry's %s", (field) => {
     const server = follower();
     for (const wrong of wrongValues) {
       const entries = [
@@ -133,7 +133,7 @@ describe("a message with a wrong field is rejected as malformed and changes noth
 });
 
 test.each([1, 2, 3, 4])(
-  "numbers that are possible, but that no correct server sends, break no invariant: seed %i",
+  "well-formed values that no correct server would send don't break invariants: seed %i",
   (seed) => {
     const random = seededRandom(seed);
     const small = (): number => Math.floor(random() * 7);

@@ -30,7 +30,7 @@ function leader(): Server {
   return leading;
 }
 
-test("a healthy server violates no invariant", () => {
+test("a healthy server doesn't violate any invariants", () => {
   expect(() => checkState(server())).not.toThrow();
   expect(() => checkState(leader())).not.toThrow();
 });
@@ -43,35 +43,35 @@ const brokenStates: readonly [string, (broken: Server) => void, RegExp][] = [
   [
     "has applied more than it was given",
     (broken) => (broken.lastApplied = 3),
-    /applied up to 3, handed over up to 2/,
+    /applied index is 3, .* given entries up to index 2/,
   ],
   [
-    "gave away more than is committed",
+    "has handed out uncommitted entries",
     (broken) => (broken.applyingIndex = 3),
-    /handed over up to 3, committed up to 2/,
+    /apply up to index 3, .* commit index is only 2/,
   ],
   [
-    "has committed what it does not have",
+    "has committed entries that it doesn't have",
     (broken) => (broken.commitIndex = 4),
-    /committed up to 4, log ends at 3/,
+    /commit index is 4, .* ends at index 3/,
   ],
   [
-    "has entries of a later term than its own",
+    "has entries from a later term than its own",
     (broken) => (broken.term = 1),
-    /log ends in term 2, term is 1/,
+    /entry has term 2, .* current term 1/,
   ],
   [
-    "has compacted what it has not applied",
+    "has compacted entries that it hasn't applied",
     (broken) => broken.log.rebase({ index: 3, term: 2 }),
-    /compacted up to 3/,
+    /compacted up to index 3/,
   ],
   [
     "has more on disk than in its log",
     (broken) => broken.log.truncateFrom(3),
-    /durable up to 3, log ends at 2/,
+    /durable index is 3, .* ends at index 2/,
   ],
   [
-    "campaigns with its vote elsewhere",
+    "is a candidate but voted for another server",
     (broken) => {
       broken.votedFor = "n2";
       broken.role = {
@@ -80,11 +80,11 @@ const brokenStates: readonly [string, (broken: Server) => void, RegExp][] = [
         voteSequence: 0,
       };
     },
-    /candidate n1 has voted for n2/,
+    /candidate "n1" voted for "n2"/,
   ],
 ];
 
-describe("the check of a state throws if the server", () => {
+describe("checkState throws if the server", () => {
   test.each(brokenStates)("%s", (_, breakIt, details) => {
     const broken = server();
     breakIt(broken);
@@ -92,7 +92,7 @@ describe("the check of a state throws if the server", () => {
     expect(() => checkState(broken)).toThrow(InvariantViolation);
   });
 
-  test("uses another configuration than the last one in its log", () => {
+  test("isn't using the latest configuration in its log", () => {
     const entry = {
       index: 4,
       term: 2,
@@ -102,43 +102,43 @@ describe("the check of a state throws if the server", () => {
     const [older, truncated] = [server(), server()];
     older.log.append([entry]);
     truncated.configurations.append(entry);
-    expect(() => checkState(older)).toThrow(/index 0 is in use, the last one in the log is 4/);
+    expect(() => checkState(older)).toThrow(/configuration is from index 0, .* at 4/);
     expect(() => checkState(truncated)).toThrow(
-      /index 4 is in use, the last one in the log is older/,
+      /configuration is from index 4, .* no longer cached/,
     );
   });
 
-  test("uses a configuration whose entry is a command", () => {
+  test("is using a configuration whose log entry is actually a command", () => {
     const broken = server();
     broken.log.append([entryOf(4, 2)]);
     broken.configurations.rebase({ index: 4, configuration }, { keepsTail: false });
-    expect(() => checkState(broken)).toThrow(/index 4 is in use, the last one in the log is older/);
+    expect(() => checkState(broken)).toThrow(/configuration is from index 4, .* no longer cached/);
   });
 
-  test("leads and has not committed what a majority has stored", () => {
+  test("is leader and hasn't committed an entry that a majority has persisted", () => {
     const broken = leader();
     if (broken.role.name === "leader") {
       for (const progress of broken.role.peers.values()) progress.onAccepted(4);
     }
-    expect(() => checkState(broken)).toThrow(/a majority has stored entry 4, committed up to 2/);
+    expect(() => checkState(broken)).toThrow(/entry 4 .* majority, .* only 2/);
   });
 
-  test("leads with its vote elsewhere", () => {
+  test("is leader but voted for another server", () => {
     const broken = leader();
     broken.votedFor = "n2";
-    expect(() => checkState(broken)).toThrow(/leader n1 has voted for n2/);
+    expect(() => checkState(broken)).toThrow(/leader "n1" voted for "n2"/);
   });
 
   test.each<[string, { matchIndex: number; nextIndex: number }, RegExp]>([
     [
-      "sends again what it knows to be there",
+      "would resend entries that a peer has acknowledged",
       { matchIndex: 2, nextIndex: 2 },
-      /n2: matchIndex 2, nextIndex 2/,
+      /"n2" has matchIndex 2, .* nextIndex 2/,
     ],
     [
-      "believes that a peer has more than itself",
+      "believes that a peer has more entries than it does",
       { matchIndex: 9, nextIndex: 10 },
-      /n2: matchIndex 9, log ends at 4/,
+      /"n2" has matchIndex 9, .* ends at index 4/,
     ],
   ])("%s", (_, progress, details) => {
     const broken = leader();
@@ -147,28 +147,28 @@ describe("the check of a state throws if the server", () => {
   });
 });
 
-describe("the check of a transition throws if the server", () => {
+describe("checkStep throws if the server", () => {
   const before = observe(server());
 
   test.each<[string, Partial<ReturnType<typeof observe>>, RegExp]>([
-    ["goes back to an earlier term", { term: 1 }, /term fell from 2 to 1/],
-    ["takes back a commitment", { commitIndex: 1 }, /commit index fell from 2 to 1/],
-    ["takes back an application", { lastApplied: 1 }, /applied index fell to 1/],
+    ["goes back to an earlier term", { term: 1 }, /term decreased from 2 to 1/],
+    ["lowers its commit index", { commitIndex: 1 }, /commit index decreased from 2 to 1/],
+    ["lowers its applied index", { lastApplied: 1 }, /applied index decreased to 1/],
   ])("%s", (_, change, details) => {
     expect(() => checkStep(before, { ...before, ...change }, server().log)).toThrow(details);
   });
 
-  test("votes for another candidate in the same term", () => {
+  test("votes for a second candidate in the same term", () => {
     const voted = { ...before, votedFor: "n2" };
     expect(() => checkStep(voted, { ...voted, votedFor: "n3" }, server().log)).toThrow(
-      /vote of term 2 moved to n3/,
+      /vote in term 2 changed to "n3"/,
     );
   });
 
-  test("follows a second leader of the same term", () => {
+  test("follows a second leader in the same term", () => {
     const led = { ...before, leaderId: "n2" };
     expect(() => checkStep(led, { ...led, leaderId: "n3" }, server().log)).toThrow(
-      /n2 and n3 lead term 2/,
+      /term 2 has two leaders, "n2" and "n3"/,
     );
   });
 
@@ -176,19 +176,19 @@ describe("the check of a transition throws if the server", () => {
     const { log } = server();
     log.truncateFrom(2);
     log.append([entryOf(2, 2)]);
-    expect(() => checkStep(before, before, log)).toThrow(/committed entry 2 changed its term to 2/);
+    expect(() => checkStep(before, before, log)).toThrow(/term of committed entry 2 changed to 2/);
   });
 
-  test("replaces the last committed entry with a snapshot of another term", () => {
+  test("replaces the last committed entry with a snapshot from a different term", () => {
     const { log } = server();
     log.rebase({ index: 2, term: 2 });
-    expect(() => checkStep(before, before, log)).toThrow(/committed entry 2 changed its term to 2/);
+    expect(() => checkStep(before, before, log)).toThrow(/term of committed entry 2 changed to 2/);
   });
 
-  test("removes entries from a leader's log", () => {
+  test("removes entries from its log while it's leader", () => {
     const leading = { ...before, role: "leader" } as const;
     expect(() => checkStep(leading, { ...leading, lastIndex: 2 }, server().log)).toThrow(
-      /leader removed entries from 3/,
+      /leader removed entries .* index 3/,
     );
   });
 });
@@ -197,33 +197,33 @@ test.each([
   ["follower", "leader", 2],
   ["leader", "follower", 2],
   ["leader", "leader", 3],
-] as const)("a %s of term 2 may have a shorter log as a %s of term %i", (from, role, term) => {
+] as const)("a %s in term 2 can have a shorter log as a %s in term %i", (from, role, term) => {
   const before = { ...observe(server()), role: from };
   const after = { ...before, role, term, lastIndex: 2 };
   expect(() => checkStep(before, after, server().log)).not.toThrow();
 });
 
-describe("the log throws instead of", () => {
-  test("having a gap", () => {
+describe("the log throws rather than", () => {
+  test("leave a gap", () => {
     expect(() => new RaftLog(restoredFrom(logOf(1), 1).log).append([entryOf(3, 1)])).toThrow(
-      /append of index 3 after 1/,
+      /append entry 3 .* ends at index 1/,
     );
   });
 
-  test("going back to an earlier term", () => {
+  test("go back to an earlier term", () => {
     expect(() => new RaftLog(restoredFrom(logOf(2), 2).log).append([entryOf(2, 1)])).toThrow(
-      /append of term 1 after term 2/,
+      /append .* term 1 after .* term 2/,
     );
   });
 
-  test("losing what was compacted", () => {
+  test("truncate entries that have been compacted", () => {
     const log = new RaftLog(restoredFrom(logOf(1, 1), 1).log);
     log.rebase({ index: 1, term: 1 });
-    expect(() => log.truncateFrom(1)).toThrow(/truncation from 1, but the log begins at 2/);
+    expect(() => log.truncateFrom(1)).toThrow(/truncate from index 1 .* starts at index 2/);
   });
 });
 
-test("a server does not start from a log with an invalid configuration", () => {
+test("a server won't start from a log that contains an invalid configuration", () => {
   const broken = {
     index: 1,
     term: 1,
@@ -232,14 +232,14 @@ test("a server does not start from a log with an invalid configuration", () => {
   } as const;
   const start = () =>
     new Raft({ id: "n1", configuration, random: () => 0.5 }, restoredFrom([broken], 1));
-  expect(start).toThrow(/entry 1 of kind configuration does not contain one/);
+  expect(start).toThrow(/entry 1 doesn't contain a valid configuration/);
 });
 
-test("with the checks on, an input that violates an invariant throws", () => {
+test("with checkInvariants on, an input throws if an invariant is violated", () => {
   const restored = restoredFrom(logOf(1), 1);
   const options = { id: "n1", configuration, random: () => 0.5, checkInvariants: true };
   const raft = new Raft(options, restored);
   // The constructor would reject this log, so we have to corrupt it afterwards.
   Object.assign(restored.log.termRuns[0] ?? {}, { term: 2 });
-  expect(() => raft.tick(1)).toThrow(/log ends in term 2, term is 1/);
+  expect(() => raft.tick(1)).toThrow(/entry has term 2, .* current term 1/);
 });

@@ -20,7 +20,7 @@ function limited(
 }
 
 describe("a leader rejects", () => {
-  test("a command that is too large, and takes one that just fits", () => {
+  test("a command that's too large, but accepts one that just fits", () => {
     const server = leader({ maxCommandBytes: 8 });
     expect(server.raft.propose(new Uint8Array(9))).toEqual({
       accepted: false,
@@ -42,7 +42,7 @@ describe("a leader rejects", () => {
     expect(overfull.raft.proposeConfiguration(removal)).toMatchObject({ accepted: true });
   });
 
-  test("commands while too many bytes are uncommitted, until some are committed", () => {
+  test("commands while too many bytes are uncommitted, until some of them commit", () => {
     const server = leader({ maxUncommittedBytes: 3 * (64 + 8) });
     for (let count = 0; count < 3; count++) {
       expect(server.raft.propose(new Uint8Array(8)).accepted).toBe(true);
@@ -58,7 +58,7 @@ describe("a leader rejects", () => {
     expect(server.raft.propose(new Uint8Array(8))).toMatchObject({ reason: "busy" });
   });
 
-  test("reads while too many wait", () => {
+  test("reads while too many are pending", () => {
     const server = leader({ maxPendingReads: 2 });
     for (let count = 0; count < 2; count++) expect(server.raft.readIndex().accepted).toBe(true);
     expect(server.raft.readIndex()).toEqual({ accepted: false, reason: "busy", leaderId: "n1" });
@@ -66,7 +66,7 @@ describe("a leader rejects", () => {
 });
 
 describe("a batch stays within the limit", () => {
-  test("for one message, but has one entry at least", () => {
+  test("for one message, but always contains at least one entry", () => {
     const server = leader({ maxAppendBytes: 2 * (64 + 8) });
     for (const size of [8, 8, 8, 500]) server.raft.propose(new Uint8Array(size));
     const appends = server
@@ -77,7 +77,7 @@ describe("a batch stays within the limit", () => {
     ).toEqual([2, 1, 1]);
   });
 
-  test("for the state machine, which gets the next one when it has applied this one", () => {
+  test("for the state machine, which must apply each batch before it gets the next", () => {
     const server = limited({ maxApplyBytes: 2 * (64 + 3) });
     const append = {
       type: "appendRequest",
@@ -100,7 +100,7 @@ describe("a batch stays within the limit", () => {
     expect(batches).toEqual([[1, 2], [3, 4], [5]]);
   });
 
-  test("in flight by bytes as by messages", () => {
+  test("for in-flight bytes as well as in-flight messages", () => {
     const server = leader({ maxAppendBytes: 72, maxInflightBytes: 100 });
     for (let count = 0; count < 5; count++) server.raft.propose(new Uint8Array(8));
     server.messages();
@@ -112,7 +112,7 @@ describe("a batch stays within the limit", () => {
 });
 
 describe("entries that are evicted from memory", () => {
-  test("are read from storage for a peer that lags beyond the cache", () => {
+  test("are read from storage for a peer that has fallen behind the cache", () => {
     const server = leader({ maxCachedBytes: 5 * (64 + 8) });
     for (let count = 0; count < 50; count++) server.raft.propose(new Uint8Array(8));
     server.messages();
@@ -128,7 +128,7 @@ describe("entries that are evicted from memory", () => {
     expect(server.raft.ready().logReads).toMatchObject([{ firstIndex: 2 }]);
   });
 
-  test("include nearly all entries that every peer has, but none within the limit that a peer lacks", () => {
+  test("include most that every peer has, but none that a peer needs if they fit the cache", () => {
     const server = leader({ maxCachedBytes: 1024 * 1024 });
     for (let count = 0; count < 12; count++) server.raft.propose(new Uint8Array(64 * 1024));
     server.messages();
@@ -154,7 +154,7 @@ describe("entries that are evicted from memory", () => {
     expect(readsFor("n4", 14)).toMatchObject([{ firstIndex: 2 }]);
   });
 
-  test("include the backlog of a slow state machine beyond the cache", () => {
+  test("include any of a slow state machine's backlog that doesn't fit in the cache", () => {
     const { raft } = leader({ maxCachedBytes: 5 * (64 + 8) });
     for (let index = 2; index <= 50; index++) {
       raft.propose(new Uint8Array(8));
@@ -165,7 +165,7 @@ describe("entries that are evicted from memory", () => {
     expect(raft.ready().logReads).toContainEqual(expect.objectContaining({ firstIndex: 3 }));
   });
 
-  test("are read again for the state machine of a server that restarts", () => {
+  test("are read back for the state machine after a restart", () => {
     const server = new LoneServer({ term: 1, log: logOf(1, 1, 1) });
     server.tell({
       type: "appendRequest",
@@ -179,7 +179,7 @@ describe("entries that are evicted from memory", () => {
     expect(server.applied.map(({ index }) => index)).toEqual([1, 2, 3]);
   });
 
-  test("are not applied if a snapshot replaces them during the read", () => {
+  test("aren't applied if a snapshot replaces them while they're being read", () => {
     const server = new LoneServer({ term: 1, log: logOf(1, 1, 1) });
     const append = {
       type: "appendRequest",
@@ -198,7 +198,7 @@ describe("entries that are evicted from memory", () => {
     expect(server.raft.status().lastApplied).toBe(3);
   });
 
-  test("are not sent if the peer is removed or the leader steps down during the read", () => {
+  test("aren't sent if the peer is removed or the leader steps down during the read", () => {
     for (const loseInterest of [removeN2, hearOfALaterTerm]) {
       const server = new LoneServer({ members: ["n1", "n2", "n3"], term: 1, log: logOf(1, 1, 1) });
       server.elect();
@@ -234,7 +234,7 @@ function hearOfALaterTerm(server: LoneServer): void {
   );
 }
 
-test("the response to a snapshot chunk reaches the driver, but only while a snapshot is being sent", () => {
+test("snapshot responses only reach the driver while a snapshot is being sent", () => {
   const server = leader();
   for (let index = 2; index <= 5; index++) server.raft.propose(bytes(`${index}`));
   server.messages();
@@ -267,7 +267,7 @@ test("the response to a snapshot chunk reaches the driver, but only while a snap
   expect(server.raft.ready().snapshotResponses).toEqual([progress]);
 });
 
-test("a message for another server, or with the receiver's own id as sender, is ignored", () => {
+test("a message is ignored if it's for another server or claims to be from its recipient", () => {
   const server = new LoneServer();
   const heartbeat = { type: "heartbeatRequest", term: 1, commitIndex: 0, round: 1 } as const;
   expect(server.raft.step({ ...heartbeat, from: "n2", to: "n3" }, 0)).toEqual({
@@ -281,7 +281,7 @@ test("a message for another server, or with the receiver's own id as sender, is 
   expect(server.raft.status().term).toBe(0);
 });
 
-test("configurations do not count as proposals that wait for their commit", () => {
+test("configuration entries don't count towards the limit on uncommitted bytes", () => {
   const server = new LoneServer({ limits: { maxUncommittedBytes: 1_000, maxCommandBytes: 1_000 } });
   server.elect();
   const acknowledge = () => {

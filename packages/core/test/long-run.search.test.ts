@@ -9,7 +9,7 @@ const proposals = byDepth({ normal: 200_000, deep: 1_000_000 });
 /** How many 8-byte entries fit in 64 KiB, allowing for the per-entry overhead. */
 const CACHED = 910;
 
-test(`five cores take ${proposals} proposals and keep no more of them than their limits say`, async () => {
+test(`five cores commit ${proposals} proposals within their memory limits`, async () => {
   const run = new LongRun({ maxCachedBytes: 64 * 1024 });
   const parts: { readonly heapBytes: number; readonly entries: number }[] = [];
   for (let part = 1; part <= 10; part++) {

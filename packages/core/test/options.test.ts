@@ -10,7 +10,7 @@ function raftWith(options: Partial<RaftOptions>): Raft {
   return new Raft({ id: "n1", configuration, random: () => 0.5, ...options });
 }
 
-test("options that are not given have their defaults, and can be read back", () => {
+test("omitted options get their defaults, which can be read back", () => {
   expect(raftWith({}).options).toMatchObject({
     timing: { electionTimeoutMs: [150, 300], heartbeatMs: 50, diskStallMs: 1_000 },
     protection: { preVote: true, leaderLease: true, checkQuorum: true },
@@ -23,79 +23,79 @@ test("options that are not given have their defaults, and can be read back", () 
 /** Bypasses type checking, to simulate a plain JavaScript caller. */
 const untyped = (value: unknown): never => value as never;
 
-test("a command that is not bytes, and a time that is not a number, are rejected before they change anything", () => {
+test("a command that isn't bytes or a time that isn't a number is rejected with no effect", () => {
   const raft = raftWith({});
   raft.tick(0);
   const before = raft.status();
-  expect(() => raft.propose(untyped("hello"))).toThrow("a command is string");
-  expect(() => raft.tick(Number.NaN)).toThrow("now is NaN");
-  expect(() => raft.status(untyped("5"))).toThrow("now is 5");
+  expect(() => raft.propose(untyped("hello"))).toThrow(/command .* got string/);
+  expect(() => raft.tick(Number.NaN)).toThrow(/`now` .* got NaN/);
+  expect(() => raft.status(untyped("5"))).toThrow(/`now` .* got 5/);
   expect(raft.status()).toEqual(before);
 });
 
 test.each<[string, Partial<RaftOptions>, RegExp]>([
   [
-    "one number as election timeout",
+    "a single number as the election timeout",
     { timing: { electionTimeoutMs: untyped(5) } },
-    /electionTimeoutMs is 5/,
+    /`electionTimeoutMs` option: 5/,
   ],
   [
-    "a list as configuration",
+    "an array as the configuration",
     { configuration: untyped(["n1"]) },
-    /has no lists of voters and learners/,
+    /`voters` and `learners` arrays/,
   ],
-  ["a disk that may stall for no time", { timing: { diskStallMs: 0 } }, /diskStallMs is 0/],
+  ["a disk stall timeout of zero", { timing: { diskStallMs: 0 } }, /`diskStallMs` option: 0/],
   [
-    "a heartbeat without end",
+    "an infinite heartbeat interval",
     { timing: { heartbeatMs: Number.POSITIVE_INFINITY } },
-    /heartbeatMs is Infinity/,
+    /`heartbeatMs` option: Infinity/,
   ],
   [
-    "an election timeout of nothing",
+    "an election timeout of zero",
     { timing: { electionTimeoutMs: [0, 10] } },
-    /electionTimeoutMs is \[0, 10\]/,
+    /`electionTimeoutMs` option: \[0, 10\]/,
   ],
   [
-    "an election timeout upside down",
+    "a reversed election timeout range",
     { timing: { electionTimeoutMs: [300, 150] } },
-    /electionTimeoutMs is \[300, 150\]/,
+    /`electionTimeoutMs` option: \[300, 150\]/,
   ],
   [
-    "an endless election timeout",
+    "an infinite election timeout",
     { timing: { electionTimeoutMs: [150, Number.POSITIVE_INFINITY] } },
     /Infinity\]/,
   ],
-  ["a negative clock drift", { reads: { maxClockDrift: -0.1 } }, /maxClockDrift is -0.1/],
-  ["a flag that is a string", { protection: { preVote: untyped("no") } }, /preVote is no/],
+  ["a negative clock drift", { reads: { maxClockDrift: -0.1 } }, /`maxClockDrift` option: -0.1/],
+  ["a flag that is a string", { protection: { preVote: untyped("no") } }, /`preVote` option: no/],
   [
-    "an unknown readmission",
+    "an unknown readmission mode",
     { membership: { readmission: untyped("auto") } },
-    /readmission is auto/,
+    /`readmission` option: auto/,
   ],
-  ["a limit of zero", { limits: { maxAppendBytes: 0 } }, /maxAppendBytes is 0/],
+  ["a limit of zero", { limits: { maxAppendBytes: 0 } }, /`maxAppendBytes` option: 0/],
   [
-    "half a message in flight",
+    "a fractional message limit",
     { limits: { maxInflightMessages: 0.5 } },
-    /maxInflightMessages is 0.5/,
+    /`maxInflightMessages` option: 0.5/,
   ],
-  ["a cluster without voters", { configuration: { voters: [], learners: ["n1"] } }, /no voters/],
+  ["a cluster without voters", { configuration: { voters: [], learners: ["n1"] } }, /any voters/],
   [
-    "a server that is named twice",
+    "a server that is listed twice",
     { configuration: { voters: ["n1", "n1"], learners: [] } },
-    /"n1" is named twice/,
+    /"n1" appears more than once/,
   ],
   [
-    "a voter that is a learner too",
+    "a voter that is also a learner",
     { configuration: { voters: ["n1"], learners: ["n1"] } },
-    /"n1" is named twice/,
+    /"n1" appears more than once/,
   ],
-  ["a server without a name", { configuration: { voters: ["n1", ""], learners: [] } }, /empty id/],
+  ["an empty server ID", { configuration: { voters: ["n1", ""], learners: [] } }, /empty server ID/],
   [
-    "a joint configuration at the start",
+    "a joint initial configuration",
     { configuration: { ...configuration, outgoing: ["n4"] } },
-    /joint one/,
+    /joint configuration/,
   ],
-])("%s is rejected with the values and what to do instead", (_, options, message) => {
+])("%s is rejected with the offending value and a hint", (_, options, message) => {
   expect(() => raftWith(options)).toThrow(message);
   expect(() => raftWith(options)).toThrow(
     expect.objectContaining({ hint: expect.stringMatching(/./) }),
@@ -103,7 +103,7 @@ test.each<[string, Partial<RaftOptions>, RegExp]>([
   expect(() => raftWith(options)).toThrow(RaftOptionsError);
 });
 
-test("a status and an explanation can be asked for a later moment than that of the last input", () => {
+test("status() and explain() can be called with a time later than the last input", () => {
   const server = new LoneServer();
   server.tell({ type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0, round: 1 });
   expect(server.raft.status(40)).toMatchObject({
@@ -111,22 +111,22 @@ test("a status and an explanation can be asked for a later moment than that of t
     leaderHeardMsAgo: 40,
     stateAgeMs: 40,
   });
-  expect(server.raft.explain(100)).toBe("n1 follows n2 in term 1, last message 100 ms ago.");
+  expect(server.raft.explain(100)).toMatch(/"n1" is following .*"n2" in term 1 .* 100 ms ago/);
 });
 
-test("a server without a vote explains what it waits for", () => {
+test("a non-voter explains what it's waiting for", () => {
   const raft = raftWith({ id: "n9", configuration: { voters: ["n1", "n2"], learners: ["n9"] } });
-  expect(raft.explain()).toBe("n9 has no vote and waits for a leader of term 0 or later.");
+  expect(raft.explain()).toMatch(/"n9" can't start an election .* term 0 or later/);
 });
 
-test("a candidate that has lost explains that it cannot win", () => {
+test("a candidate that has lost explains that it can't win", () => {
   const server = new LoneServer({ protection: { preVote: false } });
   server.wait(225);
   for (const from of ["n2", "n3"]) {
     server.tell({ type: "voteResponse", from, term: 1, granted: false });
   }
   expect(server.raft.explain()).toBe(
-    "n1 requests votes for term 1: needs 2 of 3 votes.\n" +
+    'Node "n1" is requesting votes for term 1 and needs 2 of 3 votes.\n' +
       "Granted: n1. Rejected: n2, n3. No response: none. It can no longer win.",
   );
 });
@@ -139,7 +139,7 @@ test.each([
   { random: 0.5 },
   { configuration: undefined },
   { configuration: { voters: ["n1"], learners: [], records: [{ id: "n1", address: 7100 }] } },
-])("a server does not start with invalid options %#", (wrong) => {
+])("a server won't start with invalid options %#", (wrong) => {
   const options = wrong && { ...raftWith({}).options, ...wrong };
   expect(() => new Raft(options as never)).toThrow(
     expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID" }),

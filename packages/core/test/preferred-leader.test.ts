@@ -19,7 +19,7 @@ function prefers(priority: number): { cluster: Cluster; leader: string; preferre
 }
 
 describe("a leader", () => {
-  test("hands over to a voter of higher priority, but not right after its election", () => {
+  test("hands over to a higher-priority voter, but not right after being elected", () => {
     const { cluster, leader, preferred } = prefers(5);
     cluster.run(tenTimeoutsMs - 200);
     expect(cluster.leader()).toBe(leader);
@@ -29,13 +29,13 @@ describe("a leader", () => {
     expect(cluster.leader(), "and it stays there").toBe(preferred);
   });
 
-  test("does not hand over to equals", () => {
+  test("doesn't hand over to a voter with the same priority", () => {
     const { cluster, leader } = prefers(0);
     cluster.run(2 * tenTimeoutsMs);
     expect(cluster.leader()).toBe(leader);
   });
 
-  test("waits for a voter that is away, and goes on taking proposals meanwhile", () => {
+  test("keeps accepting proposals while the preferred voter is unreachable", () => {
     const { cluster, leader, preferred } = prefers(5);
     cluster.isolate(preferred);
     cluster.run(2 * tenTimeoutsMs);
@@ -45,7 +45,7 @@ describe("a leader", () => {
     cluster.runUntil(() => cluster.applied(preferred).includes("x"));
   });
 
-  test("offers its leadership to the voter with the highest priority", () => {
+  test("hands over to the voter with the highest priority", () => {
     const cluster = new Cluster({ size: 3 });
     const leader = cluster.elect();
     const [good = "", better = ""] = cluster.ids.filter((id) => id !== leader);
@@ -60,7 +60,7 @@ describe("a leader", () => {
     ]);
   });
 
-  test("P83 waits twice as long after each failed offer", () => {
+  test("P83 doubles its wait after each failed transfer", () => {
     const { cluster, leader, preferred } = prefers(5);
     // Drop only `timeoutNow`, so that the preferred voter looks healthy but every transfer fails.
     cluster.loseMessages((message) => message.type === "timeoutNow");
@@ -74,7 +74,7 @@ describe("a leader", () => {
     expect(preferred).not.toBe(cluster.leader());
   });
 
-  test("offers again soon when the configuration has changed or the preferred voter was away, and forgets failures after a success", () => {
+  test("retries a transfer sooner after a configuration change or a reconnection", () => {
     const { cluster, leader, preferred } = prefers(5);
     const offers = () =>
       cluster.events(leader).filter(({ type }) => type === "transferStarted").length;
@@ -95,7 +95,7 @@ describe("a leader", () => {
     cluster.runUntil(() => cluster.leader() === preferred, 60_000);
   });
 
-  test("P83 does not cause an election every ten timeouts if the preferred voter cannot win", () => {
+  test("P83 doesn't force an election every ten timeouts if the preferred voter can't win", () => {
     const { cluster, preferred } = prefers(5);
     cluster.loseMessages((message) => message.type === "voteResponse" && message.to === preferred);
     const { term } = cluster.status(cluster.leader() ?? "");
@@ -104,7 +104,7 @@ describe("a leader", () => {
   });
 });
 
-test.each([-1, 0.5, 101, Number.NaN])("%s is not a priority", (priority) => {
+test.each([-1, 0.5, 101, Number.NaN])("%s is not a valid priority", (priority) => {
   const cluster = new Cluster({ size: 1 });
   const leader = cluster.elect();
   const result = cluster.proposeConfiguration(leader, {

@@ -39,26 +39,26 @@ function lateCandidate(id = "n1"): LoneServer {
 }
 
 describe("a candidate", () => {
-  test("starts no further election while its vote is being written", () => {
+  test("doesn't start another election while its vote is being persisted", () => {
     const server = new LoneServer({ protection });
     waitForDisk(server, 225 + 900);
     expect(server.raft.status()).toMatchObject({ role: "candidate", term: 1 });
   });
 
-  test("waits longer after a late vote", () => {
+  test("extends its election timeout after a late vote", () => {
     const server = lateCandidate();
     server.wait(timeoutOf(server));
     expect(server.raft.status()).toMatchObject({ term: 3, electionBackoffMs: 300 });
     expect(timeoutOf(server)).toBe(225 + 375);
   });
 
-  test("does not wait longer because votes are missing", () => {
+  test("doesn't extend its timeout if votes never arrive", () => {
     const server = new LoneServer({ protection });
     server.wait(20 * 225);
     expect(timeoutOf(server)).toBe(225);
   });
 
-  test("at most triples its timeout after one very late vote", () => {
+  test("at most triples its timeout after a single very late vote", () => {
     const server = new LoneServer({ protection });
     server.wait(40 * 225);
     server.tell({ type: "voteResponse", from: "n2", term: 1, granted: true });
@@ -68,14 +68,14 @@ describe("a candidate", () => {
   test.each([
     ["n1", 0],
     ["n3", 900],
-  ])("%s waits %i ms more for the rival n2 while votes are slow", (id, yieldedMs) => {
+  ])("%s waits an extra %i ms for its rival n2 when votes are slow", (id, yieldedMs) => {
     const server = lateCandidate(id);
     const before = timeoutOf(server);
     server.tell({ ...request, from: "n2", term: 2 });
     expect(timeoutOf(server) - before).toBe(yieldedMs);
   });
 
-  test("returns to its timeout with the first commit", () => {
+  test("returns to its normal timeout after the first commit", () => {
     const server = lateCandidate();
     server.tell({ type: "voteResponse", from: "n2", term: 2, granted: true });
     server.wait(700);
@@ -86,13 +86,13 @@ describe("a candidate", () => {
 });
 
 describe("a voter", () => {
-  test("waits longer than the candidate that it voted for", () => {
+  test("waits longer than the candidate it voted for", () => {
     const server = new LoneServer();
     server.tell({ ...request, from: "n2", term: 1, backoffMs: 1000 });
     expect(timeoutOf(server)).toBe(225 + 3500);
   });
 
-  test("rejects pre-votes while its vote is being written", () => {
+  test("rejects pre-votes while its vote is being persisted", () => {
     const server = new LoneServer();
     const position = { to: "n1", term: 1, lastLogIndex: 0, lastLogTerm: 0 };
     server.raft.step({ ...request, ...position, from: "n2" }, 0);
@@ -141,11 +141,11 @@ describe("a leader with a slow disk", () => {
     expect(server.raft.status().slowWriteMs).toBe(900);
   });
 
-  test("keeps its role if the other disks are slow too", () => {
+  test("stays leader if the other disks are also slow", () => {
     expect(writeSlowly(leader(), 900, 600)).not.toContain("timeoutNow");
   });
 
-  test("does not step down while its disk works through a queue", () => {
+  test("doesn't step down while its disk is working through a backlog", () => {
     const server = new LoneServer({ protection: { checkQuorum: false } });
     server.elect();
     for (const command of ["x", "y"]) {

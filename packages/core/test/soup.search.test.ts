@@ -7,7 +7,7 @@ import { Soup, type SoupReport } from "./support/soup.ts";
 const seeds = byDepth({ normal: 3, deep: 10, deepest: 1000 });
 const steps = byDepth({ normal: 8_000, deepest: 100_000 });
 
-test(`P77 every message up to three times, mixed in a window of 20: ${seeds} seeds of ${steps} steps violate no invariant and converge`, () => {
+test(`P77 duplicated and reordered messages are harmless (${seeds} seeds, ${steps} steps)`, () => {
   const reports: SoupReport[] = [];
   for (let seed = 1; seed <= seeds; seed++) {
     try {

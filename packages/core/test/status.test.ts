@@ -11,7 +11,7 @@ import {
 } from "./rules/situations.ts";
 import { LoneServer } from "./support/lone-server.ts";
 
-test("the state of a follower is as old as the last message of its leader", () => {
+test("a follower's state age is the time since it last heard from the leader", () => {
   const server = following();
   server.now = 100;
   server.tell(heartbeat);
@@ -23,7 +23,7 @@ test("the state of a follower is as old as the last message of its leader", () =
   });
 });
 
-test("the state of a leader is as old as its last contact with a majority", () => {
+test("a leader's state age is the time since it last heard from a majority", () => {
   const server = leading();
   server.now += 10;
   server.tell(acknowledgement(server, "n2"));
@@ -37,20 +37,20 @@ test("the state of a leader is as old as its last contact with a majority", () =
   });
 });
 
-test("a leader shows the target of its transfer", () => {
+test("a leader reports the target of its leadership transfer", () => {
   const { raft } = leading();
   raft.transferLeadership("n3");
   expect(raft.status().transferringTo).toBe("n3");
 });
 
 describe("the contact timeout includes", () => {
-  test("the pause that the leader has announced", () => {
+  test("any pause that the leader has announced", () => {
     const server = following();
     server.tell({ ...heartbeat, nextWithinMs: 250 });
     expect(server.raft.status().contactTimeoutMs).toBe(300 + 200);
   });
 
-  test("the time in which an idle leader requests no responses", () => {
+  test("the period during which an idle leader doesn't ask for responses", () => {
     const server = leading({ members: ["n1", "n2"], timing: { adaptive: true } });
     for (let round = 2; round <= 11; round++) {
       tickAfter(server, 50);
@@ -60,7 +60,7 @@ describe("the contact timeout includes", () => {
   });
 });
 
-test("a learner that responds from a new store starts again with an empty log", () => {
+test("a learner that responds from a new store is assumed to have an empty log", () => {
   const server = leading({ configuration: { voters: ["n1", "n2"], learners: ["n3"] } });
   const response = { type: "heartbeatResponse", from: "n3", term: 1 } as const;
   const learner = () => server.raft.status().peers.find(({ id }) => id === "n3");
@@ -71,35 +71,35 @@ test("a learner that responds from a new store starts again with an empty log", 
   expect(learner()).toMatchObject({ mode: "probe", matchIndex: 0 });
 });
 
-describe("the explanation", () => {
-  test("of a leader that has committed everything is one line", () => {
-    expect(leading().raft.explain()).toBe("n1 leads term 1. Committed up to 1 of 1.");
+describe("explain()", () => {
+  test("returns a single line for a leader that has committed everything", () => {
+    expect(leading().raft.explain()).toBe('Node "n1" is the leader in term 1 and has committed 1 of 1 entries.');
   });
 
-  test("of a voter that has lost its store says what it waits for", () => {
+  test("says what a voter that lost its store is waiting for", () => {
     const records = [{ id: "n1", incarnation: "old" }];
     const log = [configurationEntry(1, { ...threeVoters, records })];
     expect(new LoneServer({ log, term: 1, incarnation: "new" }).raft.explain()).toBe(
-      "n1 restarted with another store than the one it voted with, " +
-        "and waits for a leader to readmit it.",
+      'Node "n1" restarted with a different store from the one it voted with, ' +
+        "and is waiting for a leader to readmit it.",
     );
   });
 
-  test("of a candidate in a joint configuration names both majorities, and all voters", () => {
+  test("lists both majorities and all voters for a candidate in a joint configuration", () => {
     const joint = { voters: ["n1"], outgoing: threeVoters.voters, learners: [] };
     const { raft } = new LoneServer({ log: [configurationEntry(1, joint)], term: 1 });
     raft.campaign();
     expect(raft.explain()).toBe(
-      "n1 requests pre-votes for term 2: needs 2 of 3 old and 1 of 1 new votes.\n" +
+      'Node "n1" is requesting pre-votes for term 2 and needs 2 of 3 old and 1 of 1 new votes.\n' +
         "Granted: n1. Rejected: none. No response: n2, n3.",
     );
   });
 
-  test("of a candidate that still stores its vote does not list itself as silent", () => {
+  test("doesn't list a candidate as unresponsive while it's persisting its own vote", () => {
     const { raft } = new LoneServer({ protection: { preVote: false } });
     raft.campaign();
     expect(raft.explain()).toBe(
-      "n1 requests votes for term 1: needs 2 of 3 votes.\n" +
+      'Node "n1" is requesting votes for term 1 and needs 2 of 3 votes.\n' +
         "Granted: none. Rejected: none. No response: n2, n3.",
     );
   });

@@ -20,7 +20,7 @@ describe("a story", () => {
     expect(told).toBe(readFileSync(path, "utf8"));
   });
 
-  test("exists for each topic: elections, entries, members, snapshots, reads, hand-overs, disks", () => {
+  test("exists for every major topic (at least 40 in total)", () => {
     expect(stories.length).toBeGreaterThanOrEqual(40);
   });
 });

@@ -10,7 +10,7 @@ const templateList = Object.entries(templates)
   .join("\n");
 const help = `Usage: npm create quorate [FOLDER] -- [--template TEMPLATE] [--name PACKAGE]
 
-Creates a package in FOLDER, which must be new or empty. The default name is that of the folder.
+Creates a package in FOLDER, which must be new or empty. The name defaults to the folder's name.
 
 Templates (default: app):
 ${templateList}`;
@@ -22,7 +22,7 @@ ${templateList}`;
 export function reportError(error: unknown): void {
   const code = codeOf(error);
   if (code === undefined || !(error instanceof Error)) throw error;
-  const hint = error instanceof QuorateError ? error.hint : "See --help.";
+  const hint = error instanceof QuorateError ? error.hint : "Run with `--help` for usage.";
   console.error(`${error.message} (${code})\n${hint}`);
   const isUsageError = /^(QUORATE_OPTIONS|ERR_PARSE_ARGS)_/.test(code);
   process.exitCode = isUsageError ? 2 : 1;
@@ -40,8 +40,8 @@ export async function runCommand(create: (wanted: NewPackage) => unknown): Promi
   });
   if (positionals.length > 1) {
     reject(
-      `Expected one folder, but got ${positionals.join(" and ")}.`,
-      'With npm, write "--" before the options.',
+      `Expected one directory, but got ${positionals.join(" and ")}.`,
+      "If you're using npm, put `--` before the options.",
     );
   }
   if (values.help === true) {
@@ -51,7 +51,7 @@ export async function runCommand(create: (wanted: NewPackage) => unknown): Promi
   const template = values.template ?? (await ask(`${templateList}\nTemplate`, "app"));
   const folder = positionals[0] ?? (await ask("Folder", `my-quorate-${template}`));
   await create({ folder, template, name: values.name });
-  console.log(`Created ${folder}. Next:\n\n  cd ${folder}\n  npm install\n  npm test`);
+  console.log(`Created "${folder}". Next steps:\n\n  cd ${folder}\n  npm install\n  npm test`);
 }
 
 /** Prompts the user. Returns the default if the answer is empty or stdin isn't a terminal. */

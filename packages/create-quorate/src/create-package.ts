@@ -82,16 +82,21 @@ export function createPackage({
   const chosen = Object.hasOwn(templates, template) ? templates[template] : undefined;
   if (chosen === undefined) {
     reject(
-      `There is no template "${template}".`,
+      `Unknown template "${template}".`,
       `Choose one of ${Object.keys(templates).join(", ")}.`,
     );
   }
   if (!PACKAGE_NAME.test(name) || name.length > MAX_NAME_LENGTH) {
-    const hint = `Set --name to at most ${MAX_NAME_LENGTH} lowercase letters, digits and hyphens.`;
+    const hint =
+      `Use \`--name\` to choose a name with at most ${MAX_NAME_LENGTH} lowercase letters, ` +
+      "digits and hyphens.";
     reject(`"${name}" is not a valid package name.`, hint);
   }
   if (existsSync(folder) && !isEmptyFolder(folder)) {
-    reject(`${folder} exists and is not an empty folder.`, "Choose another folder.");
+    reject(
+      `"${folder}" already exists and isn't an empty directory.`,
+      "Choose a different directory.",
+    );
   }
   const { basedOn, node = NODE_RANGE } = chosen;
   const layers = basedOn === undefined ? ["common", template] : ["common", basedOn, template];

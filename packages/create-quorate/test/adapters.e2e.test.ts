@@ -21,7 +21,7 @@ test.each([
   expect(exitCode).toBe(0);
   expect(output.match(/\(reason: /g) ?? []).toHaveLength(expected.inapplicable);
   const lastLines = output.split("\n").slice(-20).join("\n");
-  expect(/missing sync[^]*strace/.test(lastLines)).toBe(expected.isDurable);
+  expect(/missing fsync[^]*strace/.test(lastLines)).toBe(expected.isDurable);
 });
 
 describe.each([

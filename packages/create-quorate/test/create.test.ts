@@ -58,9 +58,9 @@ test("an adapter gets its name, and the contracts as its only peer", () => {
 test.each([
   [["x", "--template", "common"], "Choose one of app, sqlite, storage"],
   [["My App"], "not a valid package name"],
-  [[".", "--name", "x"], "not an empty folder"],
-  [["notes"], "not an empty folder"],
-  [["x", "storage"], 'write "--" before'],
+  [[".", "--name", "x"], "isn't an empty directory"],
+  [["notes"], "isn't an empty directory"],
+  [["x", "storage"], "put `--` before"],
   [["--colour"], "--colour"],
 ])("%j is rejected, and nothing is written", (args, reason) => {
   writeFileSync(join(cwd, "notes"), "");

@@ -48,7 +48,7 @@ test("an operator finds the dead host, and restores a backup after losing all di
   const events = await fetch(
     `http://127.0.0.1:${variables[0]?.QUORATE_ADMIN}/v1/events?follow=false`,
   );
-  expect(await events.text()).toContain(`${third} leads term`);
+  expect(await events.text()).toContain(`\\"${third}\\" is the leader for term`);
 
   const backups = join(folder, "backups");
   await expect.poll(() => quorate("backup", backups), patiently).toMatchObject({ exitCode: 0 });

@@ -40,7 +40,7 @@ async function createResponse(source: "node" | "demo"): Promise<Response> {
 <link rel="icon" href="${markUrl()}">
 <style>${style}</style>
 <body data-source="${source}">
-<noscript>This page needs JavaScript. The command "quorate status" shows the same facts.</noscript>
+<noscript>Enable JavaScript, or run "quorate status" instead.</noscript>
 <script type="module">${script}</script>
 `;
   return new Response(html, {

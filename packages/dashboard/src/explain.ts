@@ -1,6 +1,6 @@
 // Explains an election step by step, or explains why the cluster has no leader.
 
-import { formatCount, formatDuration, formatList, formatSentences } from "./format.ts";
+import { formatDuration, formatList, formatNumber, formatSentences } from "./format.ts";
 import { quorumOf, suspensionOf, troublesOf } from "./headline.ts";
 import { translated } from "./language.ts";
 import type { Election, Period, Picture } from "./picture.ts";
@@ -19,79 +19,79 @@ export type Step = {
 };
 
 const english = {
-  asksForVotes: (id: string) => `${id} asks for votes`,
-  triesAgain: "It tries again after each election timeout.",
-  waitsForLeader: (id: string) => `${id} waits for a leader`,
-  noReport: (viewer: string, ids: string) => `${viewer} has no report on ${ids}`,
-  noReportNote: "Only a leader has contact with every node.",
+  asksForVotes: (id: string) => `${id} is requesting votes`,
+  triesAgain: "It retries after each election timeout.",
+  waitsForLeader: (id: string) => `${id} is waiting for a leader`,
+  noReport: (viewer: string, ids: string) => `${viewer} has no status for ${ids}`,
+  noReportNote: "Only the leader contacts every node.",
   needsMajority: (needed: number, voters: number) => `A leader needs ${needed} of ${voters} votes`,
-  majorityNote: "Two majorities always overlap, so a term never has two leaders.",
-  needsAll: (voters: number) => `A new cluster needs the votes of all ${voters} initial voters`,
-  allNote: "Otherwise, nodes that lost their disks could bootstrap a second cluster.",
-  remedy: "Start the missing nodes, or repair the network",
-  remedyNote: "They may still run, and have a leader. quorate doctor asks every node.",
+  majorityNote: "Majorities always overlap, so a term never has two leaders.",
+  needsAll: (voters: number) => `A new cluster needs votes from all ${voters} initial voters`,
+  allNote: "Otherwise, nodes that lost their data could bootstrap a second cluster.",
+  remedy: "Start the missing nodes or fix the network",
+  remedyNote: "They may still be running and have a leader. Check with `quorate doctor`.",
   lostTerms: (from: number, to: number) =>
     `${from === to ? `Term ${to} has` : `Terms ${from}–${to} have`} no known winner`,
-  lostTermsNote: "A term stays without a leader if votes are split or lost.",
+  lostTermsNote: "A term has no leader if votes are split or lost.",
   oldLeader: "the old leader",
-  lastMessage: (id: string) => `The last message of ${id} arrived`,
-  disconnected: (id: string) => `The connection to ${id} closed`,
+  lastMessage: (id: string) => `Last message from ${id}`,
+  disconnected: (id: string) => `${id} disconnected`,
   start: (id: string) => `${id} started and found no leader`,
   missed: (id: string, old: string, time: string) => `${id} missed ${old}'s heartbeats for ${time}`,
   waited: (id: string, old: string, time: string) => `${id} waited ${time} for ${old} to return`,
-  steppedDown: (id: string) => `${id} had stepped down`,
-  transfer: (old: string, id: string) => `${old} handed over to ${id}`,
+  steppedDown: (id: string) => `${id} stepped down`,
+  transfer: (old: string, id: string) => `${old} transferred leadership to ${id}`,
   causeNotes: {
     start: "Every node starts as a follower.",
     leaderSilent:
-      "Its election timer ran out. " +
-      "Timers are random, so one node usually starts before the others.",
+      "Its election timer expired. Timers are random, so one node usually starts first.",
     leaderDisconnected:
-      "After a closed connection, followers start elections early, in the order of their names.",
+      "When the leader disconnects, followers start elections early, in ID order.",
     steppedDown:
-      "A leader does that when it loses its majority, its disk stalls, or a later term begins.",
-    transfer: "A planned change does not wait for a timer.",
+      "This happens when a leader loses its majority, its disk stalls or a new term starts.",
+    transfer: "A transfer doesn't wait for the election timeout.",
   },
   asked: (id: string, ids: string) => `${id} asked ${ids}`,
   askedForVotes: (id: string, ids: string) => `${id} asked ${ids} for votes`,
-  attempts: (count: number) => `It needed ${count} attempts.`,
+  attempts: (count: number) => `This took ${count} attempts.`,
   onlyVoter: (id: string) => `${id} is the only voter`,
   byWitness: (id: string) => `The witness let ${id} continue alone`,
   voted: (ids: string, id: string) => `${ids} voted for ${id}`,
   majority: (id: string, votes: number, voters: number) =>
-    `${id} had ${votes} of ${voters}: a majority. Its log was at least as new as each voter's.`,
+    `${id} won a majority (${votes} of ${voters}). Its log was at least as up to date as each ` +
+    "voter's.",
   allVotes: (id: string, voters: number) =>
-    `${id} had all ${voters} votes. The first election of a cluster needs every vote.`,
-  noResponse: (id: string) => `${id} had not responded.`,
-  rejected: (id: string, reason: string) => `${id} rejected: ${reason}.`,
+    `${id} won all ${voters} votes, as required in the first election.`,
+  noResponse: (id: string) => `${id} hadn't responded.`,
+  rejected: (id: string, reason: string) => `${id} voted no: ${reason}.`,
   rejections: new Map([
     ["olderTerm", "it was in a later term"],
-    ["logBehind", "its own log was newer"],
+    ["logBehind", "its log was newer"],
     ["alreadyVoted", "it had already voted"],
     ["hearsLeader", "it still had a leader"],
   ]),
   noReason: "no reason given",
-  won: (id: string, term: number) => `${id} became leader of term ${term}`,
+  won: (id: string, term: number) => `${id} became the leader in term ${term}`,
   firstWrite: "First write acknowledged",
   firstCommit: "First entry committed",
   leaderless: (time: string) => `this node had no leader for ${time}; `,
-  unknownPause: "the pause of writes is unknown",
+  unknownPause: "the write pause is unknown",
   paused: (time: string) => `writes paused for ${time}`,
-  lost: (count: number) => `, ${count === 0 ? "none was" : formatCount(count, "was", "were")} lost`,
+  lost: (count: number) => `, ${count === 0 ? "none" : formatNumber(count)} lost`,
 };
 
 const texts = translated(english, {
   asksForVotes: (id) => `${id} 正在请求投票`,
   triesAgain: "每次选举超时后，它都会重试。",
   waitsForLeader: (id) => `${id} 正在等待领导者`,
-  noReport: (viewer, ids) => `${viewer} 没有关于 ${ids} 的报告`,
+  noReport: (viewer, ids) => `${viewer} 没有 ${ids} 的状态`,
   noReportNote: "只有领导者与每个节点都保持联系。",
   needsMajority: (needed, voters) => `当选需要 ${voters} 票中的 ${needed} 票`,
   majorityNote: "任意两个多数派必有交集，所以一个任期不会有两个领导者。",
   needsAll: (voters) => `新集群需要全部 ${voters} 个创始节点的选票`,
-  allNote: "否则，丢失磁盘的节点可能组建出第二个集群。",
+  allNote: "否则，丢失数据的节点可能组建出第二个集群。",
   remedy: "请启动缺失的节点，或修复网络",
-  remedyNote: "它们可能仍在运行，并且有领导者。quorate doctor 会询问每个节点。",
+  remedyNote: "它们可能仍在运行，并且有领导者。请用 `quorate doctor` 检查。",
   lostTerms: (from, to) => `任期 ${from === to ? to : `${from}–${to}`} 没有已知的当选者`,
   lostTermsNote: "选票被瓜分或丢失时，该任期就没有领导者。",
   oldLeader: "原领导者",
@@ -105,9 +105,9 @@ const texts = translated(english, {
   causeNotes: {
     start: "每个节点启动时都是跟随者。",
     leaderSilent: "它的选举计时器到期了。选举超时是随机的，所以通常有一个节点先发起选举。",
-    leaderDisconnected: "连接断开后，跟随者按名字顺序提前发起选举。",
+    leaderDisconnected: "连接断开后，跟随者按 ID 顺序提前发起选举。",
     steppedDown: "领导者在失去多数派、磁盘停顿或出现更高任期时会退位。",
-    transfer: "计划内的移交不必等待计时器。",
+    transfer: "移交不必等待选举超时。",
   },
   asked: (id, ids) => `${id} 询问了 ${ids}`,
   askedForVotes: (id, ids) => `${id} 向 ${ids} 请求投票`,

@@ -9,8 +9,8 @@ import type { LeaderView, NodeStatus, Picture, Condition } from "./picture.ts";
 const texts = translated(
   {
     moved: (id: string, clusterId: string) =>
-      `${id} belonged to the cluster ${clusterId} before: it was restored or replaced. ` +
-      "Its clients must reconnect. Reload the page to remove this note",
+      `${id} used to be in cluster ${clusterId}, but was restored or replaced. Its clients ` +
+      "must reconnect. Reload to dismiss this",
   },
   {
     moved: (id, clusterId) =>
@@ -59,7 +59,7 @@ export function conditionsOf(
 /** Merges a condition's hint into its detail, so that they're displayed as one paragraph. */
 function withRemedy({ hint, ...condition }: Condition): Condition {
   if (hint === undefined) return condition;
-  return { ...condition, detail: `${condition.detail}. To do: ${hint}` };
+  return { ...condition, detail: `${condition.detail}. Hint: ${hint}` };
 }
 
 /**

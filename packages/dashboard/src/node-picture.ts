@@ -27,7 +27,7 @@ const RANDOM_ID = /(?<![\w/-])[\da-f]{16}(?![\w/-])/g;
 const texts = translated(
   {
     nodes: (count: number) => formatCount(count, "node"),
-    database: (size: string) => `database of ${size}`,
+    database: (size: string) => `${size} database`,
     activeNode: (id: string) => `active node ${id}`,
     notAMember: "not a member",
     noResponse: "no response",
@@ -170,7 +170,7 @@ function titleOf(status: NodeStatus): string {
   const parts = [cluster, isMember ? texts().nodes(members.length) : texts().notAMember];
   if (database !== undefined) parts.push(texts().database(formatBytes(database.sizeBytes)));
   if (database?.activeNodeId !== undefined) parts.push(texts().activeNode(database.activeNodeId));
-  if (clusterId !== null) parts.push(`id ${clusterId}`);
+  if (clusterId !== null) parts.push(`ID ${clusterId}`);
   return parts.join(" · ");
 }
 

@@ -5,10 +5,10 @@ import type { NodeStatus, PairTrouble } from "./picture.ts";
 
 const texts = translated<Record<PairTrouble, string>>(
   {
-    onOneDisk: "Acknowledged writes are on one disk.",
-    witnessUnusable: "The witness is unusable: if one node fails, writes may wait.",
-    waitsForPartner: "Writes need the other node: it may have run alone.",
-    waitsForEither: "Writes need the other node, or the witness.",
+    onOneDisk: "Acknowledged writes are on only one disk.",
+    witnessUnusable: "The witness is unusable, so writes may block if one node fails.",
+    waitsForPartner: "Writes need the other node because it may have run alone.",
+    waitsForEither: "Writes need the other node or the witness.",
   },
   {
     onOneDisk: "已确认的写入只在一块磁盘上。",

@@ -61,17 +61,17 @@ test("a follower that alone cannot reach a peer shows it as a follower, and warn
 test("a follower reports that its leader rejects writes, and does not blame it for its own disk", () => {
   const conditions = [{ detail: "the disk is full", rejectsWrites: true }];
   expect(headlineOf(seenBy(healthyFollower, { ...calm, conditions }))).toMatchObject({
-    detail: "n3 rejects writes: the disk is full.",
+    detail: "n3 is rejecting writes: the disk is full.",
     tone: "bad",
   });
   expect(headlineOf(seenBy({ ...healthyFollower, conditions }, calm)).detail).toMatch(
-    /^Writes cont/,
+    /^Writes will continue/,
   );
 });
 
 test("of two leaders, only that of the later term is drawn as a leader", () => {
   const members = [4, 5].map((term) => ({ id: `n${term}`, role: "leader" as const, term }));
-  expect(titlesIn({ ...seenBy(calm), members })).toEqual(["replaced leader", "leader"]);
+  expect(titlesIn({ ...seenBy(calm), members })).toEqual(["old leader", "leader"]);
 });
 
 test("the samples of a node fill the last minute", () => {
@@ -100,12 +100,12 @@ test("an election is shown on the viewer's clock", () => {
 
 test("a pause that the winner has not measured is unknown, and the node tells its own view", () => {
   const killed = { ...election, disconnectedAtMs: 80_110, pauseMs: 790 };
-  expect(stepsOf(killed)[0]).toMatchObject({ atMs: 80_110, text: "The connection to n2 closed" });
+  expect(stepsOf(killed)[0]).toMatchObject({ atMs: 80_110, text: "n2 disconnected" });
   expect(impactOf(killed)).toBe("writes paused for 790 ms");
   expect(impactOf({ ...killed, pauseMs: undefined })).toBe(
-    "this node had no leader for 900 ms; the pause of writes is unknown",
+    "this node had no leader for 900 ms; the write pause is unknown",
   );
-  expect(impactOf({ ...election, leaderless: undefined })).toBe("the pause of writes is unknown");
+  expect(impactOf({ ...election, leaderless: undefined })).toBe("the write pause is unknown");
 });
 
 test("an outage stays in the chart if a restarted node ends it", () => {
@@ -130,7 +130,7 @@ test.each([2000, 10_000, 365 * 86_400_000])(
 test("the first election needed all votes", () => {
   const steps = stepsOf({ ...election, isFirst: true, reason: "start", votes: ["n1", "n2", "n3"] });
   const notes = steps.map(({ note }) => note).join();
-  expect(notes).toContain("The first election of a cluster needs every vote.");
+  expect(notes).toContain("all 3 votes, as required in the first election");
   expect(notes).not.toContain("majority");
 });
 
@@ -152,8 +152,8 @@ test("without a leader, log lines are details, and unobserved peers get no role"
   expect(picture.details).toHaveLength(3);
   expect(reasonsIn(picture)).toEqual([
     "n3 is unreachable",
-    "n1 has no report on n2",
-    "n1 asks for votes",
+    "n1 has no status for n2",
+    "n1 is requesting votes",
     "A leader needs 2 of 3 votes",
   ]);
 });
@@ -171,8 +171,8 @@ test("the page explains a missing initial voter in its own words", () => {
   const picture = seenBy({ ...wiped, conditions });
   expect(picture.conditions).toEqual([]);
   expect(reasonsIn(picture).slice(-2)).toEqual([
-    "A new cluster needs the votes of all 3 initial voters",
-    "Start the missing nodes, or repair the network",
+    "A new cluster needs votes from all 3 initial voters",
+    "Start the missing nodes or fix the network",
   ]);
 });
 
@@ -218,8 +218,8 @@ test("nodes with random ids appear with their hosts and versions, even if they a
 const inPair = { members: calm.members.filter(({ id }) => id !== "n2") };
 
 test.each([
-  [[], 1, "good", "Writes continue if 1 node fails."],
-  [["QUORATE_ON_ONE_DISK"], 0, "warning", "writes are on one disk"],
+  [[], 1, "good", "Writes will continue if 1 node fails."],
+  [["QUORATE_ON_ONE_DISK"], 0, "warning", "only one disk"],
   [["QUORATE_WITNESS_UNUSABLE"], 0, "warning", "The witness is unusable"],
 ])("both nodes of a pair show the conditions %j of its leader", (codes, tolerates, tone, text) => {
   const conditions = codes.map((code) => ({ code, detail: code }));
@@ -231,7 +231,7 @@ test.each([
 
 test.each([
   ["partnerRanAlone", "it may have run alone"],
-  ["witnessUnusable", "the other node, or the witness"],
+  ["witnessUnusable", "the other node or the witness"],
 ])("one of a pair explains the reason %s without a majority", (reason, text) => {
   const conditions = [{ code: "QUORATE_NO_LEADER", reason, detail: reason }];
   const picture = seenBy({ ...alone, members: membersOf("ok", "silent"), conditions });

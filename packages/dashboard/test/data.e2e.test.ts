@@ -44,7 +44,7 @@ browserTest("the keyboard runs a statement, and the page shows its rows or its e
   await page.getByLabel("Statement").fill("select 1");
   await page.keyboard.press("Control+Enter");
   await page.getByRole("row", { name: "select 1 NULL" }).waitFor();
-  await page.getByText("Only the first 1 row").waitFor();
+  await page.getByText("First 1 row only").waitFor();
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(360);
   expect(await violationsIn(page)).toEqual([]);
 
@@ -57,7 +57,7 @@ browserTest("the keyboard runs a statement, and the page shows its rows or its e
 
 browserTest("the page names the role that SQL needs, and the days of certificates", async () => {
   const page = await open("sql", "write");
-  await page.getByText("SQL needs the role admin, and your token has the role write").waitFor();
+  await page.getByText(/SQL requires the admin role.* the write role/).waitFor();
   await page.getByRole("link", { name: "Node" }).click();
   await page.getByText(/peer12 days left.*httpexpired/).waitFor();
 });
@@ -66,7 +66,7 @@ const restarted: NodeStatus = { ...alone, commitIndex: 0, lastApplied: 0 };
 
 browserTest("a node that restarts without a majority does not call its data empty", async () => {
   const page = await open("sql", "admin", restarted);
-  await page.getByText(/n1 has not applied the whole log yet.*n1 has no leader/).waitFor();
+  await page.getByText(/n1 hasn't applied the whole log yet.*n1 has no leader/).waitFor();
   for (const name of ["Tables", "Locks", "Jobs"]) {
     await page.getByRole("link", { name }).click();
     await page.getByRole("region", { name }).getByText("Not known yet").waitFor();

@@ -16,19 +16,19 @@ import {
 } from "./statuses.ts";
 
 test.each([
-  ["n3 leads: Writes continue if 1 node fails.", calm],
-  ["n3 leads: n2 is unreachable. If one more node fails, writes wait.", degraded],
-  ["n3 leads: n1 follows it, but has no report on the other nodes.", healthyFollower],
+  ["n3 is the leader: Writes will continue if 1 node fails.", calm],
+  ["n3 is the leader: n2 is unreachable. Writes will block if one more node fails.", degraded],
+  ["n3 is the leader: n1 is a follower and has no status for the other nodes.", healthyFollower],
   [
-    "n3 leads: n3 rejects writes: its disk is full.",
+    "n3 is the leader: n3 is rejecting writes: its disk is full.",
     { ...calm, conditions: [{ detail: "its disk is full", rejectsWrites: true }] },
   ],
   [
-    "n1 has no leader: n3 is unreachable. Writes to n1 wait until it finds a leader or wins.",
+    "n1 has no leader: n3 is unreachable. Writes to n1 will block until there's a leader.",
     electing,
   ],
   [
-    "n1 has no leader: n2 and n3 are unreachable. Writes need 2 of 3 nodes that reach each other.",
+    "n1 has no leader: n2 and n3 are unreachable. Writes need 2 of 3 nodes to be connected.",
     alone,
   ],
 ])("the headline reads %s", (text, status) => {
@@ -43,8 +43,8 @@ test("the page discards the past of a cluster that was replaced, and names that 
   const restored = { ...calm, clusterId: "00000000000000aa", term: 1, lastElection: first };
   const picture = pictureOf(restored, history);
   expect(picture.elections).toEqual([first]);
-  expect(picture.title).toContain("id 00000000000000aa");
-  expect(picture.conditions[0]?.detail).toContain(`belonged to the cluster ${calm.clusterId}`);
+  expect(picture.title).toContain("ID 00000000000000aa");
+  expect(picture.conditions[0]?.detail).toContain(`used to be in cluster ${calm.clusterId}`);
 });
 
 test("a node that was empty for a while has not changed its cluster", () => {
@@ -56,18 +56,18 @@ test("a node that was empty for a while has not changed its cluster", () => {
 
 test("an election is a chain from the last message of the old leader to the first commit", () => {
   expect(stepsOf(election).map(({ atMs, text }) => `${atMs} ${text}`)).toEqual([
-    "80000 The last message of n2 arrived",
+    "80000 Last message from n2",
     "80214 n3 missed n2's heartbeats for 214 ms",
     "80214 n3 asked n1 and n2 for votes",
     "80238 n1 voted for n3",
-    "80238 n3 became leader of term 5",
+    "80238 n3 became the leader in term 5",
     "80900 First entry committed",
   ]);
 });
 
 test("a rejected vote has its reason", () => {
   const steps = stepsOf({ ...election, rejections: [{ from: "n2", reason: "logBehind" }] });
-  expect(steps[3]?.note).toMatch(/2 of 3: a majority.*n2 rejected: its own log was newer/);
+  expect(steps[3]?.note).toMatch(/majority \(2 of 3\).*n2 voted no: its log was newer/);
 });
 
 test("a node reports no pause before its first leader, and makes no claim about lost writes", () => {
@@ -103,7 +103,7 @@ test("a time without samples stays empty", () => {
 });
 
 test("the headline names a wrong volume, and the condition appears once", () => {
-  const detail = "n3 has the data of cluster aa. To do: check the volumes";
+  const detail = "n3 has the data of cluster aa. Hint: check the volumes";
   const conditions = [{ code: "QUORATE_CLUSTER_MISMATCH", peer: "n3", detail }];
   const diagnosisLines = [
     { text: "n1 asks for votes." },
@@ -137,7 +137,7 @@ test("the title has the name of the active node", () => {
 
 test("the title has the size of a database", () => {
   const status = { ...calm, database: { sizeBytes: 2048 * 2 ** 20 } };
-  expect(pictureOf(status, new History()).title).toContain("database of 2,048 MiB");
+  expect(pictureOf(status, new History()).title).toContain("2,048 MiB database");
 });
 
 test("the page of a suspended node shows the cause, and promises no election", () => {

@@ -74,9 +74,9 @@ for (const [width, colorScheme] of screens) {
       });
       const columns = new Set<string>();
       for (const [status, title] of [
-        [calm, "n3 leads"],
+        [calm, "n3 is the leader"],
         [withLongIds(electing), "0123456789abcde1 has no leader"],
-        [withLongIds(calm), "0123456789abcde3 leads"],
+        [withLongIds(calm), "0123456789abcde3 is the leader"],
         [alone, "n1 has no leader"],
       ] as const) {
         node.status = status;
@@ -102,7 +102,7 @@ browserTest(
   async () => {
     const { page, node } = await open();
     node.status = following;
-    await page.getByText("This is the view of n1").waitFor();
+    await page.getByText("This is n1's view").waitFor();
     expect(await page.locator(".timer").first().getAttribute("stroke-dasharray")).toBe("0.75 1");
     expect(await page.getByLabel("The last minute").innerText()).toContain(
       "900 ms without a leader",
@@ -133,12 +133,12 @@ browserTest(
     const { page, node, expectHeading } = await open({}, "secret");
     await page.getByLabel("Token").fill("guess");
     await page.keyboard.press("Enter");
-    await page.getByText("The token was not accepted").waitFor();
+    await page.getByText("The token was rejected").waitFor();
     await page.getByLabel("Token").fill("secret");
     await page.keyboard.press("Enter");
-    await expectHeading("n3 leads");
+    await expectHeading("n3 is the leader");
     await page.reload();
-    await expectHeading("n3 leads");
+    await expectHeading("n3 is the leader");
     node.token = "rotated";
     await expectHeading("Enter a token");
     expect(await page.locator("main").innerText()).not.toContain("n3");
@@ -149,13 +149,13 @@ browserTest(
   "the headline marks an outdated picture; the page recovers, and opens earlier elections",
   async () => {
     const { page, node, expectHeading } = await open();
-    await expectHeading("n3 leads");
+    await expectHeading("n3 is the leader");
     node.isUp = false;
-    await expectHeading("No contact with n3");
+    await expectHeading("Can't reach n3");
     node.isUp = true;
-    await expectHeading("n3 leads in term 5");
+    await expectHeading("n3 is the leader in term 5");
     await page.getByRole("button", { name: "n2 won term 3" }).click();
-    await expectHeading("Why n2 led term 3");
+    await expectHeading("Why n2 won term 3");
   },
 );
 
@@ -164,7 +164,7 @@ browserTest("a follower's page opens with the last minute and its leader's repor
   node.status = healthyFollower;
   node.samples = minuteBefore(healthyFollower);
   await page.reload();
-  await page.getByText("with the report of its leader n3").waitFor();
+  await page.getByText("with status from the leader, n3").waitFor();
   expect(await page.locator(".node.follower").count()).toBe(2);
   expect(await page.locator(".bars span").count()).toBeGreaterThan(55);
 });
@@ -180,7 +180,7 @@ const reelected: NodeStatus = {
 browserTest("an election between two requests is replayed slowly, and labelled", async () => {
   const { page, node, expectHeading } = await open();
   await page.clock.install();
-  await expectHeading("n3 leads in term 5");
+  await expectHeading("n3 is the leader in term 5");
   const replay = page.getByText("Replay of term");
   expect(await replay.count()).toBe(0);
   node.status = reelected;
@@ -192,14 +192,14 @@ browserTest("an election between two requests is replayed slowly, and labelled",
     // Otherwise the jumps of the clock would add up to the timeout of a request.
     await page.waitForResponse("**/v1/status");
   }
-  expect([...captions].join()).toMatch(/n3 asked n1 and n2.*n1 voted for n3.*became leader/);
+  expect([...captions].join()).toMatch(/n3 asked n1 and n2.*n1 voted for n3.*became the leader/);
 });
 
 browserTest("a page that was opened under a wrong clock replays the next election", async () => {
   const { page, node, expectHeading } = await open();
   node.status = { ...calm, timeMs: 9_000_000 };
   await page.reload();
-  await expectHeading("n3 leads in term 5");
+  await expectHeading("n3 is the leader in term 5");
   node.status = reelected;
   await page.getByText("Replay of term 6, not live").waitFor();
 });
@@ -207,9 +207,9 @@ browserTest("a page that was opened under a wrong clock replays the next electio
 browserTest("with reduced motion, a replay starts and advances only by keys", async () => {
   const { page, node, expectHeading } = await open({ reducedMotion: "reduce" });
   await page.clock.install();
-  await expectHeading("n3 leads in term 5");
+  await expectHeading("n3 is the leader in term 5");
   node.status = reelected;
-  await expectHeading("n3 leads in term 6");
+  await expectHeading("n3 is the leader in term 6");
   expect(await page.getByText("Replay of term").count()).toBe(0);
   await page.getByRole("button", { name: "Replay the election" }).press("Enter");
   // Longer than a step of the replay, and shorter than the timeout of a request.
@@ -231,7 +231,7 @@ browserTest("a Chinese browser gets Chinese, and the switch to English is kept",
   );
   await page.getByRole("button", { name: "English" }).press("Enter");
   await page.reload();
-  await expectHeading("n3 leads");
+  await expectHeading("n3 is the leader");
   expect(await page.locator("html").getAttribute("lang")).toBe("en");
 });
 

@@ -76,10 +76,10 @@ export function checkHistory<State>(
   options: CheckOptions = {},
 ): CheckResult {
   if (!Array.isArray(history)) {
-    throw new HistoryError(1, `the history is ${typeof history}, not an array of events`);
+    throw new HistoryError(1, `the history must be an array of events, but got ${typeof history}`);
   }
-  checkArgument(typeof model?.step === "function", "model must be a model, such as register()");
-  checkArgument(isObject(options), "options must be an object");
+  checkArgument(typeof model?.step === "function", "`model` must be a model, such as `register()`");
+  checkArgument(isObject(options), "`options` must be an object");
   const now = options.now ?? (() => performance.now());
   const startedAt = now();
   const operations = pairOperations(history, model);
@@ -156,7 +156,7 @@ function giveUpLargest(running: Map<Part, Decision>, maxBytes: number): void {
 function limitOf(name: string, value: number, least: number): number {
   checkArgument(
     typeof value === "number" && value >= least,
-    `${name} is ${value}: give at least ${least}`,
+    `\`${name}\` must be at least ${least}, but got ${value}`,
   );
   return value;
 }

@@ -20,17 +20,17 @@ import { parseHistory } from "./parse.ts";
 const usage = `\
 Usage: linearizability check --model register|counter|string-map|lock|expiring-lock FILE
 
-Checks a history of operations as Jepsen records them, one JSON event per line.
-FILE may be - for standard input.
+Checks whether a history is linearizable. FILE must be in Jepsen's format, with one JSON event
+per line. Use - to read from standard input.
 
   -m, --model NAME     register, counter, string-map, lock or expiring-lock
-      --independent    every value is [key, value], as Jepsen's independent writes them
-      --html OUT       draw the counterexample, if there is one, into the file OUT
+      --independent    treat each value as a [key, value] pair (Jepsen's independent format)
+      --html OUT       write a diagram of the counterexample, if any, to OUT
       --max-seconds S  give up after S seconds (default 60)
-  -o, --output FORM    text (default) or json: the last line is one JSON object
-  -h, --help           this text
+  -o, --output FORM    text (default), or json to print the last line as a JSON object
+  -h, --help           show this help
 
-Exit code: 0 linearizable, 1 not linearizable, 2 undecided within --max-seconds, 3 bad input.
+Exit codes: 0 linearizable, 1 not linearizable, 2 undecided within --max-seconds, 3 bad input.
 `;
 
 const exitCodes = { linearizable: 0, "not-linearizable": 1, undecided: 2, badInput: 3 };
@@ -82,22 +82,28 @@ function run(): number {
   }
   const [command, file, ...others] = positionals;
   if (command !== "check") {
-    throw new UsageError(command === undefined ? "no command" : `unknown command "${command}"`);
+    throw new UsageError(
+      command === undefined ? "missing command" : `unknown command "${command}"`,
+    );
   }
-  if (file === undefined) throw new UsageError("no FILE");
+  if (file === undefined) throw new UsageError("missing FILE argument");
   if (others.length > 0) {
-    throw new UsageError(`one FILE at a time, but also got "${others.join('", "')}"`);
+    throw new UsageError(`expected a single FILE, but also got "${others.join('", "')}"`);
   }
   const { model, independent, html, output, "max-seconds": seconds } = values;
   const check = checkers.get(model ?? "");
   if (check === undefined) {
-    throw new UsageError(model === undefined ? "no --model" : `unknown model "${model}"`);
+    throw new UsageError(
+      model === undefined ? "missing `--model` option" : `unknown model "${model}"`,
+    );
   }
   const maxSeconds = Number(seconds);
   if (seconds.trim() === "" || !Number.isFinite(maxSeconds) || maxSeconds < 0) {
-    throw new UsageError(`--max-seconds is "${seconds}": give a number of seconds`);
+    throw new UsageError(`\`--max-seconds\` must be a non-negative number, but got "${seconds}"`);
   }
-  if (output !== "text" && output !== "json") throw new UsageError(`unknown output "${output}"`);
+  if (output !== "text" && output !== "json") {
+    throw new UsageError(`unknown output format "${output}"`);
+  }
 
   const result = check(readText(file), independent, maxSeconds * 1000);
   const { verdict, operations, keys, ms } = result;
@@ -105,13 +111,13 @@ function run(): number {
     process.stdout.write(`${describeCounterexample(result.counterexample)}\n\n`);
     if (html !== undefined) {
       writeOutputFile(html, drawCounterexample(result.counterexample));
-      process.stderr.write(`The picture is in ${html}.\n`);
+      process.stderr.write(`Wrote the counterexample diagram to "${html}".\n`);
     }
   }
   if (result.verdict === "undecided") {
-    const limit = result.limit === "time" ? `${maxSeconds} s` : `the limit of ${result.limit}`;
+    const limit = result.limit === "time" ? `${maxSeconds} s` : `the ${result.limit} limit`;
     process.stderr.write(
-      `Not decided within ${limit}: ${result.undecidedKeys} of ${keys} keys. ` +
+      `Could not decide ${result.undecidedKeys} of ${keys} keys within ${limit}. ` +
         "This is not a pass.\n",
     );
   }
@@ -140,7 +146,7 @@ function readText(file: string): string {
   // multi-byte UTF-8 character.
   const lines = bytes.toString("latin1").split("\n");
   const invalidAt = lines.findIndex((line) => !isUtf8(Buffer.from(line, "latin1")));
-  throw new HistoryError(invalidAt + 1, "not UTF-8");
+  throw new HistoryError(invalidAt + 1, "invalid UTF-8");
 }
 
 /**

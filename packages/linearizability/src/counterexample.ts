@@ -167,7 +167,10 @@ function stepsAlong<State>(
   return order.map((operation) => {
     const next = model.step(state, operation);
     if (next === undefined) {
-      throw new Error(`${actionText(operation)} does not fit an order that was found to work`);
+      throw new Error(
+        `the model rejected ${actionText(operation)} while replaying an order that it had ` +
+          "accepted earlier",
+      );
     }
     state = next;
     return { operation: shown.indexOf(operation), state: describeState(model, state) };

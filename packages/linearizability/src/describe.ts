@@ -13,14 +13,14 @@ const longestList = 40;
 export function describeCounterexample(counterexample: Counterexample): string {
   checkArgument(
     Array.isArray(counterexample?.operations),
-    "pass the counterexample of a result of checkHistory",
+    "expected the `counterexample` from a `checkHistory()` result",
   );
   return [...describeOperations(counterexample), ...describeOrder(counterexample)].join("\n");
 }
 
 /** Describes an operation's process and time span, for example `process 3, events 12 to 15`. */
 export function describeCall({ process, called, returned }: Operation): string {
-  if (returned === undefined) return `process ${process}, from event ${called} on`;
+  if (returned === undefined) return `process ${process}, from event ${called} onwards`;
   return `process ${process}, events ${called} to ${returned}`;
 }
 
@@ -31,12 +31,12 @@ function describeOperations(counterexample: Counterexample): readonly string[] {
     ({ operation, text }, index) => `  ${index + 1}. ${describeCall(operation)}: ${text}`,
   );
   const heading =
-    `No order of these ${operations.length} operations${where} ` +
-    `explains what they returned (model ${model}):`;
+    `No order of these ${operations.length} operations${where} explains their results ` +
+    `(${model} model):`;
   const lines = [heading, "", ...list(calls), ""];
   if (omitted > 0) {
     const others = omitted === 1 ? "1 other operation" : `${omitted} other operations`;
-    lines.push(`The contradiction stays whether or not the ${others} took effect.`, "");
+    lines.push(`The contradiction holds whether or not the ${others} took effect.`, "");
   }
   if (!isMinimal) {
     lines.push("Shrinking ran out of time, so a smaller counterexample may exist.", "");
@@ -52,11 +52,11 @@ function describeOrder(counterexample: Counterexample): readonly string[] {
   const beginning =
     order.length === 0
       ? [`No operation can go first. The initial state is ${initialState}.`]
-      : ["The longest order that works:", "", `  start  =>  ${initialState}`, ...list(steps), ""];
+      : ["The longest valid order is:", "", `  start  =>  ${initialState}`, ...list(steps), ""];
   return [
     ...beginning,
-    `Then it is stuck: ${named(stuckAt)} returned first of the remaining operations.`,
-    "An operation called before that return must come next, but each is a dead end:",
+    `The search gets stuck here. Of the remaining operations, ${named(stuckAt)} returned first.`,
+    "The next operation must have been called before that return, but each of these is a dead end:",
     "",
     ...list(candidates.map((index) => `  ${named(index)}`)),
   ];

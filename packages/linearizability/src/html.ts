@@ -17,7 +17,7 @@ const top = 40;
 export function drawCounterexample(counterexample: Counterexample): string {
   checkArgument(
     Array.isArray(counterexample?.operations),
-    "pass the counterexample of a result of checkHistory",
+    "expected the `counterexample` from a `checkHistory()` result",
   );
   const { key, model, operations, order, stuckAt } = counterexample;
   const ofKey = key === undefined ? "" : `, key ${JSON.stringify(key)}`;
@@ -59,9 +59,9 @@ export function drawCounterexample(counterexample: Counterexample): string {
 <html lang="en"><head><meta charset="utf-8"><title>${escape(title)}</title>
 <style>${style}</style></head><body>
 <h1>${escape(title)}</h1>
-<p>Time runs to the right. A bar reaches from an operation's call to its return. An open end means
- that the outcome is unknown. The numbers in circles give the longest order that works. The red line
- is the return at which that order is stuck.</p>
+<p>Time runs from left to right, and each bar extends from an operation's call to its return. An
+ open-ended bar means that the outcome is unknown. The circled numbers show the longest valid order,
+ and the red line marks the return where that order gets stuck.</p>
 <div class="scroll">
 <svg width="${width}" height="${height}" role="img" aria-label="${escape(title)}">
 ${[...processes.map((process, lane) => drawLane(process, lane, width)), ...bars].join("\n")}

@@ -127,8 +127,8 @@ export type Hints<State> = {
 export function problemWithReadInput(f: string, input: Json | undefined): string | undefined {
   if (!isList(input) || input.length !== 2 || input[1] !== null) return undefined;
   return (
-    `${f} is invoked with ${canonicalText(input)}: ` +
-    "if values are [key, value], use the option --independent"
+    `${f} was invoked with ${canonicalText(input)}; if the values are [key, value] pairs, use ` +
+    "the `--independent` option"
   );
 }
 
@@ -139,5 +139,5 @@ export function problemWithEcho(
   result: Json | undefined,
 ): string | undefined {
   if (result === undefined || canonicalText(result) === canonicalText(input)) return undefined;
-  return `ok of ${f} carries ${canonicalText(result)}, but ${canonicalText(input)} was invoked`;
+  return `${f} completed with ${canonicalText(result)}, but was invoked with ${canonicalText(input)}`;
 }

@@ -76,29 +76,37 @@ export class Pairing {
   ): string | undefined {
     if (open === undefined) {
       if (type === "invoke") return this.#shapes.problemWithCall?.(f, value);
-      return `process ${process} completes ${f} (${type}) without an invoke`;
+      return `process ${process} completed ${f} (${type}) without a matching invoke event`;
     }
     const { operation, line } = open;
     if (type === "invoke") {
-      const earlier = `${operation.f} of line ${line}`;
-      return `process ${process} invokes ${f} while its ${earlier} is still open`;
+      const earlier = `${operation.f} from line ${line}`;
+      return `process ${process} invoked ${f} while its ${earlier} was still in progress`;
     }
     if (f !== operation.f) {
-      return `process ${process} completes ${f}, but line ${line} invoked ${operation.f}`;
+      return `process ${process} completed ${f}, but invoked ${operation.f} on line ${line}`;
     }
     if (key !== undefined && key !== operation.key) {
       const invoked =
         operation.key === undefined ? "no key" : `key ${JSON.stringify(operation.key)}`;
-      return `key is ${JSON.stringify(key)}, but line ${line} invoked with ${invoked}`;
+      return (
+        `the completion has key ${JSON.stringify(key)}, but the invocation on line ${line} has ` +
+        `${invoked}`
+      );
     }
     return type === "ok" ? this.#shapes.problemWithResult?.(f, operation.input, value) : undefined;
   }
 }
 
 function problemWithValue({ type, value }: HistoryEvent): string | undefined {
-  if (!isNestedAtMost(value, deepest)) return `value is nested more than ${deepest} deep`;
+  if (!isNestedAtMost(value, deepest)) {
+    return `the value is nested more than ${deepest} levels deep`;
+  }
   if ((type !== "invoke" && type !== "ok") || hasExactNumbers(value)) return undefined;
-  return "value has a number beyond 2^53, which is rounded when read: write it as a string";
+  return (
+    "the value contains a number beyond ±2^53, which loses precision when parsed; encode it as " +
+    "a string instead"
+  );
 }
 
 /**

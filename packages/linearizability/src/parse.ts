@@ -39,15 +39,15 @@ export function parseHistory(
   options: ParseOptions = {},
 ): readonly HistoryEvent[] {
   if (typeof text !== "string") {
-    throw new HistoryError(1, `the history is ${typeof text}, not a string`);
+    throw new HistoryError(1, `the history must be a string, but got ${typeof text}`);
   }
-  checkArgument(isObject(model) && isObject(options), "model and options must be objects");
+  checkArgument(isObject(model) && isObject(options), "`model` and `options` must be objects");
   const { independent = false } = options;
   const pairing = new Pairing(model);
   const events: HistoryEvent[] = [];
   for (const [parsed, line] of readValues(text.replace(/^\uFEFF/, ""))) {
     if (!isObject(parsed) || Array.isArray(parsed)) {
-      throw new HistoryError(line, "not a JSON object: an event is one object per line");
+      throw new HistoryError(line, "not a JSON object; each line must contain one event object");
     }
     const fields = parsed as Fields;
     if (fields["process"] === nemesis) continue;
@@ -82,19 +82,19 @@ function readEvent(fields: Fields, line: number, independent: boolean): HistoryE
   const { process, f, time } = fields;
   const type = eventTypes.find((known) => known === fields["type"]);
   if (typeof process !== "number" || !Number.isSafeInteger(process) || process < 0) {
-    return complain("process", `write a whole number from 0, or "${nemesis}"`);
+    return complain("process", `expected a non-negative integer or "${nemesis}"`);
   }
-  if (type === undefined) return complain("type", `write one of ${eventTypes.join(", ")}`);
-  if (typeof f !== "string" || f === "") return complain("f", "write the function's name");
+  if (type === undefined) return complain("type", `expected one of ${eventTypes.join(", ")}`);
+  if (typeof f !== "string" || f === "") return complain("f", "expected a function name");
   if (time !== undefined && time !== null && typeof time !== "number") {
-    return complain("time", "write nanoseconds");
+    return complain("time", "expected a number of nanoseconds");
   }
   const { key, value } = independent ? splitValue(fields, complain) : fields;
   const keyField = independent ? "value" : "key";
   if (!isKey(key)) {
     return complain(
       keyField,
-      "the key must be a string, a whole number, or null for a single object",
+      "the key must be a string, an integer, or null if there is only one object",
     );
   }
   return {
@@ -114,7 +114,7 @@ function readEvent(fields: Fields, line: number, independent: boolean): HistoryE
 function splitValue({ type, value: pair }: Fields, complain: Complain): Fields {
   if (isList(pair) && pair.length === 2) return { key: pair[0], value: pair[1] };
   if (type === "invoke" || (type === "ok" && pair !== undefined)) {
-    return complain("value", "write [key, value]");
+    return complain("value", "expected a [key, value] pair");
   }
   return {};
 }
@@ -129,7 +129,7 @@ function parseJson(text: string, line: number): unknown {
   } catch (error) {
     throw new HistoryError(
       line,
-      `not JSON: ${error instanceof Error ? error.message : String(error)}`,
+      `invalid JSON: ${error instanceof Error ? error.message : String(error)}`,
     );
   }
 }

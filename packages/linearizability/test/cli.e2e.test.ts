@@ -88,7 +88,7 @@ test("bad input ends with exit code 3, line and reason, and no verdict", () => {
     "json",
   );
   expect({ status, stdout }).toEqual({ status: 3, stdout: "" });
-  expect(stderr).toContain("line 2: not JSON");
+  expect(stderr).toContain("line 2: invalid JSON");
 });
 
 test("a history that is not UTF-8 is bad input, with the line", () => {
@@ -102,7 +102,7 @@ test("a history that is not UTF-8 is bad input, with the line", () => {
   const { status, stderr } = linearizability("check", "--model", "register", path);
   expect({ status, stderr }).toEqual({
     status: 3,
-    stderr: expect.stringContaining("line 2: not UTF-8"),
+    stderr: expect.stringContaining("line 2: invalid UTF-8"),
   });
 });
 
@@ -110,7 +110,7 @@ test("a history of another model is bad input", () => {
   const { status, stderr } = linearizability("check", "--model", "counter", file("fine", fine));
   expect({ status, stderr }).toEqual({
     status: 3,
-    stderr: expect.stringContaining('line 1: unknown f "write"'),
+    stderr: expect.stringContaining('line 1: unknown function "write"'),
   });
 });
 
@@ -143,7 +143,7 @@ test("help is printed to standard output", () => {
   const { status, stdout } = linearizability("--help");
   expect({ status, stdout }).toEqual({
     status: 0,
-    stdout: expect.stringContaining("Exit code: 0 linearizable"),
+    stdout: expect.stringContaining("Exit codes: 0 linearizable"),
   });
 });
 

@@ -64,16 +64,16 @@ test("invalid limits are rejected", () => {
   expect(() => checkHistory([], register(), { maxSteps: 0 })).toThrow(
     expect.objectContaining({
       code: "QUORATE_ARGUMENT_INVALID",
-      message: "maxSteps is 0: give at least 1",
+      message: expect.stringMatching(/`maxSteps` .* at least 1, but got 0/),
     }),
   );
-  expect(() => checkHistory([], register(), { maxMs: Number.NaN })).toThrow("maxMs is NaN");
+  expect(() => checkHistory([], register(), { maxMs: Number.NaN })).toThrow(/`maxMs` .* got NaN/);
 });
 
 test("a history that is not an array of events is rejected", () => {
   // The cast imitates a caller without a type checker.
   const text = "0 invoke read" as unknown as readonly HistoryEvent[];
   expect(() => checkHistory(text, register())).toThrow(
-    "the history is string, not an array of events",
+    "array of events, but got string",
   );
 });

@@ -22,7 +22,7 @@ test("events are read line by line; empty lines, other fields and a final newlin
 });
 
 test.each([
-  ["broken JSON", [call, '{"process":'], 2, "not JSON"],
+  ["broken JSON", [call, '{"process":'], 2, "invalid JSON"],
   ["a line that is no object", ["[1]"], 1, "not a JSON object"],
   ["a missing process", ['{"type":"invoke","f":"read"}'], 1, '"process" is missing'],
   [
@@ -57,25 +57,25 @@ test.each([
     1,
     '"time" is "now"',
   ],
-  ["an unknown function", ['{"process":0,"type":"invoke","f":"erase"}'], 1, 'unknown f "erase"'],
+  ["an unknown function", ['{"process":0,"type":"invoke","f":"erase"}'], 1, 'unknown function "erase"'],
   [
     "a completion without an invoke",
     ['{"process":0,"type":"ok","f":"read","value":1}'],
     1,
-    "without an invoke",
+    "without a matching invoke",
   ],
   [
     "a second completion",
     [call, '{"process":0,"type":"info","f":"write"}', '{"process":0,"type":"ok","f":"write"}'],
     3,
-    "without an invoke",
+    "without a matching invoke",
   ],
-  ["a process that invokes twice", [call, "", call], 3, "still open"],
+  ["a process that invokes twice", [call, "", call], 3, "still in progress"],
   [
     "a completion of another function",
     [call, '{"process":0,"type":"ok","f":"read","value":1}'],
     2,
-    "line 1 invoked write",
+    "invoked write on line 1",
   ],
   [
     "a completion on another key",
@@ -87,13 +87,13 @@ test.each([
     "a write without a value",
     ['{"process":0,"type":"invoke","f":"write"}'],
     1,
-    "write has no value",
+    "write is missing the value",
   ],
   [
     "an ok of another value",
     [call, '{"process":0,"type":"ok","f":"write","value":2}'],
     2,
-    "carries 2, but 1",
+    "with 2, but was invoked with 1",
   ],
   [
     "a cas that is not a pair",
@@ -105,7 +105,7 @@ test.each([
     "a read that carries nothing",
     ['{"process":0,"type":"invoke","f":"read"}', '{"process":0,"type":"ok","f":"read"}'],
     2,
-    "no value",
+    "read completed without a value",
   ],
   [
     "values nested without end",
@@ -125,7 +125,7 @@ test.each([
   [
     "a delta that is no whole number",
     ['{"process":0,"type":"invoke","f":"add","value":0.5}'],
-    "its delta",
+    "integer delta",
   ],
   [
     "an add that returns no pair",
@@ -141,7 +141,7 @@ test.each([
       '{"process":0,"type":"invoke","f":"add","value":1}',
       '{"process":0,"type":"ok","f":"add","value":[2,2]}',
     ],
-    "delta 2, but 1",
+    "delta 2, but was invoked with 1",
   ],
   [
     "a read of a text",
@@ -149,7 +149,7 @@ test.each([
       '{"process":0,"type":"invoke","f":"read"}',
       '{"process":0,"type":"ok","f":"read","value":"1"}',
     ],
-    "whole number",
+    "integer or null",
   ],
 ])("a counter's history with %s is rejected", (_, lines, reason) => {
   const { reason: found, line } = rejection(() => parseHistory(lines.join("\n"), counter()));

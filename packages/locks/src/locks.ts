@@ -89,16 +89,19 @@ const MAX_SLEEP_MS = 10_000;
 const { exactObject, is, optional } = schema;
 const lockFields = { ttlMs: optional(inputs.ttlMs), signal: optional(schema.signal) };
 const schemas = {
-  caller: is('a node or client whose state has "locks: locks.state"', (caller) => {
+  caller: is("a node or client whose state includes `locks: locks.state`", (caller) => {
     const { call, watch }: Partial<LocksCaller> = Object(caller);
     return call?.locks !== undefined && watch !== undefined;
   }),
   locks: exactObject<LocksOptions>({
     owner: optional(inputs.text),
     maxClockDrift: optional(
-      is("from 0 to 0.5", (drift) => typeof drift === "number" && drift >= 0 && drift <= 0.5),
+      is(
+        "a number from 0 to 0.5",
+        (drift) => typeof drift === "number" && drift >= 0 && drift <= 0.5,
+      ),
     ),
-    clock: optional(schema.port("Clock", "now", "wallTime", "schedule")),
+    clock: optional(schema.port("a clock", "now", "wallTime", "schedule")),
   }),
   lock: exactObject<LockOptions>(lockFields),
   acquire: exactObject<AcquireOptions>({ ...lockFields, waitMs: optional(schema.duration) }),
@@ -159,10 +162,12 @@ export class Locks {
 
   constructor(caller: LocksCaller, options: LocksOptions) {
     check(schemas.caller, {
-      name: "the first argument of locks",
+      name: "the first argument to `locks`",
       value: caller,
       code: "QUORATE_ARGUMENT_INVALID",
-      hint: 'pass the result of start or connect. In a test, use data: ":memory:", not localState',
+      hint:
+        'pass the result of `start` or `connect`. In tests, use `data: ":memory:"` instead of ' +
+        "`localState`",
     });
     checkArgument(schemas.locks, "options", options);
     const { owner = caller.id ?? "client", clock = systemClock, maxClockDrift = 0.1 } = options;

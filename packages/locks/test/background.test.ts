@@ -44,5 +44,5 @@ test.each([
   });
   onTestFinished(() => task.destroy());
   const asking = runCoordinator.shouldRun(`${name}:${new Date().toISOString()}`, 1000);
-  await expect(asking).rejects.toThrow(`cannot have ${option}`);
+  await expect(asking).rejects.toThrow(`can't use \`${option}\``);
 });

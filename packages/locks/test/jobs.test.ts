@@ -212,6 +212,6 @@ test("the default report names all due times of a gap, and not only the last", a
   await settle(a.locks.runOnce(name, { dueAt: 1000 }, () => {}));
   await settle(a.locks.runOnce(name, { dueAt: 5000, previousDueAt: 4000 }, () => {}));
   expect(warn).toHaveBeenCalledExactlyOnceWith(
-    expect.stringMatching(/every run after \S+01.000Z was missed, up to and including \S+04.000Z$/),
+    expect.stringMatching(/missed .* after \S+01.000Z, up to and including \S+04.000Z$/),
   );
 });

@@ -242,7 +242,7 @@ test.each(["monotonicMs", "wallMs"] as const)(
     z?.signal.addEventListener("abort", aborted);
     b.ahead[clock] = ttlMs;
     expect(x?.signal.aborted).toBe(true);
-    expect(() => y?.signal.throwIfAborted()).toThrow("not renewed within");
+    expect(() => y?.signal.throwIfAborted()).toThrow("wasn't renewed within");
     expect(
       await settle(
         locks(b.node)

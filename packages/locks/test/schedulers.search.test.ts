@@ -211,7 +211,7 @@ describe("node-cron", () => {
   test("a task whose options cannot be read is rejected", async () => {
     const { a } = await startCluster();
     const asking = coordinator(a.locks).shouldRun(`other:${new Date().toISOString()}`, 1000);
-    await expect(asking).rejects.toThrow('the options of the task "other" cannot be read');
+    await expect(asking).rejects.toThrow(/"other".* options couldn't be read/);
   });
 });
 
@@ -314,9 +314,9 @@ describe("NestJS", () => {
   test("@Timeout, and a method without a schedule, are rejected", async () => {
     const { locks } = (await startCluster()).a;
     const call = (decorators: unknown[]) => new (decorate(locks, decorators, () => {}))().report();
-    expect(() => call([OncePer(), Timeout(10)])).toThrow("cannot guard @Timeout");
-    await expect(call([Timeout(10), OncePer()])).rejects.toThrow("cannot guard @Timeout");
-    await expect(call([OncePer()])).rejects.toThrow("has no schedule");
+    expect(() => call([OncePer(), Timeout(10)])).toThrow("can't be used with `@Timeout`");
+    await expect(call([Timeout(10), OncePer()])).rejects.toThrow("can't be used with `@Timeout`");
+    await expect(call([OncePer()])).rejects.toThrow("doesn't have a schedule");
   });
 
   test("a call outside the schedule is rejected, not skipped silently", async () => {
@@ -324,6 +324,6 @@ describe("NestJS", () => {
     const decorators = [NestCron("0 12 * * *", { timeZone: "UTC" }), OncePer()];
     const service = new (decorate(locks, decorators, () => {}))();
     await settle(Promise.resolve(service.report()));
-    await expect(settle(Promise.resolve(service.report()))).rejects.toThrow("did not run");
+    await expect(settle(Promise.resolve(service.report()))).rejects.toThrow("after its due time");
   });
 });

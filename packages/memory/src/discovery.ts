@@ -35,7 +35,7 @@ export function memoryDiscovery(view: View): Discovery {
     await view.travel();
     const identity = view.ownIdentity();
     if (identity !== undefined) return identity;
-    const message = `the transport at ${ownAddress} is not running`;
+    const message = `the transport at "${ownAddress}" is not running`;
     throw new QuorateError({ code: "QUORATE_CLOSED", message });
   };
 
@@ -49,7 +49,7 @@ export function memoryDiscovery(view: View): Discovery {
       try {
         return [...(typeof record === "function" ? record(ownAddress) : record)];
       } catch (cause) {
-        const message = `the lookup of ${name} has failed`;
+        const message = `failed to look up "${name}"`;
         throw new QuorateError({ code: "QUORATE_LOOKUP_FAILED", message, cause });
       }
     },
@@ -62,7 +62,9 @@ export function memoryDiscovery(view: View): Discovery {
       if (found.clusterName === clusterName) return { nodeId: found.nodeId, ownAddress, isCopy };
       throw new QuorateError({
         code: "QUORATE_CLUSTER_MISMATCH",
-        message: `the node at ${address} is in cluster ${found.clusterName}, not ${clusterName}`,
+        message:
+          `the node at "${address}" belongs to cluster "${found.clusterName}", not ` +
+          `"${clusterName}"`,
       });
     },
   };
@@ -70,6 +72,6 @@ export function memoryDiscovery(view: View): Discovery {
 
 /** Creates the error that `identify` throws when an address is unreachable. */
 export function noResponse(address: string): QuorateError {
-  const message = `no node responds at ${address}`;
+  const message = `no node is responding at "${address}"`;
   return new QuorateError({ code: "QUORATE_PEER_UNREACHABLE", message });
 }

@@ -109,7 +109,7 @@ export function faultyNetwork(options: FaultyNetworkOptions): FaultyNetwork {
   check(networkOptions, {
     name: "",
     value: options,
-    hint: "Correct this option of faultyNetwork.",
+    hint: "Fix this `faultyNetwork()` option.",
   });
   const { clock, random = Math.random, holdMs = 50, maxWaiting = 10_000 } = options;
   const counts = { dropped: 0, duplicated: 0, delayed: 0, reordered: 0, cut: 0, overflowed: 0 };

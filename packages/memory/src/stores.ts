@@ -86,7 +86,7 @@ export function memoryLogStorage(shared?: MemoryDisk): LogStorage {
 export function memorySnapshotStore(shared?: MemoryDisk): SnapshotStore {
   const disk = shared === undefined ? memoryDisk() : shared;
   checkDisk(disk);
-  const store = createSnapshotStore("a disk in memory", async () => ({
+  const store = createSnapshotStore("in-memory disk", async () => ({
     found: disk.snapshot?.stored,
     begin: async () => draftOn(disk),
     open: async () => disk.snapshot && readerOf(disk.snapshot),
@@ -133,6 +133,6 @@ function checkDisk(disk: MemoryDisk): void {
   check(anyDisk, {
     name: "disk",
     value: disk,
-    hint: "Pass the result of memoryDisk(), or no argument.",
+    hint: "Pass the result of `memoryDisk()`, or omit the argument.",
   });
 }

@@ -100,7 +100,7 @@ export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork
   check(networkOptions, {
     name: "",
     value: options,
-    hint: "Correct this option of memoryNetwork.",
+    hint: "Fix this `memoryNetwork()` option.",
   });
   // The default limit is high because each follower can forward 10,000 proposals at once, and
   // dropping one would leave its outcome unknown.
@@ -116,12 +116,12 @@ export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork
   return {
     dns,
     transport(nodeId) {
-      const hint = "Pass the id of the node that will use the transport.";
+      const hint = "Pass the ID of the node that will use the transport.";
       check(schema.text, { name: "nodeId", value: nodeId, hint });
       return memoryTransport({ nodeId }, network).transport;
     },
     listen(address) {
-      check(schema.text, { name: "address", value: address, hint: "Write it as host:port." });
+      check(schema.text, { name: "address", value: address, hint: 'Use the format "host:port".' });
       const { transport, self } = memoryTransport({ address }, network);
       return { ...transport, discovery: discoveryAt(address, self, network) };
     },
@@ -296,8 +296,8 @@ function linkKey({ from, to }: MemoryLink): string {
 function otherNode(ownId: string, nodeId: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_NODE_MISMATCH",
-    message: `the transport was made for node "${ownId}", but node "${nodeId}" starts it`,
-    hint: `give that node a transport of its own: network.transport("${nodeId}")`,
+    message: `the transport was created for node "${ownId}", but was started by node "${nodeId}"`,
+    hint: `create a separate transport for that node with \`network.transport("${nodeId}")\``,
     details: { ownId, nodeId },
   });
 }

@@ -40,7 +40,7 @@ export class VirtualClock implements Clock {
     check(optionsSchema, {
       name: "",
       value: options,
-      hint: "Correct this option of VirtualClock.",
+      hint: "Fix this `VirtualClock` option.",
     });
     this.#idleTurns = options.idleTurns ?? 1;
   }
@@ -116,8 +116,10 @@ export class VirtualClock implements Clock {
     } while (this.#fireNext(Number.POSITIVE_INFINITY));
     throw new QuorateError({
       code: "QUORATE_ARGUMENT_INVALID",
-      message: `The promise is still pending at ${this.#nowMs} ms, with no timer left.`,
-      hint: "Pass this clock to the code under test. If that code waits for IO, raise idleTurns.",
+      message: `The promise is still pending at ${this.#nowMs} ms, and there are no timers left to fire.`,
+      hint:
+        "Make sure that the code under test uses this clock. If it waits for I/O, raise " +
+        "`idleTurns`.",
     });
   }
 

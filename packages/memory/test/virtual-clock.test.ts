@@ -75,7 +75,7 @@ test("settle waits for idleTurns, and then rejects if no timer is left", async (
     for (let turn = 0; turn < 5; turn += 1) await nextTurn();
     return "done";
   };
-  await expect(new VirtualClock().settle(afterFiveTurns())).rejects.toThrow("no timer left");
+  await expect(new VirtualClock().settle(afterFiveTurns())).rejects.toThrow("no timers left");
   expect(await new VirtualClock({ idleTurns: 10 }).settle(afterFiveTurns())).toBe("done");
 });
 

@@ -56,7 +56,7 @@ test("a node reports once that its archive works again", async () => {
   const cluster = new Cluster();
   await using node = await cluster.start("a", counters, { archive, onEvent, members: { a: "a" } });
   await cluster.clock.run(10_000);
-  const detail = `cannot list the objects in the archive ${archive.name}: refused`;
+  const detail = expect.stringMatching(`list .*"${archive.name}": refused$`);
   expect(events.splice(0)).toMatchObject([
     { type: "condition", detail },
     { code: "QUORATE_NOT_BOOTSTRAPPED" },
@@ -70,7 +70,7 @@ test("a node reports once that its archive works again", async () => {
     { type: "conditionEnded", code: "QUORATE_NOT_BOOTSTRAPPED" },
   ]);
   const texts = node.monitor.history.after().map(({ text }) => text);
-  expect(texts.join()).toContain("QUORATE_ARCHIVE_FAILED has ended");
+  expect(texts.join()).toContain("QUORATE_ARCHIVE_FAILED resolved");
 });
 
 test.each([

@@ -21,18 +21,18 @@ describe("a node for replicated state", () => {
   });
 
   test.each<[object, string]>([
-    [{ cluster: 5 }, "cluster must be a string"],
+    [{ cluster: 5 }, "cluster must be a non-empty string"],
     [{ members: ["a"] }, "members must be an object"],
-    [{ members: { a: 7100 } }, "members.a must be a string"],
-    [{ members: { a: { peer: 7100 } } }, "members.a.peer must be a string"],
-    [{ members: { a: { peer: "a", http: "10.0.0.1:8100" } } }, "members.a.http must be a URL"],
+    [{ members: { a: 7100 } }, "members.a must be a non-empty string"],
+    [{ members: { a: { peer: 7100 } } }, "members.a.peer must be a non-empty string"],
+    [{ members: { a: { peer: "a", http: "10.0.0.1:8100" } } }, "members.a.http must be an http:// or https:// URL"],
     [
       { members: { a: "a", b: { peer: "b", http: "localhost:8100" } } },
-      "members.b.http must be a URL",
+      "members.b.http must be an http:// or https:// URL",
     ],
     [
       { members: { a: { peer: "a", http: "http://10.0.0.1:8100/" } } },
-      "members.a.http must be a URL",
+      "members.a.http must be an http:// or https:// URL",
     ],
     [
       { members: { a: { peer: "a", client: "tcp://10.0.0.1:8200" } } },
@@ -40,12 +40,12 @@ describe("a node for replicated state", () => {
     ],
     [{ members: { a: { peer: "a", client: "10.0.0.1" } } }, "members.a.client must be HOST:PORT"],
     [{ members: { a: "a".repeat(2000) } }, "1024"],
-    [{ state: empty }, "state is one definition"],
-    [{ transport: undefined }, "transport must be a transport"],
-    [{ bootstrapUntil: "tomorrow" }, "bootstrapUntil must be a date and time with a zone"],
+    [{ state: empty }, "not a single definition"],
+    [{ transport: undefined }, "`transport` must be a transport"],
+    [{ bootstrapUntil: "tomorrow" }, "bootstrapUntil must be a date and time"],
     [{ onEvent: "log" }, "onEvent must be a function"],
-    [{ raft: { leaderLease: "yes" } }, 'raft.leaderLease is "yes", which is invalid'],
-    [{ peer: "app.internal:7100" }, "startNode has no option peer"],
+    [{ raft: { leaderLease: "yes" } }, '`raft.leaderLease`: "yes"'],
+    [{ peer: "app.internal:7100" }, "unknown option `peer` passed to `startNode`"],
   ])("does not start with wrong option %#", async (wrong, message) => {
     await expect(startNode({ ...correct(), ...wrong })).rejects.toThrow(message);
   });

@@ -37,9 +37,9 @@ describe.each([
       (await warningsIn(ms)).filter((line) => line.startsWith("QUORATE_PEER_UNREACHABLE"));
     for (const outageMs of [8000, 20_000]) {
       cutOff(follower);
-      expect(await aboutPeers(outageMs)).toEqual([expect.stringContaining(`${follower} has not`)]);
+      expect(await aboutPeers(outageMs)).toEqual([expect.stringContaining(`"${follower}" hasn't responded`)]);
       cutOff();
-      expect(await aboutPeers(5000)).toEqual([expect.stringContaining(`${follower} responds`)]);
+      expect(await aboutPeers(5000)).toEqual([expect.stringContaining(`resolved: peer "${follower}" is responding`)]);
     }
   });
 
@@ -50,9 +50,9 @@ describe.each([
     cutOff(follower, other);
     const during = (await warningsIn(10_000)).join();
     expect(during).toContain("QUORATE_NO_LEADER/votersSilent: ");
-    expect(during).not.toContain("has ended");
+    expect(during).not.toContain("resolved");
     cutOff();
-    expect(await warningsIn(5000)).toContain("QUORATE_NO_LEADER has ended on this node");
+    expect(await warningsIn(5000)).toContain("QUORATE_NO_LEADER resolved");
   });
 
   test("a rolling restart causes no warning", async () => {
@@ -68,6 +68,6 @@ describe.each([
   test("a node that has shut down and does not return causes a warning", async () => {
     const { stop, warningsIn, follower } = await startCluster();
     await stop(follower);
-    expect((await warningsIn(29_000)).join()).toContain(`QUORATE_PEER_UNREACHABLE: ${follower} `);
+    expect((await warningsIn(29_000)).join()).toContain(`QUORATE_PEER_UNREACHABLE: peer "${follower}"`);
   });
 });

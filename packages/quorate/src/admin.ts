@@ -32,10 +32,13 @@ export async function checkAdmin(options: OwnOptions): Promise<void> {
   }
   throw new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
-    message: `admin.access is missing, and other machines can reach ${admin.host}`,
+    message:
+      `\`admin.access\` is required because the admin address "${admin.host}" is reachable ` +
+      "from other hosts",
     hint:
-      "use a port without a host, or pass admin: { access: { tokens }, tls }. " +
-      'In a trusted network, admin: { access: "open" } lets every program do everything',
+      "pass just a port number to listen on loopback, or pass `admin: { access: { tokens }, " +
+      'tls }`. On a trusted network, you can use `admin: { access: "open" }`, which gives ' +
+      "every client full access",
     details: { option: "admin" },
   });
 }

@@ -14,7 +14,7 @@ type Location =
 
 type S3Package = { readonly s3Archive: (url: string) => Archive };
 
-const FORMS = "write it as s3://BUCKET/PREFIX, file:///DIRECTORY or the path of a directory";
+const FORMS = "use s3://BUCKET/PREFIX, file:///DIRECTORY or a directory path";
 
 /**
  * Creates the adapter for a location without contacting the archive. Rejects with
@@ -55,21 +55,26 @@ export function isUrl(text: string): boolean {
  * lost along with the host.
  */
 export function parseLocation(text: string): Location {
-  if (text.trim() === "") throw invalid("archive is empty", FORMS);
+  if (text.trim() === "") throw invalid("the `archive` option is empty", FORMS);
   if (text === ":memory:" || text.startsWith("~")) {
-    throw invalid(`archive is ${text}, which is not the path of a directory`, FORMS);
+    throw invalid(`the \`archive\` option is "${text}", which isn't a valid directory path`, FORMS);
   }
   if (!isUrl(text)) return { type: "directory", path: resolve(text) };
   if (text.startsWith("file://")) return { type: "directory", path: pathOf(text) };
   if (!text.startsWith("s3://")) {
-    const hint = `${FORMS}. For a server that is compatible with S3, add ?endpoint=https://HOST`;
-    throw invalid("archive is a URL that begins with neither s3:// nor file://", hint);
+    const hint = `${FORMS}. For an S3-compatible server, append ?endpoint=https://HOST`;
+    throw invalid("the `archive` URL must start with s3:// or file://", hint);
   }
   // Look for credentials with a regular expression, because a URL parser would miss a secret key
   // that contains slashes.
   if (/^s3:\/\/([^/]*|.*:.*)@/.test(text)) {
-    const hint = "remove them, and set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY";
-    throw invalid("archive is a URL with credentials, which logs and ps would show", hint);
+    const hint =
+      "remove the credentials from the URL, and set AWS_ACCESS_KEY_ID and " +
+      "AWS_SECRET_ACCESS_KEY instead";
+    throw invalid(
+      "the `archive` URL contains credentials, which would be visible in logs and `ps` output",
+      hint,
+    );
   }
   return { type: "s3", url: text };
 }
@@ -78,7 +83,7 @@ function pathOf(url: string): string {
   try {
     return resolve(fileURLToPath(url));
   } catch {
-    throw invalid("archive is a file URL without an absolute path on this machine", FORMS);
+    throw invalid("the `archive` file URL doesn't refer to an absolute path on this host", FORMS);
   }
 }
 
@@ -90,10 +95,13 @@ async function importPeer(name: string): Promise<S3Package> {
   try {
     return await import(/* @vite-ignore */ /* webpackIgnore: true */ name);
   } catch (error) {
-    const reason = codeOf(error)?.endsWith("MODULE_NOT_FOUND") ? "is missing" : "cannot be loaded";
+    const reason = codeOf(error)?.endsWith("MODULE_NOT_FOUND")
+      ? "isn't installed"
+      : "couldn't be loaded";
     throw invalid(
-      `an archive in S3 needs the package ${name}, which ${reason}: ${messageOf(error)}`,
-      `run npm install ${name}. In a bundle, import s3Archive and pass its result as archive`,
+      `S3 archives require the ${name} package, which ${reason}: ${messageOf(error)}`,
+      `run \`npm install ${name}\`. If you use a bundler, import \`s3Archive\` and pass its ` +
+        "result as the `archive` option",
     );
   }
 }

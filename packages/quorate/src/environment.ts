@@ -97,7 +97,7 @@ function withVariable(error: unknown, defaults: Defaults): unknown {
   const variable = used.find(([name]) => name === rejected)?.[1].variable?.name;
   if (variable === undefined) return error;
   return copyError(error, {
-    message: `the variable ${variable} is invalid: ${message}`,
+    message: `invalid environment variable ${variable}: ${message}`,
     details: { ...details, variable },
   });
 }

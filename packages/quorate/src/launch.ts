@@ -79,7 +79,8 @@ async function networkOptionsOf(placement: Placement, options: OwnOptions): Prom
  * `QUORATE_PEERS`, in which case every node would run every job.
  */
 function meantForCluster(): Condition {
-  const detail = "this node has a secret but no peers, so it shares no state and no locks";
+  const detail =
+    "this node has a secret but no peers, so it isn't sharing state or locks with any other node";
   return { code: "QUORATE_RUNS_ALONE", detail };
 }
 
@@ -90,7 +91,8 @@ function meantForCluster(): Condition {
 function unusedSecret(): Condition {
   return {
     code: "QUORATE_OPTIONS_INVALID",
-    detail: "QUORATE_SECRET has no effect: only the broker's accounts and TLS protect the traffic",
-    hint: "connect to the broker with tls:// and a login, and unset QUORATE_SECRET",
+    detail:
+      "QUORATE_SECRET is ignored; traffic is only protected by the broker's authentication and TLS",
+    hint: "connect to the broker using tls:// and credentials, and unset QUORATE_SECRET",
   };
 }

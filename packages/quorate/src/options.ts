@@ -123,9 +123,9 @@ export type StartOptions<S extends State> = OwnOptions &
 
 const { anyObject, is, listOf, object, text } = schema;
 
-const ADAPTER_HINT = "pass an adapter, not its name";
+const ADAPTER_HINT = "pass the adapter itself rather than its name";
 export const NEW_SECRET =
-  "create one with `openssl rand -base64 32`, and give it to all nodes as QUORATE_SECRET";
+  "generate a secret with `openssl rand -base64 32` and set it as QUORATE_SECRET on every node";
 
 const stringOrStrings = {
   anyOf: [{ type: "string" }, { type: "array", items: { type: "string" } }],
@@ -149,7 +149,8 @@ export const startOptions: OptionTable<keyof StartOptions<State>> = {
   peers: {
     check: (value, path) =>
       nodeOptions.peers.check(typeof value === "string" ? splitList(value) : value, path),
-    description: "a DNS name and port, an SRV name or a list of all nodes; replaces id and members",
+    description:
+      "DNS name and port, SRV name, or list of all node addresses; use instead of id and members",
     json: stringOrStrings,
     argument: "name|address,address",
     // Reject an empty value, because each node would otherwise form its own single-node cluster.
@@ -182,7 +183,10 @@ export const startOptions: OptionTable<keyof StartOptions<State>> = {
   },
   // In worker mode, an adapter can also be given as a module reference. `startNode` validates both
   // forms.
-  storage: { check: anyObject, hint: "pass a storage, or a directory as the option data" },
+  storage: {
+    check: anyObject,
+    hint: "pass a storage adapter, or use the `data` option to specify a directory",
+  },
   snapshots: row.group({ ...nodeOptions.snapshots.group, store: { check: anyObject } }),
   transport: {
     check: is("a transport or a function", (value) => Object(value) === value),
@@ -216,8 +220,8 @@ function checkArchive(value: unknown, option: string): undefined {
   if ("put" in Object(value) || "module" in Object(value)) return;
   throw new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
-    message: `${option} must be a string or an adapter`,
-    hint: 'pass "s3://BUCKET/PREFIX", the path of a directory, or the result of s3Archive',
+    message: `\`${option}\` must be a string or an archive adapter`,
+    hint: 'pass "s3://BUCKET/PREFIX", a directory path, or the adapter returned by `s3Archive`',
     details: { option },
   });
 }
@@ -230,7 +234,7 @@ function checkSecretType(value: unknown, option: string): undefined {
   if (listOf(text)([value].flat(), option) === undefined) return;
   throw new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
-    message: `${option} must be a string or strings that are not empty`,
+    message: `\`${option}\` must be a non-empty string or an array of non-empty strings`,
     hint: NEW_SECRET,
     details: { option },
   });

@@ -39,7 +39,7 @@ test.each([false, true])("a new node prints its empty archive (worker: %s)", asy
   await using node = await start({ state, data: temporaryDirectory(), archive, worker });
   await node.ready();
   const lines = warn.mock.calls.flat().filter((line) => String(line).includes(archive));
-  expect(lines).toEqual([expect.stringContaining("if you expected data")]);
+  expect(lines).toEqual([expect.stringContaining("if you expected existing data")]);
 });
 
 test("an empty node waits while the directory of its archive is missing", async () => {
@@ -94,7 +94,7 @@ test("an archive must outlive the data of its node", async () => {
   const inside = directoryArchive(join(data, "archive"));
   await expect(start({ state, data, archive: data })).rejects.toThrow("inside the data");
   await expect(start({ state, data, archive: inside })).rejects.toThrow("inside the data");
-  await expect(start({ state, data: ":memory:", archive: data })).rejects.toThrow("private node");
+  await expect(start({ state, data: ":memory:", archive: data })).rejects.toThrow(/standalone node.*`archive`/);
 });
 
 test("a private node ignores QUORATE_WITNESS, and rejects the option", async () => {
@@ -105,7 +105,7 @@ test("a private node ignores QUORATE_WITNESS, and rejects the option", async () 
   expect(byOption.raft.currentStatus().witness).toBeUndefined();
   expect(byVariable.raft.currentStatus().witness).toBeUndefined();
   await expect(start({ state, witness: true })).rejects.toMatchObject({
-    hint: "remove witness, or move it to QUORATE_WITNESS",
+    hint: expect.stringMatching(/remove `witness`.* QUORATE_WITNESS/),
   });
 });
 
@@ -124,5 +124,5 @@ test("a bundle omits the package for S3, and says how to install it", async () =
   });
   const program = 'import("./archive.js").then(({ archiveAt }) => archiveAt("s3://shop"))';
   const { stderr } = spawnSync(process.execPath, ["-e", program], { cwd: dir, encoding: "utf8" });
-  expect(stderr).toContain("run npm install @quorate/archive-s3");
+  expect(stderr).toContain("npm install @quorate/archive-s3");
 });

@@ -22,7 +22,7 @@ const work = () => {};
 const lock = { name: "x" };
 const rejection = {
   code: "QUORATE_ARGUMENT_INVALID",
-  message: expect.stringMatching(/^a property of options must be "\w+".*, not "timeout"/),
+  message: expect.stringMatching(/^property names in options must be "\w+".*, not "timeout"/),
 };
 
 async function startAlone() {

@@ -15,7 +15,7 @@ test.for<(node: StateNode<typeof options.state>) => Promise<unknown>>([
   const node = await start(options);
   await node.close();
 
-  await expect(use(node)).rejects.toThrow("web-1 was closed");
+  await expect(use(node)).rejects.toThrow('"web-1" was closed');
 });
 
 test("a problem has the name in its text, and the id in its fields", async () => {

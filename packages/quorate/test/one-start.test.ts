@@ -96,7 +96,7 @@ test.each([
 ])("%s=%s is rejected under that name, and no file is written", async (name, value) => {
   vi.stubEnv("QUORATE_PEERS", "127.0.0.1:1");
   vi.stubEnv(name, value);
-  await expect(startWith()).rejects.toThrow(`the variable ${name} is invalid`);
+  await expect(startWith()).rejects.toThrow(`invalid environment variable ${name}:`);
   expect(readdirSync(".")).toEqual([]);
 });
 
@@ -145,9 +145,9 @@ test.each<[object, string]>([
   [{ tls: { cert: "no PEM" } }, "admin.tls.key must be"],
   [{ hosts: "example.org" }, "admin.hosts must be"],
   [{ limits: { maxWatches: -1 } }, "admin.limits.maxWatches must be"],
-  [{ limits: { maxConnections: 10 } }, "probeConnections is 64"],
+  [{ limits: { maxConnections: 10 } }, "probeConnections` is 64"],
   [{ routes: {} }, "admin.routes must be"],
-  [{ client: { host: "0.0.0.0", port: 0 } }, "access is missing"],
+  [{ client: { host: "0.0.0.0", port: 0 } }, "`access` option is required"],
 ])("admin: %j is rejected before a file is written", async (admin, message) => {
   await expect(startWith({ admin: { port: 0, ...admin } })).rejects.toThrow(message);
   expect(readdirSync(".")).toEqual([]);
@@ -155,7 +155,7 @@ test.each<[object, string]>([
 
 test("the error of an admin port that cannot be opened names the option admin", async () => {
   const admin = { host: "192.0.2.1", port: 8101, access: "open" } as const;
-  await expect(startWith({ data: ":memory:", admin })).rejects.toThrow("192.0.2.1:8101 (admin)");
+  await expect(startWith({ data: ":memory:", admin })).rejects.toThrow("192.0.2.1:8101 (`admin`)");
 });
 
 test("a logger gets conditions and the errors of commands and jobs, and nothing is printed", async () => {

@@ -204,6 +204,6 @@ test("a node warns if the stored name of a table seems to have changed", async (
   const onEvent = vi.fn<(event: NodeEvent) => void>();
   await using node = await start({ state: renamed, data, onEvent, closeTimeoutMs: 0 });
   await node.ready();
-  const hint = expect.stringContaining('restore table("counts")');
+  const hint = expect.stringContaining('table("counts")');
   expect(onEvent).toHaveBeenCalledWith(expect.objectContaining({ hint }));
 });

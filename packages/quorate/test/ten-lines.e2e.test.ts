@@ -83,6 +83,6 @@ test("SIGTERM ends a node that is not ready with 0, and without a stack", async 
 test("a node with peers and without its secret stops, and prints the remedy", async () => {
   const { folder, lines, launch } = newProject(program);
   expect(await launch({ QUORATE_PEERS: "app.internal:7100" }).exitCode).toBe(1);
-  expect(lines.join("\n")).toMatch(/secret is missing[^]*openssl rand -base64 32/);
+  expect(lines.join("\n")).toMatch(/`secret` option is required[^]*openssl rand -base64 32/);
   expect(readdirSync(folder)).not.toContain("data");
 });

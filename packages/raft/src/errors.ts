@@ -27,11 +27,11 @@ export function notLeader(
     return new QuorateError({ code: "QUORATE_NO_LEADER", message, hint, details: { term } });
   }
   if (leaderId === undefined) {
-    const message = `${id} knows no leader in term ${term}`;
+    const message = `node "${id}" doesn't know of a leader in term ${term}`;
     return new QuorateError({ code: "QUORATE_NO_LEADER", message, details: { term } });
   }
-  const message = `${id} is not the leader of term ${term}; ${leaderId} is`;
-  const hint = `send the request to ${leaderId}`;
+  const message = `node "${id}" is not the leader; the leader in term ${term} is "${leaderId}"`;
+  const hint = `send the request to node "${leaderId}"`;
   return new QuorateError({
     code: "QUORATE_NOT_LEADER",
     message,
@@ -42,8 +42,9 @@ export function notLeader(
 
 /** Returns the error for a call that arrives during a leadership transfer. */
 export function transferring({ id, transferringTo }: RaftStatus): QuorateError {
-  const message = `${id} is handing its leadership to ${transferringTo ?? "another node"}`;
-  const hint = "retry with backoff: the next leader takes over within an election timeout";
+  const target = transferringTo === undefined ? "another node" : `node "${transferringTo}"`;
+  const message = `node "${id}" is transferring leadership to ${target}`;
+  const hint = "retry with backoff; the new leader should take over within one election timeout";
   return new QuorateError({
     code: "QUORATE_NO_LEADER",
     message,
@@ -70,11 +71,11 @@ export function outcomeUnknown(
  * an unknown outcome rather than a definite rejection.
  */
 export function mayHaveRun(id: NodeId, term: number): QuorateError {
-  return outcomeUnknown(`${id} no longer knows the requests of term ${term}`);
+  return outcomeUnknown(`node "${id}" no longer has a record of requests from term ${term}`);
 }
 
 export function busy(what: string): QuorateError {
-  return new QuorateError({ code: "QUORATE_BUSY", message: `too many ${what} are waiting` });
+  return new QuorateError({ code: "QUORATE_BUSY", message: `too many pending ${what}` });
 }
 
 /**
@@ -86,9 +87,10 @@ export function commandTooLarge(
   details: { readonly sizeBytes: number; readonly limitBytes: number },
   limitCause: string | undefined,
 ): QuorateError {
-  const excess = `the ${what} has ${details.sizeBytes} bytes, the limit is ${details.limitBytes}`;
+  const excess = `the ${what} is ${details.sizeBytes} bytes, but the limit is ${details.limitBytes}`;
   const content = what === "call" ? "input" : "command";
-  const setting = limitCause === undefined ? "maxCommandBytes" : "maxMessageBytes of the transport";
+  const setting =
+    limitCause === undefined ? "`maxCommandBytes`" : "the transport's `maxMessageBytes`";
   return new QuorateError({
     code: "QUORATE_TOO_LARGE",
     message: limitCause === undefined ? excess : `${excess}, because ${limitCause}`,
@@ -101,25 +103,25 @@ export function storageFull(nodeId: NodeId): QuorateError {
   return new QuorateError({
     code: "QUORATE_STORAGE_FULL",
     message:
-      `the disk of ${nodeId} has hardly any space left, or no file descriptor is free, ` +
-      "so it takes no new commands",
+      `node "${nodeId}" is nearly out of disk space or has run out of file descriptors, so it ` +
+      "isn't accepting new commands",
     hint:
-      "free space on that disk, or close unused connections and files. " +
-      "The node continues by itself. Until then it serves reads, " +
-      "and hands its leadership to a node that may have more space",
+      "free up disk space, or close unused connections and files. The node will recover " +
+      "automatically. In the meantime it keeps serving reads, and transfers leadership to a " +
+      "node that may have more space",
   });
 }
 
 export function storageLost(file: string): QuorateError {
-  const message = `${file} was deleted, moved or replaced, so this node acknowledges nothing`;
+  const message = `"${file}" was deleted, moved or replaced, so this node has stopped acknowledging writes`;
   return new QuorateError({ code: "QUORATE_STORAGE_LOST", message, details: { file } });
 }
 
 /** Returns the error for a stale read when the node's state is older than `maxAgeMs` allows. */
 export function tooOld(id: NodeId, details: { ageMs: number; maxAgeMs: number }): QuorateError {
   const { ageMs, maxAgeMs } = details;
-  const age = Number.isFinite(ageMs) ? `${Math.round(ageMs)} ms` : "an unknown time";
-  const message = `${id} may have missed commits for ${age}, the limit is ${maxAgeMs} ms`;
+  const age = Number.isFinite(ageMs) ? `${Math.round(ageMs)} ms` : "an unknown length of time";
+  const message = `node "${id}" may have been missing commits for ${age}, but the limit is ${maxAgeMs} ms`;
   return new QuorateError({ code: "QUORATE_STALE_TOO_OLD", message, details });
 }
 
@@ -130,11 +132,11 @@ export function tooOld(id: NodeId, details: { ageMs: number; maxAgeMs: number })
  */
 export function stopped(nodeId: NodeId, outcome: Outcome, cause?: unknown): QuorateError {
   if (!isQuorateError(cause)) {
-    const hint = "make the call before close(), or on a node that is running";
-    const message = `${nodeId} was closed`;
+    const hint = "make the call before `close()`, or send it to a running node";
+    const message = `node "${nodeId}" was closed`;
     return new QuorateError({ code: "QUORATE_CLOSED", message, hint, retryable: true, outcome });
   }
-  const message = `${nodeId} has stopped: ${cause.message}`;
+  const message = `node "${nodeId}" has stopped: ${cause.message}`;
   return copyError(cause, { message, outcome, cause });
 }
 
@@ -146,8 +148,9 @@ export type LostWrites = { readonly leaderId: NodeId; readonly commitIndex: numb
 
 export function writesLost(details: LostWrites): QuorateError {
   const message =
-    `acknowledged writes are lost: this node has committed the log up to index ` +
-    `${details.commitIndex}, but the leader ${details.leaderId} has other entries there`;
+    "acknowledged writes have been lost: this node committed the log up to index " +
+    `${details.commitIndex}, but leader "${details.leaderId}" has different entries in that ` +
+    "range";
   return new QuorateError({ code: "QUORATE_WRITES_LOST", message, details });
 }
 
@@ -160,11 +163,11 @@ export function lostEntries(leaderId: NodeId, { id, lastIndex }: RaftStatus): Qu
   return new QuorateError({
     code: "QUORATE_LOG_CORRUPT",
     message:
-      `the log of ${id} ends at index ${lastIndex}, ` +
-      `but ${leaderId} knows of later entries that it had made durable`,
+      `the log on node "${id}" ends at index ${lastIndex}, but it previously acknowledged ` +
+      `later entries to leader "${leaderId}"`,
     hint:
-      "its storage lost acknowledged entries: check the disk, move the data directory aside, " +
-      "and start again. The other nodes bring it up to date",
+      "this node's storage lost acknowledged entries. Check the disk, move the data directory " +
+      "aside, and restart. The node will catch up from its peers",
     details: { lastIndex },
   });
 }
@@ -180,11 +183,11 @@ export type OlderCopy = {
 export function storeOutdated(details: OlderCopy): QuorateError {
   const { nodeId, peer, writesMayBeLost } = details;
   const fact =
-    `the store of ${nodeId} is an older copy of itself: ` +
-    `${peer} has stored a later state of it`;
+    `node "${nodeId}" is running on an outdated copy of its data: peer "${peer}" has a record ` +
+    "of a newer version";
   const loss =
-    `. ${nodeId} has exchanged votes or entries with other nodes: if it did so as a copy, ` +
-    "acknowledged writes may be lost";
+    `. Node "${nodeId}" has exchanged votes or entries with other nodes; if it was using the ` +
+    "outdated copy at the time, acknowledged writes may have been lost";
   const message = writesMayBeLost ? fact + loss : fact;
   return new QuorateError({ code: "QUORATE_STORE_OUTDATED", message, details });
 }
@@ -196,10 +199,10 @@ export function storeOutdated(details: OlderCopy): QuorateError {
 export function copyOfMember(originalAt: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_DUPLICATE_ID",
-    message: `this data directory is a copy of the node that was found running at ${originalAt}`,
+    message: `this data directory was copied from a node that was found running at ${originalAt}`,
     hint:
-      "leave that node as it is. Move this directory aside, and start again: a new node " +
-      "receives all data from the others. With named members, give it an id of its own",
+      "leave that node running. Move this directory aside and restart, and the new node will " +
+      "get all of its data from its peers. If you use named members, give it a unique ID",
     details: { originalAt },
   });
 }
@@ -256,12 +259,12 @@ export function readTimeout(
   { timeoutMs, minIndex, lastApplied }: Record<"timeoutMs" | "minIndex" | "lastApplied", number>,
 ): QuorateError {
   if (minIndex <= lastApplied) {
-    const message = `the read was not confirmed and applied within ${timeoutMs} ms`;
+    const message = `the read wasn't confirmed and applied within ${timeoutMs} ms`;
     return new QuorateError({ code: "QUORATE_READ_TIMEOUT", message });
   }
   const message =
-    `${id} has applied up to index ${lastApplied}; ` +
-    `index ${minIndex} was not reached within ${timeoutMs} ms`;
+    `node "${id}" didn't reach index ${minIndex} within ${timeoutMs} ms; it has only applied ` +
+    `up to index ${lastApplied}`;
   return new QuorateError({
     code: "QUORATE_MEMBER_BEHIND",
     reason: "minIndex",

@@ -106,7 +106,8 @@ const clientPort = portOr(
 // Require the app to come from our copy of Hono. Otherwise Hono mistakes the other copy's default
 // `onError` for a custom handler, which turns every redirect to the leader into a plain 500.
 const honoApp = schema.is(
-  'a Hono app of the same copy of Hono (import { Hono } from "@quorate/server/http")',
+  "a Hono app created with the same copy of Hono as the server (use `import { Hono } from " +
+    '"@quorate/server/http"`)',
   (value) => value instanceof HonoBase,
 );
 const serviceFields: Readonly<Record<Exclude<keyof ServeOptions, "http">, schema.Schema>> = {
@@ -134,7 +135,7 @@ const serveOptions = exactObject<ServeOptions>({
  * that a misspelled `access` isn't silently ignored.
  */
 export function checkServeOptions(options: Pick<ServeOptions, "http" | "client">): void {
-  check(serveOptions, { name: "", value: options, hint: "correct this option of serve" });
+  check(serveOptions, { name: "", value: options, hint: "fix this option in the call to `serve`" });
   checkLimits(portsOf(options), { http: "http.limits.", client: "client.limits." });
 }
 
@@ -145,7 +146,7 @@ export function checkServeOptions(options: Pick<ServeOptions, "http" | "client">
  */
 export function checkAdminOptions(admin: HttpPort & Omit<ServeOptions, "http">): void {
   const { option: _internal, ...fields } = { ...httpFields, ...serviceFields };
-  check(exactObject(fields), { name: "admin", value: admin, hint: "correct this option" });
+  check(exactObject(fields), { name: "admin", value: admin, hint: "fix this option" });
   const { client } = portsOf(admin);
   checkLimits({ http: admin, client }, { http: "admin.limits.", client: "admin.client.limits." });
   const ports = [admin, client].filter((each) => each !== undefined);

@@ -105,7 +105,7 @@ export async function serve<S extends State, U extends User = User>(
   options: ServeOptions<U> = {},
 ): Promise<RunningService> {
   const node = nodeOf(nodeOrDatabase);
-  const hint = "pass the result of await start(…) or await openDatabase(…)";
+  const hint = "pass the result of `await start(…)` or `await openDatabase(…)`";
   check(aNode, { name: "node", value: node, hint, code: "QUORATE_ARGUMENT_INVALID" });
   checkServeOptions(options);
   const { http, client } = portsOf(options);
@@ -259,6 +259,6 @@ function recordCertificates<S extends State>(
 
 function defectLogger(logger: Logger): (error: unknown) => void {
   const code = "QUORATE_INTERNAL";
-  const message = "a request has failed with an unexpected exception";
+  const message = "unexpected exception while handling a request";
   return (err) => logger.error({ code, err }, `${code}: ${message}`);
 }

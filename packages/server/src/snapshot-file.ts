@@ -83,19 +83,19 @@ async function readHeader(
       await createReadStream(file, { end: maxHeaderBytes - 1 }).toArray(),
     );
     const end = buffer.indexOf(newline);
-    if (end === -1) throw corrupt(file, "it does not begin with a header line");
+    if (end === -1) throw corrupt(file, "the header line is missing");
     return { header: buffer.subarray(0, end), sizeBytes: size };
   } catch (cause) {
     const isDirectory = codeOf(cause) === "EISDIR";
     if (!isDirectory && codeOf(cause) !== "ENOENT") throw cause;
     const hint =
-      "Name one file that quorate snapshot save or quorate backup has written. " +
-      "If you mean an archive, check its path, and that it is mounted.";
+      "Specify a file written by `quorate snapshot save` or `quorate backup`. If you meant to " +
+      "use an archive, check that its path is correct and that it's mounted.";
     throw new QuorateError<string>({
       code: "QUORATE_CONFIG_INVALID",
       message: isDirectory
-        ? `${file} is a directory, not a file`
-        : `${file}: there is no such file`,
+        ? `"${file}" is a directory, not a file`
+        : `file "${file}" doesn't exist`,
       hint,
       cause,
     });
@@ -107,13 +107,13 @@ function parseHeader(file: string, bytes: Uint8Array): SavedSnapshot {
   try {
     saved = JSON.parse(new TextDecoder().decode(bytes)); // the fields are validated below
   } catch {
-    throw corrupt(file, "its first line is not JSON");
+    throw corrupt(file, "the header line isn't valid JSON");
   }
-  if (saved?.format !== format) throw corrupt(file, "it is no snapshot of Quorate");
+  if (saved?.format !== format) throw corrupt(file, "it isn't a Quorate snapshot");
   if (saved.version !== version) {
     const message =
-      `${file} has format version ${String(saved.version)}, ` +
-      `but this program reads version ${version}`;
+      `"${file}" uses format version ${String(saved.version)}, but this version of Quorate ` +
+      `only supports format version ${version}`;
     const hint = "Use the version of Quorate that wrote it, or a later one.";
     throw new QuorateError({ code: "QUORATE_VERSION_MISMATCH", reason: "files", message, hint });
   }
@@ -123,14 +123,14 @@ function parseHeader(file: string, bytes: Uint8Array): SavedSnapshot {
   const names = [saved.cluster, saved.clusterId, saved.node];
   const hasOrigin = names.every((name) => typeof name === "string" && name !== "");
   if (isComplete && hasOrigin && saved.index >= 1 && Array.isArray(voters)) return saved;
-  throw corrupt(file, "its first line lacks what is needed");
+  throw corrupt(file, "the header has missing or invalid fields");
 }
 
 function corrupt(file: string, why: string): QuorateError {
-  const hint = "Use another saved snapshot: this file is incomplete, corrupted, or not a snapshot.";
+  const hint = "This file is incomplete, corrupt or not a snapshot. Use a different backup file.";
   return new QuorateError({
     code: "QUORATE_SNAPSHOT_CORRUPT",
-    message: `${file} cannot be used: ${why}`,
+    message: `can't use "${file}": ${why}`,
     hint,
   });
 }

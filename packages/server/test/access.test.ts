@@ -189,7 +189,7 @@ test("requests are limited per second and name, also over a reload", async () =>
   expect(request("app-token")).not.toThrow();
   expect(request("app-token")).not.toThrow();
   control.replace({ tokens: [{ ...app, hash: hashToken("next"), limits }] });
-  expect(request("next")).toThrow("app has reached its limit of 2 requests per second");
+  expect(request("next")).toThrow('"app" has reached its limit of 2 requests per second');
   await clock.run(500);
   expect(request("next")).not.toThrow();
   expect(request("next")).toThrow("limit");
@@ -263,11 +263,11 @@ test("the audit has client, address, request and result, and no ordinary request
 });
 
 test.each([
-  [{ http: { host: "0.0.0.0", port: 0 }, access: undefined }, "access is missing"],
+  [{ http: { host: "0.0.0.0", port: 0 }, access: undefined }, "`access` option is required"],
   [{ client: { host: "0.0.0.0", port: 0 } }, "unencrypted"],
   [
     { access: { tokens: [{ ...app, hash: "app-token" }] } },
-    /^access.tokens\[0].hash must be sha256: and 64 hexadecimal digits$/,
+    /^access.tokens\[0].hash must be "sha256:" followed by 64 hex digits$/,
   ],
   [{ access: { tokens: [app, { ...app, role: "admin" }] } }, "twice"],
   [{ access: { tokens, limits: { watches: 1 } } }, "access.limits.watches must be one of the keys"],
@@ -279,10 +279,10 @@ test.each([
 
 test("neither a reload nor a port of its own opens a node by accident", async () => {
   const { service, node, ask } = await start();
-  expect(() => service.setAccess(undefined)).toThrow("cannot switch");
+  expect(() => service.setAccess(undefined)).toThrow("can't switch");
   expect((await ask(undefined, "/v1/status")).status).toBe(401);
   await expect(serve(node, { client: { host: "0.0.0.0", port: 0 } })).rejects.toThrow(
-    "access is missing",
+    "`access` option is required",
   );
 });
 

@@ -24,7 +24,7 @@ import { singleMember } from "./support/single-member.ts";
 const [older, newer] = [new Authority("Older authority"), new Authority("Newer authority")];
 const server = older.issue({ name: "server", ips: ["127.0.0.1"] });
 const untrusted =
-  "the client is not served: its certificate is signed by an authority that is not trusted here";
+  "the client was rejected: its certificate is signed by an untrusted CA";
 const dayMs = 24 * 60 * 60 * 1000;
 
 let node: StateNode<Shop>;
@@ -101,7 +101,7 @@ test("a client trusts every authority in its text, also an intermediate one", as
 test("a client is not made with an authority that is cut off", () => {
   const tls = { ca: older.pem + newer.pem.slice(0, 500) };
   expect(() => connect({ endpoints: ["tls://127.0.0.1:1"], tls })).toThrow(
-    /^tls\.ca cannot be used: line \d+ /,
+    /^tls\.ca can't be used: .* line \d+/,
   );
 });
 
@@ -119,10 +119,10 @@ describe("a server that asks for certificates", () => {
     expect(without.rejection).toMatchObject({
       code: "QUORATE_TLS_FAILED",
       reason: "certificateRejected",
-      detail: "the client is not served: it presented no certificate",
+      detail: "the client was rejected: it didn't present a certificate",
     });
     expect(other.rejection?.detail).toMatch(
-      /^the client is not served: its certificate is not accepted: /,
+      /^the client was rejected: its certificate was rejected: /,
     );
     expect(served.disconnected).toEqual([]);
   });

@@ -26,7 +26,7 @@ browserTest("a follower shows live values by prefix, and warns without a leader"
   const { page, expectText, expectRow } = await open(`${follower?.service.url}`, "read");
 
   await page.getByRole("link", { name: "Tables" }).press("Enter");
-  await expectText(`copy of ${follower?.node.id}`);
+  await expectText(`data from ${follower?.node.id}`);
   expect(await page.locator(":focus").innerText()).toBe("Tables");
   await expectText("61 keys in this table");
   await page.getByRole("button", { name: "Next" }).press("Enter");
@@ -37,11 +37,11 @@ browserTest("a follower shows live values by prefix, and warns without a leader"
   await expectRow(/<b>tea 2 /);
 
   await leader?.node.close({ timeoutMs: 0 });
-  await expectText("has no leader, so its copy may be stale");
+  await expectText("has no leader, so this data may be stale");
   await expectRow(/<b>tea 2 /);
   await follower?.node.close({ timeoutMs: 0 });
   await follower?.service.close();
-  await expectText("No contact with");
+  await expectText("Can't reach");
 });
 
 browserTest("in Chinese at 360 pixels, every tab fits and is accessible", async () => {
@@ -104,10 +104,10 @@ browserTest(
     await node.call.shop.set({ tea: 1 });
     const { page, expectText, expectRow } = await open(`${service.url}/#tables`, "admin");
     await expectRow(/tea/);
-    await expectText("The application hides 1 table from you");
+    await expectText("1 table hidden");
     allowed.clear();
     await page.getByRole("table").waitFor({ state: "detached" });
     await page.getByRole("link", { name: "Locks" }).click();
-    await expectText("does not allow this user the query leases.list");
+    await expectText(`doesn't have permission for the query "leases.list"`);
   },
 );

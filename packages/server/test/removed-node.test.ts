@@ -5,7 +5,7 @@ import { Cluster, hit } from "./support/cluster.ts";
 import { VirtualCluster } from "./support/virtual-cluster.ts";
 
 const message = expect.stringContaining("was removed from the cluster");
-const hint = expect.stringContaining("add it again");
+const hint = expect.stringContaining("add it back");
 
 test("the methods and the routes of a node name its removal", async () => {
   await using cluster = await VirtualCluster.start();

@@ -96,10 +96,8 @@ test("a follower that cannot redirect, because the nodes have no HTTP addresses,
   const response = await cluster.settle(Promise.resolve(handle(request)));
   expect(response.status).toBe(503);
   expect(await response.json()).toMatchObject({
-    detail:
-      `${cluster.leader} leads, ` +
-      `but ${follower} does not know the address of its HTTP interface.`,
-    hint: expect.stringContaining("address http of every member"),
+    detail: expect.stringMatching(`"${cluster.leader}" is the leader.*"${follower}".*HTTP address`),
+    hint: expect.stringContaining("`http` address for every member"),
   });
 });
 
@@ -121,7 +119,7 @@ test("if a port stays in use for 30 s, nothing listens and the node goes on", as
 
 test.each([
   [{ http: 80_000 }, "http must be a whole number from 0 to 65535, not 80000."],
-  [{ client: { host: "", port: 1 } }, 'client.host must be a string that is not empty, not "".'],
+  [{ client: { host: "", port: 1 } }, 'client.host must be a non-empty string, not "".'],
 ])("rejects %j", async (options, message) => {
   await expect(serve(node, options)).rejects.toMatchObject({
     code: "QUORATE_OPTIONS_INVALID",

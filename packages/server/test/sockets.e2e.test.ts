@@ -80,10 +80,10 @@ test("in another HTTP server, the pages of the listed hosts can call, and the no
   };
   expect(service.url).toBeUndefined();
   expect(await callFrom("https://evil.example", "https://shop.example")).toContain(
-    "cannot change data",
+    "aren't allowed to modify",
   );
   expect(await callFrom("https://evil.example", "https://evil.example")).toContain(
-    "does not accept the host name",
+    "doesn't accept requests for host name",
   );
   expect(await callFrom("https://shop.example", "https://shop.example")).toBe(1);
 });

@@ -22,26 +22,26 @@ import { registers } from "./workload/registers.ts";
 
 const usage = `Usage: quorate-simulate [options]
 
-Simulates clusters of registers under faults and checks every property.
+Runs a register workload on simulated clusters, injects faults and checks every property.
 
-  --seeds N          number of seeds (default 1000)
-  --first N          the first seed (default 1)
-  --nodes N          nodes of each cluster, 1 to 9 (default: 3, 5 and 7 in turn)
-  --witness          give the nodes a bucket as their witness; --nodes is then 2 by default
-  --duration-ms N    how long each run injects faults, in ms (default 10000)
-  --think-ms N       a client's longest pause between operations, in ms (default 200)
+  --seeds N          number of seeds to run (default 1000)
+  --first N          first seed to run (default 1)
+  --nodes N          nodes per cluster, from 1 to 9 (default: cycle through 3, 5 and 7)
+  --witness          use a simulated bucket as a witness; changes the --nodes default to 2
+  --duration-ms N    how long to inject faults in each run, in ms (default 10000)
+  --think-ms N       maximum pause between a client's operations, in ms (default 200)
   --faults NAME      swarm, all, none, or strengths such as loss=0.1,crash=20 (default swarm)
-  --workers N        worker threads (default: one for each core)
-  --rerun N          run every N-th seed twice and compare the traces (default 100, 0 for never)
-  --keep-going       do not stop at the first failure
-  --goals N          fail unless every fault and rare situation occurred N times, and list them
-  --script FILE      run the scenario that a failure printed
-  --builds FILE      a module that exports \`builds\`; nodes are upgraded and rolled back
-  --deploys          simulate deploys of nodes with peers and voters, instead of registers
+  --workers N        number of worker threads (default: one per core)
+  --rerun N          run every Nth seed twice and compare the traces (default 100, 0 to disable)
+  --keep-going       don't stop at the first failure
+  --goals N          print fault and rare situation counts, and fail if any is below N
+  --script FILE      replay the scenario printed by a failed run
+  --builds FILE      upgrade and roll back nodes between the \`builds\` exported by this module
+  --deploys          simulate deploys using \`peers\` and \`voters\` instead of the register workload
   -o, --output json  print the summary as one line of JSON
-  -h, --help         print this text
+  -h, --help         show this help
 
-Exit code: 0 all held, 1 a property did not hold, 2 wrong usage.`;
+Exit codes: 0 if every property held, 1 if a property was violated, 2 for a usage error.`;
 
 const PROGRESS_MS = 2_000;
 
@@ -150,11 +150,13 @@ function readOptions() {
     const { values, tokens } = parseArgs({ options: flags, tokens: true });
     const given = tokens.flatMap((token) => (token.kind === "option" ? [token.name] : []));
     const misplaced = values.deploys && given.find((name) => onlyForRegisters.includes(name));
-    if (misplaced) throw new RangeError(`--${misplaced} cannot be combined with --deploys`);
+    if (misplaced) throw new RangeError(`\`--${misplaced}\` can't be combined with \`--deploys\``);
     const whole = (flag: keyof typeof flags, min: number): number => {
       const value = Number(values[flag]);
       if (Number.isSafeInteger(value) && value >= min) return value;
-      throw new RangeError(`--${flag} is ${values[flag]}: give a whole number from ${min}`);
+      throw new RangeError(
+        `\`--${flag}\` must be an integer of at least ${min}, but got "${values[flag]}"`,
+      );
     };
     const task: CliTask = {
       deploys: values.deploys,
@@ -183,7 +185,7 @@ function readFaults(text: string): FaultChoice {
     return Object.fromEntries(pairs.map(([kind, strength]) => [kind, Number(strength)]));
   }
   throw new RangeError(
-    `--faults has "${unknown.join("=")}": ` +
-      `give swarm, all, none, or kind=strength with ${faultKinds.join(", ")}`,
+    `invalid \`--faults\` value "${unknown.join("=")}"; use swarm, all, none, or kind=strength ` +
+      `pairs, where kind is one of: ${faultKinds.join(", ")}`,
   );
 }

@@ -29,7 +29,7 @@ const code = schema.object({ stateMachine: schema.callback, workload: schema.cal
 export async function simulate<Query, QueryResult, Result>(
   options: SimulationOptions<Query, QueryResult, Result>,
 ): Promise<SimulationResult> {
-  check(code, { name: "", value: options, hint: "correct this option of simulate" });
+  check(code, { name: "", value: options, hint: "fix this option in the call to `simulate()`" });
   // It's safe to erase the types, because the simulator just passes queries and results between the
   // state machine and the workload.
   const untyped = options as UntypedOptions;

@@ -146,8 +146,8 @@ test("a check that throws fails the run with its message and the seed", async ()
 });
 
 test.each([
-  { main: () => new Promise(() => {}), check: idle, finding: "main has not returned on n1, n2" },
-  { main: idle, check: () => new Promise(() => {}), finding: "settle.check has not ended" },
+  { main: () => new Promise(() => {}), check: idle, finding: "`main` didn't return on n1, n2" },
+  { main: idle, check: () => new Promise(() => {}), finding: "`settle.check` didn't finish" },
 ])("a run that does not settle says that $finding", async ({ main, check, finding }) => {
   const run = simulateApplication({ ...calm, main, settle: { check, timeoutMs: 500 } });
   await expect(run).rejects.toMatchObject({
@@ -170,22 +170,22 @@ test("the nodes are compared even if a program calls without a pause", async () 
 test("one definition in place of a state is rejected", async () => {
   const [definition] = Object.values(calm.state);
   const run = simulateApplication({ ...calm, main: idle, state: definition } as never);
-  await expect(run).rejects.toThrow("state is one definition");
+  await expect(run).rejects.toThrow(/`state` .* not a single definition/);
 });
 
 test.each([
-  [{ releases }, "state and releases are both given"],
-  [{ state: undefined, releases: [] }, "the application has no state"],
-  [{ settle: { release: 1, check: idle } }, "settle.release is 1"],
-  [{ faults: { clockJump: -1 } }, "faults.clockJump is -1"],
+  [{ releases }, "`state` and `releases` can't be used together"],
+  [{ state: undefined, releases: [] }, "non-empty `releases` is required"],
+  [{ settle: { release: 1, check: idle } }, /`settle\.release` .* got 1/],
+  [{ faults: { clockJump: -1 } }, /`faults\.clockJump` .* got -1/],
   [{ faults: { clockJumps: 1 } }, "clockJumps"],
-  [{ faults: null }, "faults is null"],
+  [{ faults: null }, "`faults` can't be null"],
   [{ stateLimits: { maxSessions: 0 } }, "limits.maxSessions"],
 ])("invalid options are rejected: %j", async (options, message) => {
   const run = simulateApplication({ ...calm, main: idle, ...options } as never);
   await expect(run).rejects.toMatchObject({
     code: "QUORATE_OPTIONS_INVALID",
-    message: expect.stringContaining(message),
+    message: expect.stringMatching(message),
   });
 });
 

@@ -131,9 +131,9 @@ describe("an incompatible build is detected", () => {
 
 describe("an invalid list of builds is rejected", () => {
   test.each([
-    { builds: [], words: "builds is empty" },
-    { builds: [first, first], words: "a name twice: first, first" },
-    { builds: [first, presentBuild], words: "some without (present)" },
+    { builds: [], words: "`builds` is empty" },
+    { builds: [first, first], words: "duplicate names: first, first" },
+    { builds: [first, presentBuild], words: "without a codec (missing from present)" },
   ])("$words", async ({ builds, words }) => {
     await expect(simulate({ seed: 1, builds, ...registers() })).rejects.toThrow(words);
   });

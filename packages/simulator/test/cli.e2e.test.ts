@@ -40,13 +40,13 @@ describe("quorate-simulate", () => {
   });
 
   test.each([
-    { args: ["--seeds", "many"], words: "--seeds is many" },
-    { args: ["--faults", "rain=1"], words: '--faults has "rain=1"' },
-    { args: ["--unknown"], words: "--unknown" },
+    { args: ["--seeds", "many"], words: /`--seeds` .* got "many"/ },
+    { args: ["--faults", "rain=1"], words: /`--faults` .*"rain=1"/ },
+    { args: ["--unknown"], words: /--unknown/ },
   ])("exits with 2 and the usage on wrong arguments: $words", async ({ args, words }) => {
     const ended = await run(...args);
     expect(ended.code).toBe(2);
-    expect(ended.stderr).toContain(words);
+    expect(ended.stderr).toMatch(words);
     expect(ended.stderr).toContain("Usage: quorate-simulate");
   });
 
@@ -73,7 +73,7 @@ describe("quorate-simulate", () => {
     });
     expect(await run("--script", bad)).toMatchObject({
       code: 2,
-      stderr: expect.stringContaining("not a scenario"),
+      stderr: expect.stringContaining("invalid scenario"),
     });
   });
 
@@ -86,7 +86,7 @@ describe("quorate-simulate", () => {
       failures: 0,
       faults: { upgrade: expect.toSatisfy((count) => count > 10) },
     });
-    const words = expect.stringContaining('exports no list "builds"');
+    const words = expect.stringContaining("must export an array named `builds`");
     expect(await run(...args, "--builds", module("sums"))).toMatchObject({
       code: 2,
       stderr: words,
@@ -116,7 +116,7 @@ describe("quorate-simulate", () => {
       failedSeeds: [7],
     });
     expect(describeTotals(totals, { wallMs: 10_000, workers: 2 })).toBe(
-      "2 seeds, 1 FAILED: seed 7; 2.00 h simulated in 10 s (360x real time a worker); " +
+      "2 seeds, 1 FAILED: seed 7; 2.00 h simulated in 10 s (360x real time per worker); " +
         "20 operations, 10 faults, slowest recovery 80 ms; 2 runs repeated",
     );
   });

@@ -36,7 +36,7 @@ test("the command runs deploys, and rejects the flags of registers beside them",
   const ended = await runProgram("src/cli.ts", "--deploys", "--seeds", "1", "-o", "json");
   expect(JSON.parse(ended.stdout)).toMatchObject({ seeds: 1, failures: 0 });
   const rejected = await runProgram("src/cli.ts", "--deploys", "--nodes", "3");
-  expect(rejected).toMatchObject({ code: 2, stderr: expect.stringContaining("--nodes cannot") });
+  expect(rejected).toMatchObject({ code: 2, stderr: expect.stringContaining("`--nodes` can't") });
 });
 
 describe("the check of the writes", () => {

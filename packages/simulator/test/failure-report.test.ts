@@ -69,7 +69,7 @@ describe("a failed run explains itself", () => {
   test("a state machine that throws is reported with its message, the command and the stack", async () => {
     const failure = await failureWith(() => new Throwing(), { faults: "none" });
     expect(failure.property).toBe("unexpected stop");
-    expect(failure.finding).toMatch(/no such command; it received .* at index \d+/);
+    expect(failure.finding).toMatch(/no such command; .* command at index \d+ \(".+"\)/);
     expect(failure.finding).toContain("failure-report.test.ts");
   });
 
@@ -92,28 +92,28 @@ describe("a failed run explains itself", () => {
       option: { stateMachine: {} as () => Registers },
       words: "stateMachine must be a function, not an object.",
     },
-    { option: { nodes: 10 }, words: "nodes is 10: give a number from 1 to 9" },
-    { option: { seed: 0.5 }, words: "seed is 0.5: give a safe integer" },
-    { option: { faults: { loss: 2 } }, words: "faults.loss is 2: give a number from 0 to 0.9" },
+    { option: { nodes: 10 }, words: /`nodes` .* 1 to 9, but got 10/ },
+    { option: { seed: 0.5 }, words: /`seed` .* safe integer, but got 0\.5/ },
+    { option: { faults: { loss: 2 } }, words: /`faults\.loss` .* 0 to 0\.9, but got 2/ },
     {
       option: { faults: { crashes: 5 } as object },
-      words: 'faults is {"crashes":5}: give swarm, all, none, or',
+      words: /`faults` .*"swarm", "all", "none".* got \{"crashes":5\}/,
     },
-    { option: { faults: "swam" as "swarm" }, words: 'faults is "swam"' },
-    { option: { faults: true as unknown as "all" }, words: "faults is true" },
-    { option: { maxMessageBytes: 10 }, words: "maxMessageBytes is 10" },
-    { option: { script: "rain" as unknown as [] }, words: "script is not a list of actions" },
+    { option: { faults: "swam" as "swarm" }, words: /`faults` .* got "swam"/ },
+    { option: { faults: true as unknown as "all" }, words: /`faults` .* got true/ },
+    { option: { maxMessageBytes: 10 }, words: /`maxMessageBytes` .* got 10/ },
+    { option: { script: "rain" as unknown as [] }, words: /`script` must be an array/ },
     {
       option: { script: [{ fault: "rain", atMs: 1 }] as unknown as [] },
-      words: 'script has {"fault":"rain","atMs":1}',
+      words: /`script` .* got \{"fault":"rain","atMs":1\}/,
     },
     {
       option: { script: [{ fault: "loss", atMs: 1 }] as unknown as [] },
-      words: 'script has {"fault":"loss"',
+      words: /`script` .* got \{"fault":"loss"/,
     },
     {
       option: { script: [{ fault: "crash", node: "n1" }] as unknown as [] },
-      words: 'script has {"fault":"crash"',
+      words: /`script` .* got \{"fault":"crash"/,
     },
   ])("an invalid option is rejected: $words", async ({ option, words }) => {
     await expect(simulate({ seed: 1, ...registers(), ...option })).rejects.toThrow(words);

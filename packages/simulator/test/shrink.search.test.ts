@@ -46,7 +46,7 @@ describe("a failure", () => {
 
   test("prints the smaller run as a call and as a file", async () => {
     const failure = await failureOf(simulate({ seed: 5, ...options }));
-    expect(failure.message).toContain("A smaller run with the same failure");
+    expect(failure.message).toContain("A smaller run");
     expect(failure.message).toContain("  script: [");
     const [line = ""] = failure.message.split("\n").filter((each) => each.startsWith('{"version"'));
     expect(parseScenario(line)).toEqual(failure.shrunk);
@@ -60,10 +60,10 @@ describe("a failure", () => {
 
 describe("a scenario", () => {
   test.each([
-    { text: "rain", words: "not a scenario" },
-    { text: "{}", words: "not a scenario" },
+    { text: "rain", words: "invalid scenario: SyntaxError" },
+    { text: "{}", words: "invalid scenario: expected" },
     { text: '{"version":2,"settings":{}}', words: "version 2" },
-    { text: '{"version":1,"settings":{}}', words: "without a seed" },
+    { text: '{"version":1,"settings":{}}', words: "`settings.seed` is missing" },
   ])("is rejected if it is invalid: $text", ({ text, words }) => {
     expect(() => parseScenario(text)).toThrow(words);
   });

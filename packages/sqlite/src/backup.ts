@@ -63,11 +63,13 @@ export function isAloneWithLostFiles({ id, configuration, conditions }: NodeStat
 async function checkTarget(path: string, ownDirectory: string): Promise<void> {
   const directory = await realpath(dirname(resolve(path)));
   if (existsSync(ownDirectory) && directory === (await realpath(ownDirectory))) {
-    throw invalidPath(`${path} is among the files of the running database`);
+    throw invalidPath(`backup path "${path}" is in the running database's own directory`);
   }
   // SQLite would replay a leftover journal into the new file and corrupt it.
   const journal = [`${path}-wal`, `${path}-journal`].find((each) => existsSync(each));
-  if (journal !== undefined) throw invalidPath(`${journal} exists, so ${path} may be in use`);
+  if (journal !== undefined) {
+    throw invalidPath(`"${path}" may be in use, because "${journal}" exists`);
+  }
 }
 
 /**
@@ -121,13 +123,15 @@ async function* recordsOf(engine: DatabaseEngine): AsyncGenerator<Uint8Array> {
 }
 
 function invalidPath(message: string): QuorateError {
-  const hint = "choose another path for the backup";
+  const hint = "choose a different path for the backup";
   return new QuorateError({ code: "QUORATE_ARGUMENT_INVALID", message, hint });
 }
 
 function backupFailed(path: string, cause: unknown, signal?: AbortSignal): QuorateError {
   const code = signal?.aborted === true ? "QUORATE_ABORTED" : "QUORATE_SNAPSHOT_FAILED";
-  const message = `the backup ${path} was not written: ${messageOf(cause)}`;
-  const hint = "check that its directory exists, is writable, and has space for the database";
+  const message = `failed to write backup "${path}": ${messageOf(cause)}`;
+  const hint =
+    "check that the target directory exists, is writable and has enough free space for the " +
+    "database";
   return new QuorateError({ code, message, hint, outcome: "none", cause });
 }

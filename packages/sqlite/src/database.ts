@@ -55,7 +55,8 @@ export type TransactionOptions = CallOptions & {
 export const databaseSchema: schema.Schema = schema.port("a database", "migrate", "backup");
 
 const BATCH_HINT =
-  "use the tag that the callback receives, without async: db.batch((sql) => [sql`…`])";
+  "use the tag passed to the callback, and don't make the callback async: db.batch((sql) => " +
+  "[sql`…`])";
 
 const boundFields = {
   timeoutMs: schema.optional(schema.duration),
@@ -81,7 +82,7 @@ const transactionOptions = schema.optional(
   }),
 );
 const noOptions = schema.is(
-  "absent, because the options of transaction apply to its statements",
+  "omitted, because statements use the options passed to `transaction`",
   (value) => value === undefined,
 );
 const batchBuilder = schema.is(
@@ -195,7 +196,7 @@ export class Database<S extends State = State>
     checkArgument(writeOptions, "options", options);
     const built = this.#build(build);
     rejectPromises(built);
-    checkArgument(batchStatements, "the result of build", built);
+    checkArgument(batchStatements, "the return value of build", built);
     const statements = built.map((statement, index) => fromBatch(statement, index));
     const work = { place: "transaction", statements } as const;
     const results = await this.router.run(work, killableIfBounded(options)).catch(rethrowAtCaller);
@@ -373,7 +374,9 @@ function killableIfBounded(options: StateCallOptions = {}): StateCallOptions & R
 }
 
 function outsideOfBatch(): QuorateError {
-  const message = "db.sql or db.execute in the callback of batch would run outside of the batch";
+  const message =
+    "can't call `db.sql` or `db.execute` in a `batch` callback, because the statement would " +
+    "run outside the batch";
   return new QuorateError({ code: "QUORATE_ARGUMENT_INVALID", message, hint: BATCH_HINT });
 }
 
@@ -390,8 +393,8 @@ function rejectPromises(built: unknown): void {
   throw new QuorateError({
     code: "QUORATE_ARGUMENT_INVALID",
     message:
-      "the callback of batch has returned a promise instead of a statement; " +
-      "a db.sql or db.execute from before or after that call runs outside of the batch",
+      "the `batch` callback returned a promise instead of a statement; `db.sql` and " +
+      "`db.execute` calls made outside the callback aren't part of the batch",
     hint: BATCH_HINT,
     outcome: "unknown",
   });
@@ -428,7 +431,7 @@ async function rollBack(open: OpenTransaction, thrown: unknown): Promise<unknown
  * a close, a poison statement or a timeout.
  */
 function unconfirmed(failure: unknown, thrown: unknown): QuorateError {
-  const lost = transactionLost(`its reads were not confirmed: ${messageOf(failure)}`, thrown);
+  const lost = transactionLost(`its reads couldn't be confirmed: ${messageOf(failure)}`, thrown);
   if (!isQuorateError(failure)) return lost;
   return copyError(failure, { message: lost.message, outcome: "none", cause: thrown });
 }

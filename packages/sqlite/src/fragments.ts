@@ -45,14 +45,14 @@ export class SqlFragment {
 }
 
 const template = schema.is(
-  "a template, as in sql`select 1`; for a string, use execute",
+  "a template literal, as in sql`select 1`; to run a string, use `execute`",
   (value) => Array.isArray(value) && "raw" in value && !value.includes(undefined),
 );
 const list = schema.is("an array", Array.isArray);
 const fragment = schema.is("a fragment, such as sql` and `", isFragment);
 /** NUL characters aren't allowed, because SQLite would treat one as the end of the statement. */
 const identifierName = schema.is(
-  "a string that is not empty, and has no NUL",
+  "a non-empty string without NUL characters",
   (value) => typeof value === "string" && value !== "" && !value.includes("\0"),
 );
 const comma = new SqlFragment(",", []);

@@ -79,11 +79,11 @@ const ownSchemas = {
   statementHangMs: optional(schema.wholeNumber({ from: 1 })),
   signal: optional(schema.signal),
   worker: is(
-    "absent, true or an object, because Raft runs in a worker",
+    "undefined, true or an object (Raft always runs in a worker thread)",
     (value) => value !== false,
   ),
   storage: optional(
-    is("a storage, such as files(directory)", (value) =>
+    is("a storage adapter, such as `files(directory)`", (value) =>
       ["storage", "load", "module"].some((key) => key in Object(value)),
     ),
   ),
@@ -101,8 +101,9 @@ const reserved = new Set(["clock", "random", "host"]);
 export function checkedOptions<S extends State>(options: DatabaseOptions<S>): DatabaseOptions<S> {
   const hint =
     typeof options === "string"
-      ? 'pass { data: directory } or { data: ":memory:" }; the option from imports a SQLite file'
-      : "correct this option of openDatabase";
+      ? 'pass `{ data: directory }` or `{ data: ":memory:" }`; to import a SQLite file, use ' +
+        "the `from` option"
+      : "fix this option in your call to `openDatabase`";
   check(object(ownSchemas), { name: "", value: options, hint });
   const own = Object.entries(ownSchemas).map(([name, each]) => [name, { check: each }] as const);
   const offered = [...own, ...Object.entries(startOptions)].filter(([name]) => !reserved.has(name));
@@ -115,8 +116,9 @@ export function checkedOptions<S extends State>(options: DatabaseOptions<S>): Da
  */
 export function consistencyOfEnvironment(): SqlConsistency | undefined {
   const value = process.env["QUORATE_CONSISTENCY"] || undefined;
-  const hint = "correct or unset that variable";
-  check(optional(consistencySchema), { name: "the variable QUORATE_CONSISTENCY", value, hint });
+  const hint = "fix or unset the environment variable";
+  const name = "environment variable QUORATE_CONSISTENCY";
+  check(optional(consistencySchema), { name, value, hint });
   // The cast is safe because the value was validated above.
   return value as SqlConsistency | undefined;
 }

@@ -23,10 +23,10 @@ const MAX_CACHED_STATEMENTS = 500;
 const MAX_CACHED_SQL_LENGTH = 20_000;
 const cache = new Map<string, Parameters>();
 
-const MISSING_HINT = "pass a value for each parameter, and null for NULL";
+const MISSING_HINT = "pass a value for every parameter, using `null` for NULL";
 const SURPLUS_HINT =
-  "a value inside quotes or a comment is not a parameter: pass the whole string as one value, " +
-  "or join it in SQL, as in like '%' || ? || '%'";
+  "placeholders inside quotes or comments aren't parameters; pass the whole string as one " +
+  "value, or concatenate it in SQL, as in `like '%' || ? || '%'`";
 
 /**
  * Throws `QUORATE_ARGUMENT_INVALID` unless the statement takes exactly `valueCount` positional
@@ -36,13 +36,16 @@ export function checkValueCount(sql: string, valueCount: number): void {
   const { all, names } = parametersOf(sql);
   const name = names.find((each) => !each.startsWith("?"));
   if (name !== undefined) {
-    throw invalid(`the parameter ${name} has no value`, "pass named values in an object");
+    throw invalid(
+      `missing value for parameter "${name}"`,
+      "pass the values for named parameters in an object",
+    );
   }
   const count = all.length;
   if (valueCount === count) return;
   const message = `the statement has ${counted(count, "parameter")}`;
   const hint = valueCount < count ? MISSING_HINT : SURPLUS_HINT;
-  throw invalid(`${message}, but ${counted(valueCount, "value")}`, hint);
+  throw invalid(`${message} but was given ${counted(valueCount, "value")}`, hint);
 }
 
 /**
@@ -52,7 +55,10 @@ export function checkValueCount(sql: string, valueCount: number): void {
 export function checkValueNames(sql: string, values: object): void {
   const { all, names } = parametersOf(sql);
   if (names.length < all.length) {
-    throw invalid("a parameter ? has no value", "pass an array, or give each parameter a name");
+    throw invalid(
+      'missing value for a positional parameter ("?")',
+      "pass the values in an array, or name every parameter",
+    );
   }
   const hasValue = (name: string) =>
     Object.hasOwn(values, name) || Object.hasOwn(values, name.slice(1));
@@ -60,12 +66,14 @@ export function checkValueNames(sql: string, values: object): void {
   if (missing !== undefined) throw noValue(missing);
   const known = new Set(names.flatMap((name) => [name, name.slice(1)]));
   const surplus = Object.keys(values).find((key) => !known.has(key));
-  if (surplus !== undefined) throw invalid(`the value ${surplus} has no parameter`, SURPLUS_HINT);
+  if (surplus !== undefined) {
+    throw invalid(`the statement has no parameter named "${surplus}"`, SURPLUS_HINT);
+  }
 }
 
 /** Returns the error for an unbound parameter. `name` is null or undefined for a plain `?`. */
 export function noValue(name: string | null | undefined): QuorateError {
-  return invalid(`the parameter ${name ?? "?"} has no value`, MISSING_HINT);
+  return invalid(`missing value for parameter "${name ?? "?"}"`, MISSING_HINT);
 }
 
 export function parametersOf(sql: string): Parameters {

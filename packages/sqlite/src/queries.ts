@@ -48,7 +48,7 @@ export type Queries<Options = never> = {
 
 const optionNames = ["timeoutMs", "signal", "idempotencyKey"];
 const afterFragment = schema.is(
-  "absent (the options of a fragment are the second argument)",
+  "omitted (with a fragment, pass the options as the second argument)",
   (value) => value === undefined,
 );
 
@@ -126,7 +126,7 @@ function checkNoOptions(sql: string, values: unknown): void {
   if (option === undefined) return;
   throw new QuorateError({
     code: "QUORATE_ARGUMENT_INVALID",
-    message: `the option ${option} is in the place of the values`,
-    hint: `pass options as the third argument, as in (sql, [], { ${option} })`,
+    message: `the \`${option}\` option was passed where the statement's values were expected`,
+    hint: `pass options as the third argument, as in \`(sql, [], { ${option} })\``,
   });
 }

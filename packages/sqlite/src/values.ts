@@ -85,8 +85,10 @@ function checked(arg: unknown, key: number | string): Value {
 function listAsValue(name: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_ARGUMENT_INVALID",
-    message: `${name} must be one value, not an array`,
-    hint: "put sql.join(array) into the template for a list, or store JSON.stringify(array)",
+    message: `\`${name}\` must be a single value, not an array`,
+    hint:
+      "use `sql.join(array)` in the template to expand a list, or `JSON.stringify(array)` to " +
+      "store it as JSON",
   });
 }
 

@@ -89,9 +89,9 @@ function withCause(error: Error): string {
 
 /** A client in the process is one connection, so it has a state. The other entrances have none. */
 const rejectionsWithoutState = {
-  "insert into t values (last_insert_rowid())": "all callers share",
-  "insert into t values (total_changes())": "of all callers",
-  "pragma recursive_triggers = on": "only one connection",
+  "insert into t values (last_insert_rowid())": "shared between callers",
+  "insert into t values (total_changes())": "every caller's writes",
+  "pragma recursive_triggers = on": "only affect one connection",
 };
 
 function hasState(way: string, entrance: string): boolean {
@@ -102,17 +102,17 @@ function hasState(way: string, entrance: string): boolean {
 const inRemoteTransaction = { "pragma recursive_triggers = on": /^none$/ };
 
 const rejections = {
-  "insert into t values (?)": /has no value|but 0 values/,
-  "insert into t values (:a)": ":a has no value",
-  "create temp table x (a)": "would outlive",
-  "create trigger temp.x after insert on t begin select 1; end": "would outlive",
-  "drop table quorate_reset": "all callers share",
-  "pragma TEMP.application_id = 1": "all callers share",
-  "pragma max_page_count = 9": "only one connection",
-  "pragma user_version = 0": "counts its steps",
+  "insert into t values (?)": /missing value|given 0 values/,
+  "insert into t values (:a)": /missing value .*":a"/,
+  "create temp table x (a)": "can't outlive",
+  "create trigger temp.x after insert on t begin select 1; end": "can't outlive",
+  "drop table quorate_reset": "shared by all callers",
+  "pragma TEMP.application_id = 1": "shared by all callers",
+  "pragma max_page_count = 9": "only affect one connection",
+  "pragma user_version = 0": "count migration steps",
   "pragma writable_schema = on": "replication depends",
-  "attach ':memory:' as other": "only one file",
-  "select fts3_tokenizer('simple')": "memory of the process",
+  "attach ':memory:' as other": "only one database file",
+  "select fts3_tokenizer('simple')": "process's memory",
 };
 
 describe.each(["in the process", "over Hrana"])("every entrance %s", (way) => {
@@ -167,7 +167,7 @@ describe.each(["in the process", "over Hrana"])("every entrance %s", (way) => {
       expect.soft(await failureOf(transaction), `in ${outer}`).toMatch("by its callback");
       expect
         .soft(failures, `in ${outer}`)
-        .toEqual(entrances.map(() => expect.stringMatching("wait for")));
+        .toEqual(entrances.map(() => expect.stringMatching(/would deadlock|waiting for this write/)));
     }
 
     await expectEverywhere(cluster, "select * from t", []);
@@ -264,8 +264,8 @@ it("nothing is written past a batch, past the log, or without its options", asyn
   const pastBatch = await failureOf(db.batch(() => [db.execute(insert) as never]));
   const withKey = await failureOf(db.transaction((tx) => tx.execute(insert, [], keyed)));
 
-  expect.soft(pastBatch).toMatch("outside of the batch");
-  expect.soft(withKey).toMatch("options of transaction");
+  expect.soft(pastBatch).toMatch("aren't part of the batch");
+  expect.soft(withKey).toMatch("options passed to `transaction`");
   await expectEverywhere(cluster, "select * from t", []);
   for (const kept of connections.filter(({ isOpen }) => isOpen)) {
     expect(() => kept.exec(insert)).toThrow("not authorized");

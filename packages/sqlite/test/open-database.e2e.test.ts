@@ -52,7 +52,7 @@ describe("a node that runs alone", () => {
     await expect(openDatabase({ data, consistency: "stale" })).rejects.toThrow(/^consistency must/);
     vi.stubEnv("QUORATE_CONSISTENCY", "strong");
     onTestFinished(() => void vi.unstubAllEnvs());
-    await expect(openDatabase({ data })).rejects.toThrow(/^the variable QUORATE_CONSISTENCY must/);
+    await expect(openDatabase({ data })).rejects.toThrow(/^environment variable QUORATE_CONSISTENCY must/);
   });
 
   it("is not disturbed by a second start in its directory, which waits for it", async () => {
@@ -224,13 +224,13 @@ describe("a wrong option", () => {
     await expect(openDatabase({ data: sqliteFile("create table t (a)") })).rejects.toMatchObject({
       code: "QUORATE_OPTIONS_INVALID",
       outcome: "none",
-      hint: expect.stringContaining("option from"),
+      hint: expect.stringContaining("`from` option"),
     });
   });
 
   it("gets a list that has no rejected option", async () => {
     await expect(openDatabase({ file: "shop.db" } as never)).rejects.toMatchObject({
-      hint: expect.stringMatching(/^use one of (?!.*random).*from/),
+      hint: expect.stringMatching(/^the valid options are (?!.*random).*from/),
     });
   });
 });

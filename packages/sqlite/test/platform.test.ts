@@ -33,16 +33,16 @@ describe("the runtime", () => {
   });
 
   it.each<[string, Partial<Runtime>]>([
-    ["this is Node 22.24.0", { nodeVersion: "22.24.0" }],
-    ["this is Node 24.15.0", { nodeVersion: "24.15.0" }],
-    ["this is Node 25.9.0", { nodeVersion: "25.9.0" }],
-    ["this is Node 26.0.0", { nodeVersion: "26.0.0" }],
+    ["this is Node.js 22.24.0", { nodeVersion: "22.24.0" }],
+    ["this is Node.js 24.15.0", { nodeVersion: "24.15.0" }],
+    ["this is Node.js 25.9.0", { nodeVersion: "25.9.0" }],
+    ["this is Node.js 26.0.0", { nodeVersion: "26.0.0" }],
     ["this is Bun", { otherRuntime: "Bun" }],
-    ["lacks setAuthorizer", { sqlite: { ...sqlite, lacks: ["setAuthorizer"] } }],
-    ["has 3.51.2", { sqlite: { ...sqlite, version: "3.51.2" } }],
-    ["has 3.9.9", { sqlite: { ...sqlite, version: "3.9.9" } }],
+    ["support setAuthorizer", { sqlite: { ...sqlite, lacks: ["setAuthorizer"] } }],
+    ["includes 3.51.2", { sqlite: { ...sqlite, version: "3.51.2" } }],
+    ["includes 3.9.9", { sqlite: { ...sqlite, version: "3.9.9" } }],
     ["Windows", { platform: "win32" }],
-    ["Windows cannot", { platform: "win32", nodeVersion: "22.24.0" }],
+    ["Windows doesn't", { platform: "win32", nodeVersion: "22.24.0" }],
   ])("is rejected with the reason: %s", (reason, details) => {
     expect(() => checkRuntime({ ...oldest, ...details })).toThrow(unsupported(reason));
   });
@@ -58,7 +58,7 @@ describe("the runtime", () => {
       cwd,
     });
 
-    expect(stdout).toMatch(/^QUORATE_RUNTIME_UNSUPPORTED .* no module node:sqlite/);
+    expect(stdout).toMatch(/^QUORATE_RUNTIME_UNSUPPORTED .* `node:sqlite` module isn't available/);
     expect(fs.readdirSync(cwd)).toEqual([]);
   });
 });
@@ -87,7 +87,7 @@ describe("the file system", () => {
 
     const opened = openDatabase({ data: temporaryDirectory() });
 
-    await expect(opened).rejects.toEqual(unsupported(`network file system ${name}`));
+    await expect(opened).rejects.toEqual(unsupported(`network file system (${name})`));
   });
 
   it("is rejected if it has no hard links", async () => {
@@ -96,7 +96,7 @@ describe("the file system", () => {
       throw Object.assign(new Error("not permitted"), { code: "EPERM", syscall: "link" });
     });
 
-    await expect(openDatabase({ data })).rejects.toEqual(unsupported("has no hard links"));
+    await expect(openDatabase({ data })).rejects.toEqual(unsupported("support hard links"));
 
     expect(fs.readdirSync(data, { recursive: true })).toEqual(["sqlite"]);
   });
@@ -110,7 +110,7 @@ describe("the file system", () => {
 
     const opened = openDatabase({ data: temporaryDirectory() });
 
-    await expect(opened).rejects.toEqual(unsupported("mapped memory"));
+    await expect(opened).rejects.toEqual(unsupported("memory-mapped"));
   });
 
   it("reports a directory that cannot be created like start", async () => {
@@ -137,7 +137,7 @@ describe("a setup", () => {
 
     await expect(openDatabase({ data, setup })).rejects.toMatchObject({
       code: "QUORATE_OPTIONS_INVALID",
-      message: expect.stringMatching(`^the option setup has failed: .*${reason}`),
+      message: expect.stringMatching(`^the \`setup\` function failed: .*${reason}`),
     });
 
     expect(fs.readdirSync(data, { recursive: true })).toEqual(["sqlite"]);
@@ -152,7 +152,7 @@ describe("an option", () => {
   ])("with the unknown name %s is reported with the known names", async (name, options, hint) => {
     await expect(openDatabase(options as never)).rejects.toMatchObject({
       code: "QUORATE_OPTIONS_INVALID",
-      message: `openDatabase has no option ${name}`,
+      message: expect.stringContaining(`unknown option \`${name}\``),
       hint: expect.stringMatching(hint),
     });
   });
@@ -162,7 +162,7 @@ describe("an option", () => {
     async (options) => {
       await expect(openDatabase(options as never)).rejects.toMatchObject({
         code: "QUORATE_OPTIONS_INVALID",
-        hint: "correct this option of openDatabase",
+        hint: expect.stringMatching(/fix this option .*openDatabase/),
       });
     },
   );

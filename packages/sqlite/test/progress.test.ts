@@ -17,7 +17,7 @@ it("reports applying the log only if the node is far behind", async () => {
 
   await cluster.settle(cluster.leader.sql`insert into t values (zeroblob(17000000))`);
   await cluster.clock.run(3500);
-  expect(warn.mock.calls).toMatchObject([[{ detail: expect.stringMatching(/applies the log/) }]]);
+  expect(warn.mock.calls).toMatchObject([[{ detail: expect.stringMatching(/replaying the log/) }]]);
   expect(healthOf(node).conditions).toContainEqual(warn.mock.calls[0]?.[0]);
 
   await cluster.clock.run(3500);

@@ -88,10 +88,10 @@ export function resolveLimits(
     maxInFlight: 10_000,
   };
   const limits = { ...defaults };
-  const hint = "correct the limits of the replicated state";
+  const hint = "fix the `limits` option";
   const nameSchema = schema.oneOf(...Object.keys(defaults));
   for (const [name, value] of Object.entries<unknown>(given)) {
-    check(nameSchema, { name: "the name of a limit", value: name, hint });
+    check(nameSchema, { name: "each key in `limits`", value: name, hint });
     if (value !== undefined) Object.assign(limits, { [name]: value });
   }
   checkOptionValues(stateLimitOptions, limits, { prefix: "limits.", hint });

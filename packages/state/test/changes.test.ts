@@ -57,6 +57,6 @@ test("a record of several chunks is copied while other writes go on", async () =
 test("a cursor under another name than `after` is rejected, and does not begin a copy", () => {
   const { changes } = localState({ notes });
   expect(() => changes.notes.notes({ cursor: "a.1" } as never)).toThrow(
-    'a property of options must be "after" or "signal" or "timeoutMs", not "cursor".',
+    /options must be "after".*"signal".*"timeoutMs", not "cursor"/,
   );
 });

@@ -106,7 +106,7 @@ test("the error of a command is reported, and its caller gets a shortened messag
   const onCommandFailed = vi.fn<() => never>(throwing(new Error("a defect of the reporter")));
   const completion = memberWith(throwing(error), { onCommandFailed }).call("own.run");
   expect(onCommandFailed.mock.calls).toEqual([[{ path: "own.run", error }]]);
-  const message = expect.stringMatching(/^the command own.run threw Error: x{100,400}…$/);
+  const message = expect.stringMatching(/^command "own.run" threw Error: x{100,400}…$/);
   expect(completion).toMatchObject({ code: FAILED, message });
 });
 
@@ -182,7 +182,7 @@ test.each<[string, (items: Items, walk: Iterator<unknown>) => unknown]>([
     useFirst = () => use(items, walk);
   });
   member.call("own.run");
-  const message = expect.stringContaining("table items was used after its command");
+  const message = expect.stringContaining('"items" was used after its command');
   expect(member.call("own.run")).toMatchObject({ code: FAILED, message });
 });
 

@@ -98,12 +98,12 @@ test("data may have 128 levels, when it is encoded and when it is decoded", () =
 });
 
 test.each([
-  ["a date", { at: [new Date(0)] }, '["at"][0] is an instance of Date'],
+  ["a date", { at: [new Date(0)] }, '["at"][0] is not plain data: it is an instance of Date'],
   ["a map", new Map(), "an instance of Map"],
   ["a function", { run: () => 1 }, "a function"],
-  ["undefined in an array", [1, undefined], "[1] is undefined"],
-  ["half a surrogate pair", "\ud800", "half a surrogate pair"],
-  ["half a surrogate pair in a name", { "\ud800": 1 }, "half a surrogate pair"],
+  ["undefined in an array", [1, undefined], "[1] is not plain data: it is undefined"],
+  ["half a surrogate pair", "\ud800", "lone surrogate"],
+  ["half a surrogate pair in a name", { "\ud800": 1 }, "lone surrogate"],
   ["a large bigint", 2n ** 63n, "64 bits"],
   ["not a number", { sum: Number.NaN }, "NaN"],
   ["data without end", endless(), "levels"],
@@ -134,7 +134,7 @@ test.each([
   ["empty bytes", new Uint8Array(), 100_000],
 ])("an array of %s counts with the memory that it needs when decoded", (_kind, item, length) => {
   const value: Data[] = Array.from<Data>({ length }).fill(item);
-  expect(() => copyData(value)).toThrow("more than 16777216 bytes");
+  expect(() => copyData(value)).toThrow("limit of 16777216 bytes");
   const body = bytesOf((writer) => writer.values(0, "a.b", value));
   expect(() => decodeBody(body)).toThrow("more than 16777216 bytes");
 });

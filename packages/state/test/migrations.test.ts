@@ -57,7 +57,7 @@ test.each([
 ])("a slice in which each %s has no effect", (_what, fail) => {
   const member = memberWith({ table: "notes", each: (_value, key) => (key === "a" ? 1 : fail()) });
   member.call("notes.edit", { set: ["a", "b"] });
-  const message = expect.stringContaining('migration notes.step, key "b"');
+  const message = expect.stringContaining('migration "notes.step", key "b"');
   expect(slice(member)).toMatchObject({ code: "QUORATE_COMMAND_FAILED", message });
   member.commit();
   expect([member.read("notes.all"), statusOf(member)]).toEqual([{ a: 0, b: 0 }, "pending"]);
@@ -120,7 +120,7 @@ test.each([
 test.each([
   [{ table: "notes", each: (): number => 1, braking: true }, 'not "braking"', /./],
   [{ drop: "old", braking: true }, 'not "braking"', /./],
-  [{ table: "absent", each: (): number => 1 }, "not among its tables", /key of `tables`/],
+  [{ table: "absent", each: (): number => 1 }, `"absent", which isn't in its definition`, /keys .*`tables`/],
   [{ drop: "notes" }, "still declared", /remove the table from all definitions/],
 ])("the error for the step %j names cause and remedy", (step, cause, remedy) => {
   const unchecked = { ...notes, migrations: { step: step as never } };
@@ -167,9 +167,9 @@ test.each<[string, State, object]>([
 });
 
 test.each<[string, State, string]>([
-  ["renames a step", { notes: withSteps({ renamed: addOne }) }, "restore its name"],
+  ["renames a step", { notes: withSteps({ renamed: addOne }) }, "change the name back"],
   ["inserts a step", { notes: withSteps({ early: addOne, first: addOne }) }, "to the end"],
-  ["renames the stored table", { notes: inTable(table("texts")) }, 'restore table("notes")'],
+  ["renames the stored table", { notes: inTable(table("texts")) }, 'table("notes")'],
 ])("a release that %s cannot migrate", (_what, next, remedy) => {
   const { completions, records } = deploy(next);
   const message = expect.stringContaining(remedy);
@@ -179,7 +179,7 @@ test.each<[string, State, string]>([
 
 test.each<[State, string]>([
   [{ notes: same, other: withSteps({ first: emptied }) }, "two different migrations"],
-  [{ notes: withSteps({ first: addOne, 2: addOne }) }, "JavaScript moves"],
+  [{ notes: withSteps({ first: addOne, 2: addOne }) }, '"2" has a numeric name'],
 ])("steps whose identity or order is ambiguous are rejected: %#", (state, cause) => {
   expect(() => new Member(state)).toThrow(cause);
 });

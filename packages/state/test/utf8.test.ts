@@ -10,7 +10,7 @@ async function observe() {
   const { decodeCall, encodeCall } = await import("../src/protocol/request.ts");
   const bytes = encodeCall({ path: "a.b", input: strings });
   expect(decodeCall(bytes).input).toEqual(strings);
-  expect(() => decodeCall(bytes.slice().fill(0xff, -1))).toThrow("not UTF-8");
+  expect(() => decodeCall(bytes.slice().fill(0xff, -1))).toThrow("not valid UTF-8");
   return Buffer.from(bytes).toString("hex");
 }
 

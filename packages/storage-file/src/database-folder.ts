@@ -50,7 +50,7 @@ export class DatabaseFolder {
     throw new QuorateError({
       code: "QUORATE_STORAGE_MISMATCH",
       reason: "database",
-      message: `${this.#data} contains a SQLite database, but this node was started without it`,
+      message: `"${this.#data}" contains a SQLite database, but this node was started without it`,
     });
   }
 }

@@ -138,13 +138,13 @@ const readAtOnceBytes = 1024 * 1024;
 
 const meanings: Readonly<Record<string, string>> = {
   QUORATE_LOG_CORRUPT:
-    "The corrupted data was acknowledged, or is needed to verify data that was. " +
-    "It is not a torn write, which would be removed without loss.",
+    "The corrupt data either was acknowledged or is needed to verify acknowledged data. Unlike " +
+    "a torn write, it can't be safely discarded.",
   QUORATE_SNAPSHOT_CORRUPT:
-    "The log entries that the snapshot includes have been deleted, " +
-    "so the state cannot be rebuilt from this directory.",
+    "The log entries covered by this snapshot have been deleted, so the state can't be rebuilt " +
+    "from this directory.",
   "QUORATE_VERSION_MISMATCH/files":
-    "The file was written by a later version of the program, or its version number is corrupted.",
+    "Either the file was written by a newer version of Quorate, or its version number is corrupt.",
 };
 
 /**

@@ -16,5 +16,7 @@ export function checkNoWalIsMissing(path: string): void {
   const committedFrames = index.subarray(16, 20);
   const storedFrames = index.subarray(96, 100);
   if (committedFrames.equals(storedFrames)) return;
-  throw new Error(`${realPath}-wal is missing, and the -shm file shows that it had commits`);
+  throw new Error(
+    `"${realPath}-wal" is missing, but the -shm file shows that it contained commits`,
+  );
 }

@@ -81,7 +81,7 @@ const logOptions = exactObject<FileLogStorageOptions>({
   onEvent: optional(callback),
 });
 
-const hint = "Correct this option of the store. The options after it were not checked yet.";
+const hint = "Fix this storage option. Any options after it haven't been checked yet.";
 
 /**
  * Validates the options and fills in defaults. Throws `QUORATE_OPTIONS_INVALID` for the first

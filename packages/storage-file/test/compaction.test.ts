@@ -240,7 +240,7 @@ describe("segments that are no longer needed", () => {
       .catch((reason: unknown) => reason);
     expect(error).toMatchObject({
       code: "QUORATE_STORAGE_FAILED",
-      message: expect.stringContaining(`delete the segment /disk/${name(1)}`),
+      message: expect.stringContaining(`delete segment file "/disk/${name(1)}"`),
     });
     await storage.close();
   });

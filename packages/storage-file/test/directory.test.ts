@@ -88,7 +88,7 @@ test("a path that is a file is rejected with a remedy", async () => {
     .catch((reason: unknown) => reason);
   expect(error).toMatchObject({
     code: "QUORATE_STORAGE_FAILED",
-    hint: expect.stringContaining("another directory"),
+    hint: expect.stringContaining("this path is a file"),
   });
 });
 

@@ -63,7 +63,7 @@ describe("after a failed sync", () => {
     expect(await codeOfRejection(storage.read(someRange))).toBe("QUORATE_STORAGE_FAILED");
     const error: unknown = await storage.write({ entries: [] }).catch((reason: unknown) => reason);
     expect(error).toMatchObject({
-      message: expect.stringContaining("/disk/segment-0000000001.log: EIO"),
+      message: expect.stringContaining('"/disk/segment-0000000001.log": EIO'),
       hint: expect.stringContaining("Check the disk"),
       cause: { code: "EIO" },
     });
@@ -125,7 +125,7 @@ describe("a full disk", () => {
         file: "/disk/segment-0000000002.log",
         reason: "ENOSPC",
         remainingBytes: expect.any(Number),
-        hint: expect.stringContaining("A restart is not necessary"),
+        hint: expect.stringContaining("don't need to restart"),
       },
     ]);
     // The file that did not fit was removed, so it occupies no space.
@@ -186,7 +186,7 @@ describe("a full disk", () => {
     expect(await waiting).toMatchObject({
       code: "QUORATE_STORAGE_FAILED",
       message: expect.stringContaining("ENOSPC"),
-      hint: expect.stringContaining("Free space"),
+      hint: expect.stringContaining("Free up space"),
     });
     const reopened = storageOn(disk);
     expect((await findIn(reopened)).entries).toHaveLength(2);
@@ -229,8 +229,8 @@ test("a next segment that cannot be made for another reason than space is a fail
 
 describe("a directory that cannot be used", () => {
   test.each([
-    { code: "EACCES", remedy: "permission" },
-    { code: "EROFS", remedy: "Mount the file system writable" },
+    { code: "EACCES", remedy: "read and write access" },
+    { code: "EROFS", remedy: "Remount the file system" },
   ])("is rejected with a remedy ($code)", async ({ code, remedy }) => {
     const disk = new TestDisk();
     failOn(disk, "makeDirectory", { name: /disk/, code });
@@ -311,7 +311,7 @@ describe("limits", () => {
     [{ maxQueuedBytes: 0 }, "maxQueuedBytes must be a whole number of at least 1048576, not 0."],
     [{ sealAfterMs: 0 }, "sealAfterMs must be a whole number from 1 to 60000, not 0."],
     [{ sealAfterMs: 1.5 }, "sealAfterMs must be a whole number from 1 to 60000, not 1.5."],
-    [{ directory: "" }, 'directory must be a string that is not empty, not "".'],
+    [{ directory: "" }, 'directory must be a non-empty string, not "".'],
   ])("the option %o is rejected with its bounds", (option, message) => {
     expect(() => storageOn(new TestDisk(), option)).toThrowError(
       expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID", message }),

@@ -41,14 +41,14 @@ test("a batch header in its place is read as it was written", () => {
 
 test("a batch header at another offset is rejected", () => {
   expect(getBatchHeader(encoded(200), { segmentId: 3, seed })).toEqual({
-    problem: "a batch of segment 3, offset 100",
+    problem: expect.stringMatching(/segment 3 .*offset 100$/),
   });
 });
 
 test("a batch header that names another segment is rejected", () => {
   const other = encoded(100, { ...header, segmentId: 4 });
   expect(getBatchHeader(other, { segmentId: 3, seed })).toEqual({
-    problem: "a batch of segment 4, offset 100",
+    problem: expect.stringMatching(/segment 4 .*offset 100$/),
   });
 });
 
@@ -59,6 +59,6 @@ test("a batch header of another log is rejected", () => {
     sizeBytes,
     logId: new Uint8Array(16).fill(8),
   });
-  const problem = "a batch header that fails its checksum";
+  const problem = expect.stringMatching(/batch header .*checksum/);
   expect(getBatchHeader(encoded(100), { segmentId: 3, seed: other.seed })).toEqual({ problem });
 });

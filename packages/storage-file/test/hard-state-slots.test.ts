@@ -56,7 +56,7 @@ describe("a vote that was acknowledged", () => {
         details: {
           file: `/disk/${segment}`,
           offset: start,
-          expected: expect.stringContaining("a vote for n2"),
+          expected: expect.stringContaining('a vote for "n2"'),
         },
       });
     }

@@ -141,7 +141,7 @@ describe("corruption", () => {
       file: `/disk/${second}`,
       offset: expect.any(Number),
       expected: expect.stringMatching(/^batch \d+$/),
-      found: expect.stringContaining("proves that it was durable"),
+      found: expect.stringContaining("was durable"),
       means: expect.stringContaining("acknowledged"),
       remedy: expect.stringContaining("must not vote"),
     });

@@ -70,7 +70,7 @@ describe("a directory that another process has open", () => {
     expect(error).toMatchObject({
       code: "QUORATE_DATA_LOCKED",
       message: expect.stringContaining(`process ${child.pid}`),
-      hint: expect.stringContaining("directory of its own"),
+      hint: expect.stringContaining("its own directory"),
     });
   });
 
@@ -115,7 +115,7 @@ describe("the lock", () => {
     await first.load();
     await expect(small(directory).load()).rejects.toMatchObject({
       code: "QUORATE_DATA_LOCKED",
-      message: expect.stringContaining("the id of this process"),
+      message: expect.stringContaining("this process's own ID"),
       hint: expect.stringContaining("hot reload"),
     });
     await first.close();

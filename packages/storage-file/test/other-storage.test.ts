@@ -13,7 +13,7 @@ test("the log of another storage is rejected, and nothing is written beside it",
   const storage = fileLogStorage({ directory });
   await expect(storage.load()).rejects.toMatchObject({
     code: "QUORATE_STORAGE_MISMATCH",
-    message: expect.stringContaining('the storage "other"'),
+    message: expect.stringContaining('written by the "other"'),
     hint: expect.stringContaining("directory aside"),
   });
   await storage.close();
@@ -28,6 +28,6 @@ test("other storages recognise a directory of this one by its identity", async (
   await storage.close();
   const names = readdirSync(directory);
   expect(() => checkStorageKind({ directory, names, kind: "other" })).toThrow(
-    'a log of the storage "file"',
+    'written by the "file"',
   );
 });

@@ -211,8 +211,8 @@ describe("a failed write", () => {
       .catch((reason: unknown) => reason);
     expect(error).toMatchObject({
       code: "QUORATE_STORAGE_FULL",
-      message: expect.stringContaining("snapshot-0000000000000020-1.tmp: ENOSPC"),
-      hint: expect.stringContaining("Free space"),
+      message: expect.stringContaining('snapshot-0000000000000020-1.tmp": ENOSPC'),
+      hint: expect.stringContaining("Free up space"),
     });
     expect(disk.fileNames).toEqual([name(10)]);
     // Reading and opening need no space, and the store need not be opened again.

@@ -9,7 +9,8 @@ import { codeOf, QuorateError } from "@quorate/contracts";
 import { Channel, storageFailed, StoreFiles } from "@quorate/contracts/adapter-kit";
 import type { WorkerMethods, WorkerRequest, WorkerStart } from "./worker.ts";
 
-const nodeTooOld = "Use Node 22.13 or later: earlier versions support SQLite only with a flag.";
+const nodeTooOld =
+  "Upgrade to Node.js 22.13 or later. Earlier versions only support SQLite behind a flag.";
 
 type Method = (...parameters: never[]) => unknown;
 
@@ -46,7 +47,7 @@ export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
       onError: onEnd,
     });
     this.#worker.on("error", onEnd);
-    this.#worker.on("exit", () => onEnd(new Error("its thread ended")));
+    this.#worker.on("exit", () => onEnd(new Error("the worker thread exited")));
     this.#ended = new Promise((resolve) => this.#worker.on("exit", resolve));
   }
 
@@ -106,8 +107,10 @@ function checkPlatform(): void {
   if (process.platform !== "win32") return;
   throw new QuorateError({
     code: "QUORATE_RUNTIME_UNSUPPORTED",
-    message: "the SQLite storage does not run on Windows, which cannot sync a directory",
-    hint: "use @quorate/storage-file, or WSL 2 with the data in its own file system",
+    message: "SQLite storage isn't supported on Windows, because Windows can't fsync a directory",
+    hint:
+      "use @quorate/storage-file instead, or run under WSL 2 and keep the data on its Linux " +
+      "file system",
   });
 }
 
@@ -123,7 +126,9 @@ function workerFile(): URL {
   throw new QuorateError({
     code: "QUORATE_WORKER_FAILED",
     reason: "notStarted",
-    message: "the file of SQLite's thread is missing, probably because of a bundler",
-    hint: "keep the package external, as with --external:@quorate/storage-sqlite of esbuild",
+    message: "the SQLite worker script is missing, probably because a bundler left it out",
+    hint:
+      "mark the package as external, for example with esbuild's " +
+      "`--external:@quorate/storage-sqlite` flag",
   });
 }

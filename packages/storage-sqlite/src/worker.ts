@@ -58,7 +58,7 @@ function callEngine({ method, parameters }: WorkerRequest): unknown {
     const { file } = start;
     const action = method === "load" ? "open" : "read or write";
     const corrupted = (found: string) =>
-      kind.corrupted({ file, expected: "a sound database", found });
+      kind.corrupted({ file, expected: "a valid database", found });
     throw translateError(error, { action, file, corrupted });
   }
 }

@@ -60,7 +60,7 @@ function look(directory: string): string {
     return JSON.stringify({ found, entries });
   } catch (error) {
     const file = join(directory, "raft-log.sqlite");
-    const corrupted = (found: string) => logCorrupt({ file, expected: "a sound database", found });
+    const corrupted = (found: string) => logCorrupt({ file, expected: "a valid database", found });
     return fullCodeOf(translateError(error, { action: "open", file, corrupted }));
   } finally {
     engine?.close();
@@ -181,7 +181,7 @@ describe("rows", () => {
     database.close();
     const engine = new LogEngine({ directory: copy });
     const read = { type: "read", firstIndex: 3, lastIndex: 5, maxBytes: 1_000_000 } as const;
-    expect(() => engine.run([read])).toThrowError(/entry 2|entry 4 as it was written/);
+    expect(() => engine.run([read])).toThrowError(/entry 2|a valid entry 4/);
     engine.close();
   });
 });

@@ -40,7 +40,7 @@ describe("sqliteSnapshotStore", () => {
 /** Declares only the cases about crashes. If no title matches, vitest fails the empty suite. */
 function onlyCrashes(declare: TestFramework["test"]): TestFramework {
   const declareIfCrash = (title: string, body: () => Promise<void> | void): void => {
-    if (title.startsWith("after a crash at any time")) declare(title, body);
+    if (/power (is lost|failure)/.test(title)) declare(title, body);
   };
   return {
     describe: (_title, body) => body(),

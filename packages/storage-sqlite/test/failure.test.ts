@@ -45,8 +45,8 @@ describe("a full disk", () => {
       expect(error).toMatchObject({
         code: "QUORATE_STORAGE_FAILED",
         outcome: "unknown",
-        message: expect.stringMatching(/raft-log\.sqlite: ENOSPC/),
-        hint: expect.stringContaining("Free space"),
+        message: expect.stringMatching(/raft-log\.sqlite": ENOSPC/),
+        hint: expect.stringContaining("Free up space"),
       });
     }
     const range = { firstIndex: 1, lastIndex: 1, maxBytes: 1 };
@@ -74,7 +74,7 @@ describe("a full disk", () => {
     const second = await store.create({ clusterId: "c1", index: 2, term: 1, configuration });
     expect(await rejectionOf(second.write(new Uint8Array(300_000)))).toMatchObject({
       code: "QUORATE_STORAGE_FAILED",
-      hint: expect.stringContaining("Free space"),
+      hint: expect.stringContaining("Free up space"),
     });
     expect(await codeOfRejection(store.openLatest())).toBe("QUORATE_STORAGE_FAILED");
     await store.close();
@@ -90,9 +90,9 @@ describe("a place that cannot be used is rejected with a remedy:", () => {
     const error = await rejectionOf(sqliteLogStorage({ directory }).load());
     expect(error).toMatchObject({
       code: "QUORATE_STORAGE_FAILED",
-      message: expect.stringContaining(`Could not open ${directory}/raft-log.sqlite: `),
+      message: expect.stringContaining(`Could not open "${directory}/raft-log.sqlite": `),
       details: { reason: expect.stringMatching(/^(EACCES|EROFS)$/) },
-      hint: expect.stringMatching(/read and write|file system writable/),
+      hint: expect.stringMatching(/read and write|Remount the file system/),
     });
   });
 
@@ -110,7 +110,7 @@ describe("a place that cannot be used is rejected with a remedy:", () => {
     const error = await rejectionOf(sqliteLogStorage({ directory: "/dev/null/data" }).load());
     expect(error).toMatchObject({
       code: "QUORATE_STORAGE_FAILED",
-      hint: expect.stringContaining("a part of this path is a file"),
+      hint: expect.stringContaining("this path is a file"),
     });
   });
 
@@ -120,7 +120,7 @@ describe("a place that cannot be used is rejected with a remedy:", () => {
     const error = await rejectionOf(sqliteLogStorage({ directory }).load());
     expect(error).toMatchObject({
       code: "QUORATE_STORAGE_FAILED",
-      hint: expect.stringContaining("the directory that"),
+      hint: expect.stringContaining("rename the directory"),
     });
   });
 });
@@ -145,7 +145,7 @@ describe("a file that is not ours", () => {
     const bytes = readFileSync(file);
     expect(await rejectionOf(sqliteLogStorage({ directory }).load())).toMatchObject({
       code: "QUORATE_LOG_CORRUPT",
-      message: expect.stringContaining("a foreign database"),
+      message: expect.stringContaining("a different kind of database"),
     });
     expect(readFileSync(file)).toEqual(bytes);
   });
@@ -226,7 +226,7 @@ describe("limits", () => {
     [{ maxQueuedBytes: 0 }, "maxQueuedBytes must be a whole number of at least 1048576, not 0."],
     [{ sealAfterMs: 0 }, "sealAfterMs must be a whole number from 1 to 60000, not 0."],
     [{ sealAfterMs: 1.5 }, "sealAfterMs must be a whole number from 1 to 60000, not 1.5."],
-    [{ directory: "" }, 'directory must be a string that is not empty, not "".'],
+    [{ directory: "" }, 'directory must be a non-empty string, not "".'],
   ])("the option %o is rejected with its bounds", (option, message) => {
     expect(() => sqliteLogStorage({ directory: "/nowhere", ...option })).toThrowError(
       expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID", message }),

@@ -41,7 +41,7 @@ describe("a directory that is open", () => {
       message: expect.stringContaining(
         process.platform === "linux" ? `process ${child.pid}` : "another process",
       ),
-      hint: expect.stringContaining("directory of its own"),
+      hint: expect.stringContaining("its own directory"),
       retryable: true,
     });
     const ended = once(child, "exit");

@@ -14,7 +14,7 @@ test("the log of another storage is rejected, and nothing is written beside it",
   const storage = sqliteLogStorage({ directory });
   expect(await rejectionOf(storage.load())).toMatchObject({
     code: "QUORATE_STORAGE_MISMATCH",
-    message: expect.stringContaining('the storage "other"'),
+    message: expect.stringContaining('written by the "other"'),
     hint: expect.stringContaining("directory aside"),
   });
   await storage.close();
@@ -28,6 +28,6 @@ test("other storages recognise a directory of this one by its database", async (
   await storage.close();
   const names = readdirSync(directory);
   expect(() => checkStorageKind({ directory, names, kind: "other" })).toThrow(
-    'a log of the storage "sqlite"',
+    'written by the "sqlite"',
   );
 });

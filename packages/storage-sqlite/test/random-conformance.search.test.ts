@@ -35,7 +35,7 @@ describe("sqliteSnapshotStore", () => {
 /** Declares only the random cases. If no title matches, vitest fails the empty suite. */
 function onlyRandom(declare: TestFramework["test"]): TestFramework {
   const declareIfRandom = (title: string, body: () => Promise<void> | void): void => {
-    if (/^(random histories|a flipped bit)/.test(title)) declare(title, body);
+    if (/random sequences|^a flipped bit/.test(title)) declare(title, body);
   };
   return { describe: (_title, body) => body(), test: declareIfRandom };
 }

@@ -172,7 +172,7 @@ export class BrokerLink {
       if (this.#isClosed) break;
       if (status.type === "staleConnection") isSilent = true;
       if (status.type === "disconnect") {
-        this.#lose(isSilent ? "it does not respond" : "the connection was lost");
+        this.#lose(isSilent ? "the broker stopped responding" : "the connection was lost");
       }
       if (status.type === "error") this.#onError(status.error);
       if (status.type === "reconnect") {
@@ -227,7 +227,7 @@ export class BrokerLink {
           OwnedSockets.outside(() => this.#owner.onMessage(message.subject, message.data));
           return;
         }
-        const failure = this.#notPermitted(`subscribe to ${subject}`);
+        const failure = this.#notPermitted(`subscribe to "${subject}"`);
         this.#rejection ??= { failure, cause: error };
         this.#subscriptions.delete(subject);
         if (!this.#isUp) return;
@@ -244,7 +244,7 @@ export class BrokerLink {
       // Rejected subscriptions are handled in `#subscribe`.
       if (error.operation !== "publish") return;
       const subject = String(error.subject);
-      const failure = this.#notPermitted(`publish to ${subject}`);
+      const failure = this.#notPermitted(`publish to "${subject}"`);
       OwnedSockets.outside(() => this.#owner.onPublishRejected(subject, failure));
       return;
     }
@@ -273,7 +273,7 @@ export class BrokerLink {
 
   #lose(reason: string): void {
     this.epoch += 1;
-    const detail = `lost ${this.broker} for ${this.#owner.inbox}: ${reason}`;
+    const detail = `disconnected from ${this.broker} (inbox "${this.#owner.inbox}"): ${reason}`;
     if (this.#isUp) this.#drop({ code: "QUORATE_BROKER_FAILED", reason: "unavailable", detail });
   }
 
@@ -296,8 +296,8 @@ export class BrokerLink {
     const brokerBytes = connection.info?.max_payload ?? neededBytes;
     if (brokerBytes >= neededBytes) return undefined;
     const detail =
-      `${this.broker} carries messages of at most ${brokerBytes} bytes (max_payload), ` +
-      `this node sends up to ${neededBytes}`;
+      `${this.broker} limits messages to ${brokerBytes} bytes (\`max_payload\`), but this node ` +
+      `sends up to ${neededBytes} bytes`;
     return { failure: { code: "QUORATE_BROKER_FAILED", reason: "payloadLimit", detail } };
   }
 
@@ -305,7 +305,7 @@ export class BrokerLink {
     return {
       code: "QUORATE_BROKER_FAILED",
       reason: "rejected",
-      detail: `${this.broker} does not permit this user to ${action}`,
+      detail: `${this.broker} doesn't allow this user to ${action}`,
     };
   }
 

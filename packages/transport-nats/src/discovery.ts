@@ -83,7 +83,7 @@ export class BrokerDiscovery implements Discovery {
     const own = this.#ownAnnouncement(this.#connected());
     const found = address === own.address ? own : await this.#probe(address);
     if (found === undefined) {
-      const message = `${printable(address)} does not respond through the broker`;
+      const message = `node at ${printable(address)} didn't respond through the broker`;
       throw new QuorateError({ code: "QUORATE_PEER_UNREACHABLE", message });
     }
     const hasSameStore = found.nodeId === own.nodeId && found.incarnation === own.incarnation;
@@ -166,7 +166,7 @@ export class BrokerDiscovery implements Discovery {
     await this.#confirm();
     if (this.#rejections > rejectionsBefore) {
       const subjects = running.subjects.all;
-      throw lookupFailed(`the broker does not permit this user to publish to ${subjects}`);
+      throw lookupFailed(`the broker doesn't allow this user to publish to "${subjects}"`);
     }
   }
 
@@ -178,7 +178,7 @@ export class BrokerDiscovery implements Discovery {
       () => false,
     );
     const isConfirmed = await this.#wait(BROKER_TIMEOUT_MS, confirming);
-    if (isConfirmed !== true) throw lookupFailed("the broker does not respond");
+    if (isConfirmed !== true) throw lookupFailed("the broker isn't responding");
   }
 
   /**
@@ -200,11 +200,11 @@ export class BrokerDiscovery implements Discovery {
    */
   #connected(): Running {
     if (this.#running === undefined) {
-      const message = "discovery works only between start and close of the transport";
+      const message = "discovery is only available while the transport is running";
       throw new QuorateError({ code: "QUORATE_CLOSED", message });
     }
     const { link } = this.#running;
-    if (!link.isUp) throw lookupFailed(`no connection to ${link.broker}`);
+    if (!link.isUp) throw lookupFailed(`not connected to ${link.broker}`);
     return this.#running;
   }
 
@@ -227,12 +227,12 @@ export class BrokerDiscovery implements Discovery {
 function sharedSubjects({ machine, directory }: Announcement): QuorateError {
   const place = directory === undefined ? machine : `${machine}:${directory}`;
   const message =
-    "set a subjectPrefix of nats for each application, because another application may be using " +
-    `the default subjects, at ${printable(place)}`;
+    "set a unique NATS `subjectPrefix` for each application; another application may be using " +
+    `the default subjects from "${printable(place)}"`;
   return new QuorateError({ code: "QUORATE_LOOKUP_FAILED", message });
 }
 
 function lookupFailed(message: string): QuorateError {
-  const hint = "check that the broker runs, and its address and permissions";
+  const hint = "check that the broker is running, and that its address and permissions are correct";
   return new QuorateError({ code: "QUORATE_LOOKUP_FAILED", message, hint });
 }

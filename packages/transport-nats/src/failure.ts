@@ -18,7 +18,7 @@ export function describeBrokerError(
 ): Failure {
   const isRejection =
     error instanceof Error && /^(Authorization|UserAuthenticationExpired)Error$/.test(error.name);
-  const problem = `for ${inbox}: ${describeCause(error)}`;
+  const problem = `(inbox "${inbox}"): ${describeCause(error)}`;
   if (isRejection) {
     return {
       code: "QUORATE_BROKER_FAILED",
@@ -29,7 +29,7 @@ export function describeBrokerError(
   return {
     code: "QUORATE_BROKER_FAILED",
     reason: "unavailable",
-    detail: `cannot reach ${broker} ${problem}`,
+    detail: `can't reach ${broker} ${problem}`,
   };
 }
 
@@ -44,24 +44,30 @@ export function startError(
 ): Error {
   const hint =
     reason === "payloadLimit"
-      ? `Set max_payload to at least ${neededBytes} in the broker's configuration, ` +
-        "or lower limits.maxMessageBytes to the broker's max_payload on every node."
-      : "Check the login and its permissions in the broker's configuration; " +
-        "the README lists what is needed.";
+      ? `Set \`max_payload\` to at least ${neededBytes} in the broker's configuration, or ` +
+        "lower `limits.maxMessageBytes` on every node to match the broker's `max_payload`."
+      : "Check the credentials and the user's permissions in the broker's configuration. The " +
+        "README lists the required permissions.";
   return new QuorateError({ code, reason, message: `${detail}.`, hint, cause });
 }
 
 function describeCause(error: unknown): string {
   const code = codeOf(error) ?? (error instanceof Error ? codeOf(error.cause) : undefined);
   if (code === "ECONNREFUSED") {
-    return "the connection was refused, no broker listens there (ECONNREFUSED)";
+    return "connection refused; no broker is listening at that address (ECONNREFUSED)";
   }
-  if (code === "ENOTFOUND" || code === "EAI_AGAIN") return `the name was not found (${code})`;
+  if (code === "ENOTFOUND" || code === "EAI_AGAIN") return `hostname not found (${code})`;
   if (code === "ERR_TLS_CERT_ALTNAME_INVALID") {
-    return `its certificate is for another host, so use a DNS name of that certificate (${code})`;
+    return (
+      "the broker's certificate is for a different host; connect using a DNS name listed in " +
+      `the certificate (${code})`
+    );
   }
   if (/SELF_SIGNED|UNABLE_TO_(VERIFY|GET_ISSUER)|CERT_SIGNATURE/.test(code ?? "")) {
-    return `its certificate is of an unknown authority, so set tls.ca to that authority (${code})`;
+    return (
+      "the broker's certificate is signed by an unknown CA; set `tls.ca` to that CA's " +
+      `certificate (${code})`
+    );
   }
   if (code !== undefined && !(error instanceof QuorateError)) return code;
   return error instanceof Error && error.message !== ""

@@ -30,13 +30,15 @@ export function readMessage(
   }
   const { from, to } = envelope.message;
   if (envelope.clusterName !== clusterName) {
-    const detail = `a message of cluster ${envelope.clusterName}, this is cluster ${clusterName}`;
+    const detail = `message is from cluster "${envelope.clusterName}", but this is cluster "${clusterName}"`;
     return garbage("QUORATE_CLUSTER_MISMATCH", detail);
   }
   if (subjectToken(from) !== sender || from === nodeId) {
-    return forged(`a message from ${from}, published as ${sender}`);
+    return forged(`message claims to be from node "${from}", but was published as "${sender}"`);
   }
-  return to === nodeId ? envelope : forged(`a message for ${to}, published for ${nodeId}`);
+  return to === nodeId
+    ? envelope
+    : forged(`message is addressed to node "${to}", but was published to node "${nodeId}"`);
 }
 
 function forged(detail: string): Failure {

@@ -15,7 +15,7 @@ export function authenticatorOf(credentialsFile: string): Authenticator {
     try {
       return credsAuthenticator(credentials)(nonce);
     } catch {
-      throw unusable("credentialsFile", "does not contain the JWT and the seed of a user");
+      throw unusable("credentialsFile", "doesn't contain a user JWT and seed");
     }
   };
 }
@@ -50,7 +50,7 @@ export function checkLoginFiles(options: {
     const file = tls?.[`${name}File`];
     if (file === undefined) continue;
     const content = read(`tls.${name}`, file);
-    if (!content.includes(PEM_START)) throw unusable(`tls.${name}`, "is not in the format PEM");
+    if (!content.includes(PEM_START)) throw unusable(`tls.${name}`, "isn't in PEM format");
   }
 }
 
@@ -58,15 +58,17 @@ function read(option: string, file: string): Buffer {
   try {
     return readFileSync(file);
   } catch (error) {
-    throw unusable(option, `cannot be read (${codeOf(error)})`);
+    throw unusable(option, `can't be read (${codeOf(error)})`);
   }
 }
 
 function unusable(option: string, problem: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
-    message: `The file in ${option}, for the NATS broker, ${problem}.`,
-    hint: "Correct the path or the file. A relative path begins at the working directory.",
+    message: `The NATS \`${option}\` file ${problem}.`,
+    hint:
+      "Check the path and the file's contents. Relative paths are resolved from the working " +
+      "directory.",
     details: { option },
   });
 }

@@ -258,7 +258,7 @@ class RunningTransport implements NatsTransport {
     const { receiver, codec, subjects } = parts;
     if (subjects.isOfDiscovery(subject)) {
       if (this.#discovery.receive(subject, data)) return;
-      const detail = "the announcement of a node is malformed";
+      const detail = "malformed discovery announcement";
       this.#reportGarbage(printable(subject), { code: "QUORATE_DECODE_FAILED", detail });
       return;
     }
@@ -276,7 +276,7 @@ class RunningTransport implements NatsTransport {
 
   #reportGarbage(from: string, { code, reason, detail }: Failure): void {
     this.#garbageReports.add(`${from} ${code} ${reason}`, (count) => {
-      const text = count === 1 ? detail : `${detail} (${count} such messages)`;
+      const text = count === 1 ? detail : `${detail} (${count} similar messages)`;
       this.#emit({ type: "garbageReceived", from, code, reason, detail: text });
     });
   }
@@ -306,8 +306,8 @@ class RunningTransport implements NatsTransport {
 function codecMissing(): QuorateError {
   return new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
-    message: "the NATS transport has no codec, and only start and openDatabase supply one",
-    hint: "pass codec: msgpackCodec() of @quorate/codec-msgpack",
+    message: "the NATS transport requires a codec unless it's passed to `start` or `openDatabase`",
+    hint: "import `msgpackCodec` from @quorate/codec-msgpack and pass `codec: msgpackCodec()`",
     details: { option: "codec" },
   });
 }

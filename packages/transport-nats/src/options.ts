@@ -164,7 +164,7 @@ export const maxControlBytes: number = 16 * KiB;
 const { exactObject, onlyKeys, optional, port } = schema;
 
 const prefixSchema = schema.is(
-  'letters, digits, "_" and "-", with dots between',
+  'dot-separated tokens of letters, digits, "_" and "-"',
   (prefix) => typeof prefix === "string" && /^[\w-]+(\.[\w-]+)*$/.test(prefix),
 );
 
@@ -216,7 +216,8 @@ const transportOptions = exactObject<CommonOptions & NatsOwnConnection>({
   reconnect: optional(onlyKeys("minMs", "maxMs")),
 });
 
-const hint = "Correct this option of nats. The other options are not checked yet.";
+const hint =
+  "Fix this NATS transport option. Validation stops at the first error, so there may be others.";
 
 /**
  * Validates the options and applies defaults. Throws `QUORATE_OPTIONS_INVALID` with the name of the
@@ -226,8 +227,10 @@ export function readOptions(options: NatsTransportOptions): Settings {
   if ("secret" in Object(options)) {
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
-      message: "nats has no option secret: nodes do not connect to each other.",
-      hint: "Use the accounts and the TLS of the broker, or tcp({ secret }).",
+      message:
+        "the NATS transport doesn't support the `secret` option, because nodes don't connect " +
+        "to each other directly.",
+      hint: "Secure the broker with NATS accounts and TLS, or use `tcp({ secret })` instead.",
     });
   }
   check(transportOptions, { name: "", value: options, hint });
@@ -257,8 +260,8 @@ export function brokersOf(connectTo: Settings["connectTo"]): readonly string[] {
 export function warningsOf({ connectTo }: Settings): readonly string[] {
   if ("connection" in connectTo || connectTo.tls !== undefined) return [];
   if (!connectTo.servers.some(isRemoteAddress)) return [];
-  const risk = "any device in that network can read and change the data";
-  return [`NATS without tls:// beyond this machine: ${risk}`];
+  const risk = "any device on the network can read and modify your data";
+  return [`NATS traffic to a remote broker isn't using tls://, so ${risk}`];
 }
 
 /**
@@ -271,8 +274,12 @@ function checkIsOnLoopback(connectTo: Settings["connectTo"]): void {
   if (remote === undefined) return;
   throw new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
-    message: `subjectPrefix is missing, and other applications can use the broker ${remote}.`,
-    hint: 'Name the application and its environment, such as subjectPrefix: "orders.staging".',
+    message:
+      `\`subjectPrefix\` is required because the broker at ${remote} may be shared with other ` +
+      "applications.",
+    hint:
+      "Set it to the name of your application and environment, for example `subjectPrefix: " +
+      '"orders.staging"`.',
     details: { option: "subjectPrefix" },
   });
 }
@@ -284,7 +291,7 @@ function checkIsOnLoopback(connectTo: Settings["connectTo"]): void {
 function checkNoOwnConnection(options: object): void {
   for (const name of ["servers", "credentialsFile", "authenticator", "tls"]) {
     if (Reflect.get(options, name) === undefined) continue;
-    const message = `${name} has no effect together with connection: remove one.`;
+    const message = `\`${name}\` can't be combined with \`connection\`; remove one of them.`;
     throw new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
   }
 }
@@ -336,17 +343,21 @@ export function readOwnConnection({
 }: NatsOwnConnection): BrokerOptions {
   const texts = typeof servers === "string" ? [servers] : servers;
   if (schema.listOf(schema.string)(texts, "servers") !== undefined) {
-    throw invalid("servers must be a string or an array of strings.");
+    throw invalid("`servers` must be a string or an array of strings.");
   }
-  if (texts.length === 0) throw invalid("servers is empty.");
+  if (texts.length === 0) throw invalid("`servers` must not be empty.");
   const urls = texts.map(readUrl);
   const logins = urls.map(loginOf).filter((login) => Object.keys(login).length > 0);
   const [login = {}] = logins;
   if (logins.some((other) => JSON.stringify(other) !== JSON.stringify(login))) {
-    throw invalid("servers has different users or tokens: all brokers are given the same login.");
+    throw invalid(
+      "`servers` contains different users or tokens, but all brokers must use the same " +
+        "credentials.",
+    );
   }
   if (credentialsFile !== undefined && authenticator !== undefined) {
-    const message = "credentialsFile and authenticator exclude each other: remove one.";
+    const message =
+      "`credentialsFile` and `authenticator` can't be used together; remove one of them.";
     throw new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
   }
   const isTls = tls !== undefined || urls.some((url) => url.protocol === "tls:");
@@ -368,7 +379,7 @@ function readUrl(text: string, position: number): URL {
     return url;
   }
   throw invalid(
-    `servers[${position}] is not an address of the form nats://HOST:PORT or tls://HOST:PORT.`,
+    `\`servers[${position}]\` must be a URL of the form nats://HOST:PORT or tls://HOST:PORT.`,
   );
 }
 
@@ -382,11 +393,11 @@ function decodeLogin(encoded: string): string {
   try {
     return decodeURIComponent(encoded);
   } catch {
-    throw invalid('a login in servers is not URL-encoded: write "%" as "%25".');
+    throw invalid('credentials in `servers` must be URL-encoded; write "%" as "%25".');
   }
 }
 
 function invalid(message: string): QuorateError {
-  const remedy = "Give nats at least one address such as nats://127.0.0.1:4222.";
+  const remedy = "Set `servers` to at least one broker address, such as nats://127.0.0.1:4222.";
   return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint: remedy });
 }

@@ -33,15 +33,18 @@ export class Subjects {
     const cluster = subjectToken(details.clusterName);
     const self = subjectToken(details.nodeId);
     if (cluster === undefined) {
-      throw invalid(`The cluster's name "${details.clusterName}" is empty or not text.`);
+      throw invalid(`Cluster name "${details.clusterName}" is empty or isn't valid Unicode.`);
     }
     if (self === undefined) {
-      throw invalid(`The node's name "${details.nodeId}" is empty or not text.`);
+      throw invalid(`Node ID "${details.nodeId}" is empty or isn't valid Unicode.`);
     }
     this.#root = `${details.prefix}.${cluster}`;
     this.#self = self;
     if (`${this.inbox}${self}`.length > maxSubjectBytes) {
-      throw invalid(`Prefix and names make a subject of more than ${maxSubjectBytes} bytes.`);
+      throw invalid(
+        "The subject prefix, cluster name and node ID produce a subject longer than " +
+          `${maxSubjectBytes} bytes.`,
+      );
     }
   }
 
@@ -108,6 +111,6 @@ export function subjectToken(name: string): string | undefined {
 }
 
 function invalid(message: string): QuorateError {
-  const hint = "Use short names of letters, digits, '_' and '-'.";
+  const hint = 'Use short names that only contain letters, digits, "_" and "-".';
   return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
 }

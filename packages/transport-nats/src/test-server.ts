@@ -143,20 +143,14 @@ export class NatsServer {
     const fail = (problem: string) =>
       ready.reject(notStarted(`${problem}\n${lines.join("\n")}`, outputHint));
     const timer = setTimeout(
-      () => fail(`nats-server was not ready within ${readyWithinMs} ms.`),
+      () => fail(`nats-server wasn't ready after ${readyWithinMs} ms.`),
       readyWithinMs,
     );
     child.once("error", (error) =>
-      ready.reject(
-        notStarted(
-          `The program ${program} cannot be started: ${error.message}.`,
-          installHint,
-          error,
-        ),
-      ),
+      ready.reject(notStarted(`Failed to run "${program}": ${error.message}.`, installHint, error)),
     );
     child.once("close", (code, signal) =>
-      fail(`nats-server ended with ${signal ?? `exit code ${code}`}.`),
+      fail(`nats-server exited with ${signal ?? `code ${code}`}.`),
     );
     createInterface({ input: child.stderr }).on("line", (line) => {
       lines.push(line);
@@ -211,10 +205,10 @@ export function killWithParent(child: ChildProcess): void {
   });
 }
 
-const outputHint = "The last lines of its output are above.";
+const outputHint = "Check the last lines of the broker's output, shown above.";
 const installHint =
-  "Install nats-server (Debian and Ubuntu: apt-get install nats-server; " +
-  "macOS: brew install nats-server), or set NATS_SERVER to the path of its program.";
+  "Install nats-server (`apt-get install nats-server` on Debian and Ubuntu, or `brew install " +
+  "nats-server` on macOS), or set `NATS_SERVER` to the path of the executable.";
 
 function notStarted(message: string, hint: string, cause?: unknown): QuorateError {
   return new QuorateError({

@@ -21,9 +21,9 @@ test("a server starts while the broker is down, reports that once, and connects 
       broker: stage.broker.url,
       code: "QUORATE_BROKER_FAILED",
       reason: "unavailable",
-      detail:
-        `cannot reach ${stage.broker.url} for raft.c-1.n1.*: ` +
-        "the connection was refused, no broker listens there (ECONNREFUSED)",
+      detail: expect.stringMatching(
+        `${stage.broker.url} .*"raft\\.c-1\\.n1\\.\\*".* no broker is listening.*ECONNREFUSED`,
+      ),
     },
     { type: "brokerConnected", broker: stage.broker.url },
   ]);
@@ -83,7 +83,7 @@ test("messages sent during an attempt to connect are not delivered after it succ
   await stage.untilDelivered(n1, n2);
   await stage.broker.pause();
   await eventually(() => expect(eventsOf(n1, "brokerDisconnected")).toHaveLength(1));
-  expect(eventsOf(n1, "brokerDisconnected")[0]?.detail).toContain("it does not respond");
+  expect(eventsOf(n1, "brokerDisconnected")[0]?.detail).toContain("stopped responding");
   // The broker is paused. The operating system accepts the new connection, but nothing responds.
   for (let round = 1; round <= 100; round += 1) n1.transport.send(beat("n1", "n2", round));
   stage.broker.resume();
@@ -144,10 +144,8 @@ test("start rejects with both sizes and the remedy if the broker's max_payload i
   await expect(n1.start()).rejects.toMatchObject({
     code: "QUORATE_BROKER_FAILED",
     details: { reason: "payloadLimit" },
-    message:
-      `${stage.broker.url} carries messages of at most 65536 bytes (max_payload), ` +
-      "this node sends up to 1048576.",
-    hint: expect.stringContaining("Set max_payload to at least 1048576"),
+    message: expect.stringMatching(`${stage.broker.url} .* 65536 bytes.*max_payload.* 1048576`),
+    hint: expect.stringContaining("`max_payload` to at least 1048576"),
   });
   expect(n1.transport.isConnected).toBe(false);
 });

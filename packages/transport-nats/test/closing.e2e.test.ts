@@ -118,9 +118,7 @@ test("start rejects if the max_payload of a shared connection is below a control
   ).rejects.toMatchObject({
     code: "QUORATE_BROKER_FAILED",
     details: { reason: "payloadLimit" },
-    message: expect.stringContaining(
-      "at most 8192 bytes (max_payload), this node sends up to 16384",
-    ),
+    message: expect.stringMatching(/ 8192 bytes.*max_payload.* 16384\b/),
   });
   expect(connection.isClosed()).toBe(false);
 });

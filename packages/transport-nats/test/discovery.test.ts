@@ -33,12 +33,12 @@ test("a lookup fails while the broker is down, and finds all nodes after its res
 
 test("a node that may not publish its request does not conclude that it is alone", async () => {
   await using stage = await Stage.open(config.replace('publish: ["raft', 'publish: ["other'));
-  await expect(resolveAt(await start(stage, "n1"))).rejects.toThrow("publish to raft.c-1.>");
+  await expect(resolveAt(await start(stage, "n1"))).rejects.toThrow('publish to "raft.c-1.>"');
 });
 
 test("a node that may not receive requests does not start", async () => {
   await using stage = await Stage.open(config.replaceAll("c-1.>", "c-1.n1.*"));
-  await expect(start(stage, "n1")).rejects.toThrow("subscribe to raft.c-1.=nodes.all");
+  await expect(start(stage, "n1")).rejects.toThrow('subscribe to "raft.c-1.=nodes.all"');
 });
 
 test("noise is reported, and a node on another machine makes a local broker remote", async () => {
@@ -57,7 +57,7 @@ test("noise is reported, and a node on another machine makes a local broker remo
 
 test("a broker beyond loopback requires subjectPrefix, because others may use it too", () => {
   const servers = ["nats://127.0.0.1", "tls://broker.internal"];
-  expect(() => nats({ servers })).toThrow("subjectPrefix is missing");
+  expect(() => nats({ servers })).toThrow("`subjectPrefix` is required");
   expect(nats({ servers, subjectPrefix: "orders-staging" })).toHaveProperty("isRemote", true);
 });
 

@@ -60,7 +60,7 @@ test("start rejects with the missing permission if a server has the login of ano
   await expect(n1.start()).rejects.toMatchObject({
     code: "QUORATE_BROKER_FAILED",
     details: { reason: "rejected" },
-    message: `${stage.broker.url} does not permit this user to subscribe to raft.c-1.n1.*.`,
+    message: expect.stringMatching(`${stage.broker.url} .* subscribe to "raft\\.c-1\\.n1\\.\\*"`),
     cause: expect.objectContaining({ name: "PermissionViolationError" }),
   });
 });
@@ -72,7 +72,7 @@ test("a wrong password ends the start with a clear rejection that does not repea
   expect(error).toMatchObject({
     code: "QUORATE_BROKER_FAILED",
     details: { reason: "rejected" },
-    message: expect.stringContaining(`${stage.broker.url} rejected the login for raft.c-1.n1.*: `),
+    message: expect.stringContaining(`${stage.broker.url} rejected the login (inbox "raft.c-1.n1.*"): `),
     cause: expect.objectContaining({ name: "AuthorizationError" }),
   });
   expect(`${String(error)} ${JSON.stringify(n1.events)}`).not.toContain("guess");

@@ -51,7 +51,7 @@ test.each([
 
 test("rejects a secret, which would protect nothing", () => {
   const options = { servers: "broker", codec: plainCodec(), secret: "5c".repeat(32) };
-  expect(() => nats(options)).toThrow("nats has no option secret");
+  expect(() => nats(options)).toThrow("doesn't support the `secret` option");
 });
 
 test("reads addresses and logins, and keeps the login out of the address", () => {
@@ -104,5 +104,5 @@ test("without a codec, the result neither compiles as a transport nor starts", a
   const transport: Transport = nats({ servers: "localhost" });
   const identity = { clusterName: "c", nodeId: "n1", incarnation: "i" };
   const starting = transport.start({ identity, onMessage() {}, onEvent() {} });
-  await expect(starting).rejects.toThrow("has no codec");
+  await expect(starting).rejects.toThrow("requires a codec");
 });

@@ -47,7 +47,7 @@ test("a broker whose program is missing rejects with instructions to install it"
   await expect(NatsServer.start()).rejects.toMatchObject({
     code: "QUORATE_BROKER_FAILED",
     details: { reason: "notStarted" },
-    message: expect.stringContaining("/nowhere/nats-server cannot be started"),
+    message: expect.stringContaining('Failed to run "/nowhere/nats-server"'),
     hint: expect.stringContaining("apt-get install nats-server"),
   });
 });

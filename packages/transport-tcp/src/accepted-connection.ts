@@ -107,7 +107,7 @@ export class AcceptedConnection {
     const { identity, settings, certificates, links } = this.#context;
     const { nodeId } = hello;
     const onUntrusted = ({ code, reason, detail }: Failure) =>
-      this.#rejectHello(hello, { code, reason, detail: `${nodeId}: ${detail}` });
+      this.#rejectHello(hello, { code, reason, detail: `node "${nodeId}": ${detail}` });
     // Verify the certificate before anything else, because the other rejection messages would leak
     // details of the cluster to an unauthenticated node.
     const untrusted = certificates?.rejectionOf(this.#socket, nodeId);
@@ -148,13 +148,20 @@ export class AcceptedConnection {
     const { identity } = this.#context;
     const hello = this.#hello;
     if (message.from !== hello?.nodeId) {
-      return `a message from ${message.from} on the connection of ${hello?.nodeId}`;
+      return (
+        `message claims to be from node "${message.from}", but the connection belongs to node ` +
+        `"${hello?.nodeId}"`
+      );
     }
     if (message.to !== identity.nodeId) {
-      return `a message to ${message.to}, but this is ${identity.nodeId}`;
+      return `message is addressed to node "${message.to}", but this is node "${identity.nodeId}"`;
     }
-    if (clusterName !== identity.clusterName) return `a message of cluster ${clusterName}`;
-    if (incarnation !== hello.incarnation) return `a message of incarnation ${incarnation}`;
+    if (clusterName !== identity.clusterName) {
+      return `message is from a different cluster, "${clusterName}"`;
+    }
+    if (incarnation !== hello.incarnation) {
+      return `message is from a different incarnation, "${incarnation}"`;
+    }
     return undefined;
   }
 
@@ -180,8 +187,8 @@ export class AcceptedConnection {
     }
     const { handshakeMs, frameMs } = this.#context.settings.timeouts;
     const problems = {
-      handshake: `no complete handshake within ${handshakeMs} ms`,
-      frame: `a frame that was not complete after ${frameMs} ms`,
+      handshake: `handshake timed out after ${handshakeMs} ms`,
+      frame: `frame was still incomplete after ${frameMs} ms`,
     };
     this.#rejectGarbage({ code: codes.garbage, detail: problems[what] });
   }
@@ -205,7 +212,7 @@ export class AcceptedConnection {
   #onClose(): void {
     const isCutOff = !this.#isEnded && this.#hello === undefined && this.#hasReceived;
     this.#stop();
-    const detail = "it ended in the middle of the handshake";
+    const detail = "connection closed during the handshake";
     if (isCutOff) {
       this.#context.emit({
         type: "garbageReceived",

@@ -23,9 +23,9 @@ export function checkPlainText(address: TcpAddress, isAllowedAnywhere: boolean):
   throw new QuorateError({
     code: codes.tls,
     reason: "required",
-    message: `plain TCP would send everything unprotected through ${formatHostPort(address)}`,
+    message: `refusing to use unencrypted TCP on the non-loopback address ${formatHostPort(address)}`,
     hint:
-      "Set `secret` (openssl rand -base64 32) or `tls`. Set `insecure: true` only if any device " +
-      "in that network may read and change your data.",
+      "Set `secret` (generate one with `openssl rand -base64 32`) or `tls`. Only set " +
+      "`insecure: true` if you trust every device on the network to read and modify your data.",
   });
 }

@@ -98,7 +98,11 @@ export class Certificates {
    */
   rejectionOf(socket: Socket, nodeId: string): Failure | undefined {
     if (!(socket instanceof TLSSocket)) {
-      return { code: codes.tls, reason: "certificateRejected", detail: "it is not encrypted" };
+      return {
+        code: codes.tls,
+        reason: "certificateRejected",
+        detail: "the connection isn't encrypted",
+      };
     }
     const reason = this.#trust.rejectionOf(socket);
     if (reason !== undefined) {
@@ -108,8 +112,8 @@ export class Certificates {
     const certificate = this.#trust.certificateOf(socket);
     const names = certificate === undefined ? [] : identitiesOf(certificate);
     if (names.includes(certificateIdentity({ clusterName, nodeId }))) return undefined;
-    const expected = `${printable(nodeId)} of ${clusterName}`;
-    const detail = `its certificate names ${listed(names)}, not ${expected}`;
+    const expected = `node "${printable(nodeId)}" in cluster "${clusterName}"`;
+    const detail = `its certificate identifies ${listed(names)}; expected ${expected}`;
     return { code: codes.tls, reason: "certificateMismatch", detail };
   }
 
@@ -137,8 +141,10 @@ function checkOwnName(identities: readonly string[], expected: string): void {
   throw new QuorateError({
     code: codes.tls,
     reason: "certificateMismatch",
-    message: `The certificate of tls.cert names ${listed(identities)}, but this node is ${expected}.`,
-    hint: "Give each node its own certificate, of its own cluster.",
+    message:
+      `The certificate in \`tls.cert\` identifies ${listed(identities)}, but this node is ` +
+      `${expected}.`,
+    hint: "Give each node its own certificate, issued for its node ID and cluster name.",
   });
 }
 

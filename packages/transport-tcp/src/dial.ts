@@ -45,11 +45,11 @@ type DialEvents = {
  * address.
  */
 const socketProblems: readonly (readonly [RegExp, string])[] = [
-  [/^ECONNREFUSED$/, " refused the connection: no process listens there"],
+  [/^ECONNREFUSED$/, " refused the connection (nothing is listening on that port)"],
   [/^ETIMEDOUT$/, " timed out"],
-  [/^(ENOTFOUND|EAI_AGAIN|EAI_NODATA)$/, ": the name was not found"],
-  [/^(EHOSTUNREACH|ENETUNREACH)$/, ": the network has no way there"],
-  [/^(ECONNRESET|EPIPE)$/, " broke the connection"],
+  [/^(ENOTFOUND|EAI_AGAIN|EAI_NODATA)$/, " is unreachable: hostname not found"],
+  [/^(EHOSTUNREACH|ENETUNREACH)$/, " is unreachable: no route to host"],
+  [/^(ECONNRESET|EPIPE)$/, " reset the connection"],
 ];
 const pingFrame = encodeFrame("ping");
 const notTlsCodes = ["EPROTO", "ERR_SSL_WRONG_VERSION_NUMBER", "ERR_SSL_PACKET_LENGTH_TOO_LONG"];
@@ -91,8 +91,11 @@ export class DialledConnection {
     this.#route = route;
     this.#events = events;
     const address = formatHostPort(route.address);
-    this.#name = `${route.peer ?? "the node"} at ${address}`;
-    this.#attempt = `dialled ${address} expecting ${route.peer ?? "a node"}`;
+    const node = route.peer === undefined ? "the node" : `node "${route.peer}"`;
+    this.#name = `${node} at ${address}`;
+    this.#attempt =
+      `dialled ${address} expecting ` +
+      `${route.peer === undefined ? "any node" : `node "${route.peer}"`}`;
     this.#reader = new FrameReader(
       { welcome: maxHandshakeBytes, rejection: maxHandshakeBytes },
       (type, payload) => {
@@ -200,7 +203,7 @@ export class DialledConnection {
       this.#end({
         code,
         reason,
-        detail: `${this.#attempt}, but the response is not understood. ${detail}`,
+        detail: `${this.#attempt}, but got an invalid response. ${detail}`,
       });
     }
   }
@@ -236,8 +239,8 @@ export class DialledConnection {
   #rejectionOf(welcome: Welcome): Failure | undefined {
     if (welcome.version !== protocolVersion) {
       const detail =
-        `${this.#name} chose protocol ${welcome.version}, ` +
-        `but this node offered ${protocolVersion}`;
+        `${this.#name} chose protocol version ${welcome.version}, but this node offered ` +
+        `version ${protocolVersion}`;
       return { code: codes.versionMismatch, detail };
     }
     if (welcome.clusterName !== this.#context.identity.clusterName) {
@@ -251,7 +254,7 @@ export class DialledConnection {
   #describeRejection({ code, clusterName, nodeId, reason, detail: cause }: Rejection): Failure {
     if (code === codes.clusterMismatch) return this.#otherCluster(clusterName);
     if (code === codes.nodeMismatch) return this.#otherNode(nodeId);
-    const detail = `${this.#name} rejects this node: ${cause}`;
+    const detail = `${this.#name} rejected this node: ${cause}`;
     if (!Object.values<string>(codes).includes(code)) return { code: codes.unreachable, detail };
     return { code, reason, detail };
   }
@@ -259,16 +262,16 @@ export class DialledConnection {
   #otherCluster(clusterName: string): Failure {
     const own = this.#context.identity.clusterName;
     const other = printable(clusterName);
-    const detail = `${this.#attempt} of cluster ${own}, but it is in cluster ${other}`;
+    const detail = `${this.#attempt} in cluster "${own}", but reached cluster "${other}"`;
     return { code: codes.clusterMismatch, detail };
   }
 
   #otherNode(nodeId: string): Failure {
-    const self = nodeId === this.#context.identity.nodeId ? ", this node itself," : "";
+    const self = nodeId === this.#context.identity.nodeId ? " (this node)" : "";
     return {
       code: codes.nodeMismatch,
       reason: "peer",
-      detail: `${this.#attempt}, but ${printable(nodeId)}${self} responded`,
+      detail: `${this.#attempt}, but reached node "${printable(nodeId)}"${self}`,
     };
   }
 
@@ -279,13 +282,13 @@ export class DialledConnection {
   #onSocketError(error: Error): void {
     const code = codeOf(error) ?? "unknown error";
     if (notTlsCodes.includes(code)) {
-      const problem = ` does not support TLS 1.3 (${code}): it may have no secret or certificate`;
+      const problem = ` isn't using TLS 1.3 (${code}); check that it has a secret or certificate configured`;
       this.#lose(problem, { code: codes.tls, reason: "required" });
     } else if (code === codes.lookupFailed) {
-      this.#lose(`: the name was not found (${error.message})`);
+      this.#lose(` is unreachable: hostname not found (${error.message})`);
     } else {
       const known = socketProblems.find(([pattern]) => pattern.test(code));
-      this.#lose(known?.[1] ?? ` failed: ${code}`);
+      this.#lose(known?.[1] ?? ` is unreachable: ${code}`);
     }
   }
 
@@ -297,8 +300,8 @@ export class DialledConnection {
   #onClosed(isPlainText: boolean): void {
     if (isPlainText && this.#state === "greeting") {
       const problem =
-        " closed the connection: it may require a secret or a certificate, " +
-        "or be down behind a proxy";
+        " closed the connection; it may require a secret or certificate, or it may be behind a " +
+        "proxy and not running";
       this.#lose(problem, { code: codes.unreachable, isRejection: true });
     } else {
       this.#lose(" closed the connection");
@@ -309,12 +312,12 @@ export class DialledConnection {
     const { handshakeMs, frameMs, idleMs } = this.#context.settings.timeouts;
     const missing =
       this.#state === "greeting"
-        ? "it accepted the connection but did not respond"
-        : "no connection";
+        ? "it accepted the connection but didn't respond"
+        : "couldn't connect";
     const problems = {
       handshake: ` timed out: ${missing} within ${handshakeMs} ms`,
-      frame: ` sent a frame that was not complete after ${frameMs} ms`,
-      silence: ` is silent: nothing was received for ${idleMs} ms`,
+      frame: ` didn't finish sending a frame within ${frameMs} ms`,
+      silence: ` stopped responding: nothing received for ${idleMs} ms`,
     };
     this.#lose(problems[what]);
   }

@@ -60,8 +60,8 @@ export class Directory {
     if (address !== undefined) return address;
     throw new QuorateError({
       code: codes.unreachable,
-      message: `"${printable(given)}" is not an address`,
-      hint: "Addresses of members are written HOST:PORT, and [HOST]:PORT for IPv6.",
+      message: `invalid address "${printable(given)}"`,
+      hint: "Write member addresses as HOST:PORT, or [HOST]:PORT for IPv6.",
     });
   }
 

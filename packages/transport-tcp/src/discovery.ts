@@ -36,7 +36,7 @@ export class TcpDiscovery implements Discovery {
     const { context, bound } = this.#running;
     const address = parseHostPort(text);
     if (address === undefined) {
-      const message = `"${printable(text)}" is not an address`;
+      const message = `invalid address "${printable(text)}"`;
       throw new QuorateError({ code: codes.unreachable, message });
     }
     const { promise, resolve, reject } = Promise.withResolvers<FoundNode>();
@@ -77,6 +77,6 @@ function ownAddressOf(bound: TcpAddress, localHost: string | undefined): string 
 function notRunning(): QuorateError {
   return new QuorateError({
     code: "QUORATE_CLOSED",
-    message: "discovery works only between start and close of the transport",
+    message: "discovery is only available while the transport is running",
   });
 }

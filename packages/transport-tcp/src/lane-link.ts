@@ -81,7 +81,7 @@ export class LaneLink {
       this.#retryLater({
         code: error instanceof QuorateError ? error.code : codes.unreachable,
         reason: reasonOf(error),
-        detail: `${this.#route.peer} cannot be dialled: ${messageOf(error)}`,
+        detail: `node "${this.#route.peer}" can't be dialled: ${messageOf(error)}`,
       });
     }
   }
@@ -104,7 +104,7 @@ export class LaneLink {
     if (address === undefined) {
       this.#retryLater({
         code: codes.unreachable,
-        detail: `no address is known for ${peer}`,
+        detail: `no known address for peer "${peer}"`,
       });
       return;
     }

@@ -98,32 +98,39 @@ export class Listener {
     if (!hello.versions.includes(protocolVersion)) {
       return {
         code: codes.versionMismatch,
-        detail: `${peer} uses protocol ${hello.versions.join(", ")}, not 1`,
+        detail:
+          `node "${peer}" uses protocol version ${hello.versions.join(", ")}, but version 1 is ` +
+          "required",
       };
     }
     if (hello.clusterName !== clusterName) {
       return {
         code: codes.clusterMismatch,
-        detail: `${peer} is in cluster ${hello.clusterName}, not ${clusterName}`,
+        detail: `node "${peer}" belongs to cluster "${hello.clusterName}", not "${clusterName}"`,
       };
     }
     if (hello.expects !== undefined && hello.expects !== nodeId) {
       return {
         code: codes.nodeMismatch,
         reason: "peer",
-        detail: `${peer} expects ${hello.expects} here, but this is ${nodeId}`,
+        detail:
+          `node "${peer}" expected to reach "${hello.expects}" at this address, but reached ` +
+          `"${nodeId}"`,
       };
     }
     // Skip the duplicate ID check for discovery hellos (those without `expects`), because a node
     // can end up dialling itself during discovery.
     if (hello.expects !== undefined && peer === nodeId) {
-      return { code: codes.duplicateId, detail: `another node has the name ${nodeId} too` };
+      return {
+        code: codes.duplicateId,
+        detail: `another node is already using the ID "${nodeId}"`,
+      };
     }
     const { name, version } = settings.codec;
     if (hello.codec.name !== name || hello.codec.version > version) {
       const theirs = `${hello.codec.name} ${hello.codec.version}`;
-      const ours = `${name} up to ${version}`;
-      const detail = `${peer} writes messages as ${theirs}, but only ${ours} is understood`;
+      const ours = `${name} up to version ${version}`;
+      const detail = `node "${peer}" encodes messages as ${theirs}, but the receiver only supports ${ours}`;
       return { code: codes.versionMismatch, detail };
     }
     return undefined;
@@ -187,9 +194,7 @@ export class Listener {
     if (accepted === undefined || !hasSentData) return;
     const reason = printable(codeOf(error) ?? error.message);
     const isLate = reason === "ERR_TLS_HANDSHAKE_TIMEOUT";
-    const detail = isLate
-      ? "no complete TLS handshake in time"
-      : `not the beginning of a TLS 1.3 connection (${reason})`;
+    const detail = isLate ? "TLS handshake timed out" : `not a valid TLS 1.3 handshake (${reason})`;
     this.#context.emit({
       type: "garbageReceived",
       from: remoteOf(accepted),

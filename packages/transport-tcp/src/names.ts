@@ -103,7 +103,9 @@ export class Names {
     );
     if (found.length > 0) return found.map(({ host }) => ({ address: host, family: isIP(host) }));
     if (mayAskSystem) return dns.promises.lookup(address.host, { all: true });
-    throw Object.assign(new Error(`${address.host} has no address`), { code: "ENOTFOUND" });
+    throw Object.assign(new Error(`no addresses found for host "${address.host}"`), {
+      code: "ENOTFOUND",
+    });
   }
 
   async #run<Found>(name: string, find: (lookup: Lookup) => Promise<Found>): Promise<Found> {
@@ -202,15 +204,15 @@ function isSilence(error: unknown): boolean {
 }
 
 function lookupFailed(name: string, cause: unknown): QuorateError {
-  const reason = isSilence(cause) ? "no DNS server has responded" : codeOf(cause);
-  const message = `the DNS lookup of ${printable(name)} has failed: ${reason}`;
+  const reason = isSilence(cause) ? "no response from any DNS server" : codeOf(cause);
+  const message = `DNS lookup for "${printable(name)}" failed: ${reason}`;
   return new QuorateError({ code: codes.lookupFailed, message, cause });
 }
 
 function notAName(name: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
-    message: `"${printable(name)}" is neither host:port nor the name of an SRV record`,
-    hint: 'Write it like "app.internal:7100", "[fd00::1]:7100" or "_raft._tcp.app.internal".',
+    message: `"${printable(name)}" isn't a host:port address or an SRV record name`,
+    hint: 'Use a value such as "app.internal:7100", "[fd00::1]:7100" or "_raft._tcp.app.internal".',
   });
 }

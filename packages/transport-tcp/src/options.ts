@@ -163,7 +163,8 @@ const MiB = 1024 * 1024;
 /** The size limit for control messages, which are much smaller than this in practice. */
 const maxControlBytes = 64 * 1024;
 
-const hint = "Correct this option of the transport. The other options are not checked yet.";
+const hint =
+  "Fix this transport option. Validation stops at the first error, so there may be others.";
 
 const { callback, flag, exactObject, is, object, onlyKeys, optional, wholeNumber } = schema;
 
@@ -171,7 +172,7 @@ const { callback, flag, exactObject, is, object, onlyKeys, optional, wholeNumber
 const transportOptions = exactObject<TcpTransportOptions>({
   listen: object({}),
   peers: is(
-    "an object with the addresses of the peers, or a function",
+    "an object that maps peer IDs to addresses, or a function",
     (peers) => typeof peers === "function" || (typeof peers === "object" && peers !== null),
   ),
   codec: schema.port("a codec", "encode", "decode"),
@@ -219,7 +220,7 @@ export function readOptions(options: TcpTransportOptions): Settings {
   checkCodecLimit(codec, limits.maxMessageBytes);
   const timeouts = readTimeouts(options.timeouts);
   if (options.tls !== undefined && insecure) {
-    throw invalid("insecure has no meaning together with tls.");
+    throw invalid("`insecure` can't be combined with `tls`.");
   }
   const tls = options.tls && readTls(options.tls);
   const secret = readSecret(options);
@@ -252,8 +253,10 @@ function readSecret(options: TcpTransportOptions): Secret | undefined {
   // Check whether the key is present rather than whether it's undefined, so that an unset
   // environment variable causes an error instead of silently disabling encryption.
   if (!("secret" in options)) return undefined;
-  if (options.tls !== undefined) throw invalid("secret and tls exclude each other: remove one.");
-  if (options.insecure === true) throw invalid("insecure has no meaning together with secret.");
+  if (options.tls !== undefined) {
+    throw invalid("`secret` and `tls` can't be used together; remove one of them.");
+  }
+  if (options.insecure === true) throw invalid("`insecure` can't be combined with `secret`.");
   return new Secret(options.secret);
 }
 
@@ -312,7 +315,7 @@ function readBackoff(given: TcpBackoff = {}): Required<TcpBackoff> {
 
 function checkAddress(name: string, address: TcpAddress | undefined, firstPort: number): void {
   if (typeof address?.host !== "string" || address.host === "") {
-    throw invalid(`${name} needs a host.`);
+    throw invalid(`\`${name}\` must include a host.`);
   }
   check(wholeNumber({ from: firstPort, to: 65_535 }), {
     name: `${name}.port`,

@@ -68,7 +68,8 @@ export class Secret {
 const secretMismatch: Failure = {
   code: codes.tls,
   reason: "secretMismatch",
-  detail: "the secrets differ: the first secret of each node must be in the list of the other",
+  detail:
+    "secrets don't match; each node's first secret must appear in the other node's list of secrets",
 };
 
 function decode(secret: string): Buffer {

@@ -99,8 +99,8 @@ export function tcp(options: TcpOptions): (address: string) => TcpTransport {
     if (listen === undefined) {
       throw new QuorateError({
         code: "QUORATE_OPTIONS_INVALID",
-        message: `the node's address must be host:port, not ${JSON.stringify(address)}`,
-        hint: 'give the id of this node an address in `members`, for example "10.0.0.1:7100"',
+        message: `the node's address must be in host:port format, but got ${JSON.stringify(address)}`,
+        hint: 'add an address for this node\'s ID to `members`, for example "10.0.0.1:7100"',
         details: { address },
       });
     }
@@ -203,9 +203,8 @@ class RunningTransport implements TcpTransport {
         continue;
       }
       links.delete(peer);
-      const change =
-        next === undefined ? "is no longer a peer" : `has the address ${printable(next)} now`;
-      link.retire({ code: codes.unreachable, detail: `${peer} ${change}` });
+      const change = next === undefined ? "is no longer a peer" : `moved to ${printable(next)}`;
+      link.retire({ code: codes.unreachable, detail: `node "${peer}" ${change}` });
     }
     if (this.#address !== undefined) this.#dialListedPeers();
   }
@@ -255,7 +254,8 @@ class RunningTransport implements TcpTransport {
   async #listen(context: Context, listener: Listener): Promise<TcpAddress> {
     if (this.#settings.insecure) {
       const detail =
-        "plain TCP between the nodes: any device in that network can read and change the data";
+        "TCP traffic between nodes is unencrypted, so any device on the network can read and " +
+        "modify your data";
       context.emit({ type: "condition", code: "QUORATE_PLAIN_TEXT", detail, until: "restart" });
     }
     await context.certificates?.files.start();

@@ -60,7 +60,7 @@ const sizes = {
   welcome: handshakeFrame("welcome", { ...identityOf("n2"), version: 1 }).length,
   rejection: rejectionFrame({
     code: "QUORATE_CLUSTER_MISMATCH",
-    detail: "n1 is in cluster c-1, not c-2",
+    detail: 'node "n1" belongs to cluster "c-1", not "c-2"',
     clusterName: "c-2",
     nodeId: "n2",
   }).length,

@@ -88,7 +88,7 @@ describe("resolve", () => {
     dns.treat = () => "ignore";
     await expect(namesOf(dns, {}, 20).resolve("app.test:7")).rejects.toMatchObject({
       ...lookupFailed,
-      message: expect.stringContaining("no DNS server has responded"),
+      message: expect.stringContaining("no response from any DNS server"),
     });
   });
 

@@ -20,7 +20,7 @@ test("nodes of two clusters reject each other, and both report it", async () => 
       type: "peerUnreachable",
       peer: "n2",
       code: "QUORATE_CLUSTER_MISMATCH",
-      detail: `dialled 127.0.0.1:${port} expecting n2 of cluster 7c1e, but it is in cluster 9f02`,
+      detail: expect.stringMatching(`127.0.0.1:${port} expecting node "n2".* "7c1e".* "9f02"`),
       isRejection: true,
     },
   ]);
@@ -30,7 +30,7 @@ test("nodes of two clusters reject each other, and both report it", async () => 
       peer: "n1",
       from: expect.stringMatching(/^127\.0\.0\.1:\d+$/),
       code: "QUORATE_CLUSTER_MISMATCH",
-      detail: "n1 is in cluster 7c1e, not 9f02",
+      detail: expect.stringMatching(/"n1".* "7c1e", not "9f02"/),
     },
   ]);
   expect(n2.messages).toEqual([]);
@@ -46,7 +46,7 @@ test("the failure for a mistyped peer address names the node that responded", as
   expect(eventOf(n1, "peerUnreachable")).toMatchObject({
     code: "QUORATE_NODE_MISMATCH",
     reason: "peer",
-    detail: `dialled 127.0.0.1:${addressOf(n3).port} expecting n2, but n3 responded`,
+    detail: expect.stringMatching(`127.0.0.1:${addressOf(n3).port} expecting node "n2".* "n3"$`),
   });
   expect(eventOf(n1, "peerUnreachable")).not.toHaveProperty("isRejection");
   expect(eventOf(n3, "peerRejected")).toMatchObject({
@@ -63,16 +63,16 @@ test("a node detects that a peer address is its own", async () => {
   n1.transport.send(beat("n1", "n2"));
   await eventually(() => expect(eventOf(n1, "peerUnreachable")).toBeDefined());
   expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(
-    /expecting n2, but n1, this node itself, responded/,
+    /expecting node "n2".* "n1" \(this node\)/,
   );
 });
 
 test.each([
-  ["another codec", plainCodec({ name: "other" }), /n1 writes messages as other 1/],
+  ["another codec", plainCodec({ name: "other" }), /"n1" .* as other 1/],
   [
     "a newer codec version",
     plainCodec({ version: 2 }),
-    /n1 writes messages as plain 2, but only plain up to 1/,
+    /"n1" .* as plain 2.* plain up to version 1/,
   ],
 ])("a peer with %s is rejected", async (_what, codec, detail) => {
   await using stage = new Stage();
@@ -111,19 +111,19 @@ test.each([
     "another node",
     { nodeId: "n5" },
     "QUORATE_NODE_MISMATCH/peer",
-    /expecting n2, but n5 responded/,
+    /expecting node "n2".* "n5"/,
   ],
   [
     "another cluster",
     { clusterName: "x" },
     "QUORATE_CLUSTER_MISMATCH",
-    /of cluster c-1, but it is in cluster x/,
+    /cluster "c-1".* cluster "x"/,
   ],
   [
     "a version that was not offered",
     { version: 2 },
     "QUORATE_VERSION_MISMATCH",
-    /chose protocol 2/,
+    /chose protocol version 2/,
   ],
 ])(
   "a peer that welcomes everybody as %s is not trusted",
@@ -216,6 +216,6 @@ test("names from an unauthenticated node are reported without control characters
   await raw.closed;
   expect(eventOf(n1, "peerRejected")).toMatchObject({
     peer: "evil?[2J?",
-    detail: "evil?[2J? is in cluster x??y, not c-1",
+    detail: 'node "evil?[2J?" belongs to cluster "x??y", not "c-1"',
   });
 });

@@ -39,7 +39,7 @@ describe("a connection that we opened", () => {
     expect(eventOf(n1, "peerDisconnected")).toBeUndefined();
     clock.runSync(1);
     expect(eventOf(n1, "peerDisconnected")?.detail).toMatch(
-      /n2 at .* is silent: nothing was received for 6000 ms/,
+      /"n2" at .* nothing received for 6000 ms/,
     );
   });
 
@@ -84,7 +84,7 @@ test("a connection that silently stops carrying data is closed and reopened", as
   wire.silence();
   await eventually(() =>
     expect(eventOf(n1, "peerDisconnected")?.detail).toMatch(
-      /is silent: nothing was received for 300 ms/,
+      /nothing received for 300 ms/,
     ),
   );
   await eventually(() => {
@@ -118,7 +118,7 @@ describe("a connection that was opened to us", () => {
     expect(eventOf(n1, "garbageReceived")).toBeUndefined();
     clock.runSync(1);
     await slow.closed;
-    expect(eventOf(n1, "garbageReceived")?.detail).toBe("no complete handshake within 5000 ms");
+    expect(eventOf(n1, "garbageReceived")?.detail).toMatch(/handshake timed out.* 5000 ms/);
   });
 
   test("is closed when nothing arrives for the idle time", async () => {
@@ -154,8 +154,6 @@ describe("a connection that was opened to us", () => {
     }
     clock.runSync(2000);
     await peer.closed;
-    expect(eventOf(n1, "garbageReceived")?.detail).toBe(
-      "a frame that was not complete after 30000 ms",
-    );
+    expect(eventOf(n1, "garbageReceived")?.detail).toMatch(/frame .*incomplete.* 30000 ms/);
   });
 });

@@ -61,7 +61,7 @@ describe("options", () => {
   const files = { ca: "ca.pem", cert: "cert.pem", key: "key.pem" };
   test.each([
     ["listen.port", { listen: { host: "127.0.0.1", port: 65_536 } }],
-    ["listen needs a host", { listen: { host: "", port: 0 } }],
+    ["`listen` must include a host", { listen: { host: "", port: 0 } }],
     ["peers.n2.port", { peers: { n2: { host: "h", port: 0 } } }],
     ["codec.maxBytes", { codec: { ...plainCodec(), maxBytes: 65_536 } }],
     ["limits.maxMessageBytes", { limits: { maxMessageBytes: 1000 } }],

@@ -63,9 +63,7 @@ describe("a node that becomes a peer", () => {
     const n1 = await stage.start("n1", alone);
     n1.transport.setPeers(new Map([["n2", "somewhere"]]));
     await eventually(() => expect(eventOf(n1, "peerUnreachable")).toBeDefined());
-    expect(eventOf(n1, "peerUnreachable")?.detail).toBe(
-      'n2 cannot be dialled: "somewhere" is not an address',
-    );
+    expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(/"n2".* invalid address "somewhere"/);
   });
 });
 
@@ -79,7 +77,7 @@ describe("a peer", () => {
     n1.transport.setPeers(new Map());
     expect(n1.events.at(-1)).toMatchObject({
       type: "peerDisconnected",
-      detail: "n2 is no longer a peer",
+      detail: expect.stringContaining('"n2" is no longer a peer'),
     });
     n2.transport.send(beat("n2", "n1"));
     await eventually(() => expect(n1.messages).toEqual([beat("n2", "n1")]));

@@ -33,7 +33,7 @@ describe("dialling", () => {
         type: "peerUnreachable",
         peer: "n2",
         code: "QUORATE_PEER_UNREACHABLE",
-        detail: `n2 at 127.0.0.1:${address.port} refused the connection: no process listens there`,
+        detail: expect.stringContaining(`"n2" at 127.0.0.1:${address.port} refused`),
       },
     ]);
   });
@@ -45,8 +45,8 @@ describe("dialling", () => {
       insecure: true,
     });
     await eventually(() => expect(eventOf(n1, "peerUnreachable")).toBeDefined());
-    expect(eventOf(n1, "peerUnreachable")?.detail).toBe(
-      "n2 at no-such-host.invalid:1: the name was not found",
+    expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(
+      /"n2" at no-such-host\.invalid:1 .*hostname not found$/,
     );
   });
 
@@ -78,7 +78,7 @@ describe("dialling", () => {
     const n1 = await stage.start("n1", { peers: { n2: other.address } });
     await eventually(() => expect(eventOf(n1, "peerUnreachable")).toBeDefined());
     expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(
-      /expecting n2, but the response is not understood/,
+      /expecting node "n2".* invalid response/,
     );
   });
 
@@ -86,7 +86,7 @@ describe("dialling", () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1", { peers: () => ({ host: "127.0.0.1", port: 99_999 }) });
     n1.transport.send(beat("n1", "n2"));
-    expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(/n2 cannot be dialled/);
+    expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(/"n2" can't be dialled/);
   });
 
   test("an address beyond this machine is not dialled in plain text", async () => {
@@ -96,8 +96,7 @@ describe("dialling", () => {
     expect(eventOf(n1, "peerUnreachable")).toMatchObject({
       code: "QUORATE_TLS_FAILED",
       reason: "required",
-      detail:
-        "n2 cannot be dialled: plain TCP would send everything unprotected through 192.0.2.1:7101",
+      detail: expect.stringMatching(/"n2".* unencrypted .* 192\.0\.2\.1:7101/),
     });
   });
 
@@ -106,7 +105,7 @@ describe("dialling", () => {
     const n1 = await stage.start("n1");
     for (let round = 0; round < 10; round += 1) n1.transport.send(beat("n1", "n2", round));
     expect(n1.events).toMatchObject([
-      { code: "QUORATE_PEER_UNREACHABLE", detail: "no address is known for n2" },
+      { code: "QUORATE_PEER_UNREACHABLE", detail: expect.stringMatching(/no known address.* "n2"/) },
     ]);
   });
 });
@@ -182,14 +181,14 @@ describe("listening", () => {
     const second = stage.start("n2", { listen: addressOf(n1), clock });
     await expect(second).rejects.toMatchObject({
       code: "QUORATE_ADDRESS_IN_USE",
-      message: `Cannot listen on 127.0.0.1:${addressOf(n1).port} (listen): another process does.`,
-      hint: expect.stringContaining("another port"),
+      message: expect.stringMatching(`127.0.0.1:${addressOf(n1).port} .*\`listen\`.* in use`),
+      hint: expect.stringContaining("different port"),
     });
   });
 
   test.each([
-    ["an address of another machine", "192.0.2.1", /does not have that address/],
-    ["a name that does not exist", "no-such-host.invalid", /name was not found/],
+    ["an address of another machine", "192.0.2.1", /doesn't belong to this host/],
+    ["a name that does not exist", "no-such-host.invalid", /hostname not found/],
   ])("on %s fails with its reason", async (_what, host, message) => {
     await using stage = new Stage();
     await expect(

@@ -111,7 +111,7 @@ describe("without the secret", () => {
     await using stage = new Stage();
     const n1 = await stage.start("n1", { secret: oldSecret });
     const n2 = await stage.start("n2");
-    await expect(identify(n1, n2)).rejects.toThrow(/does not support TLS.*secret/);
+    await expect(identify(n1, n2)).rejects.toThrow(/isn't using TLS.*secret/);
     await expect(identify(n2, n1)).rejects.toThrow(/may require a secret/);
   });
 
@@ -134,13 +134,13 @@ describe("the option", () => {
   const make = (options: object) => () => tcp({ codec: plainCodec(), ...options })("[::]:7100");
 
   test.each<[unknown, string]>([
-    [undefined, "secret is undefined. Is its environment variable set?"],
+    [undefined, "secret is undefined. Is the environment variable set?"],
     ["", "secret is empty"],
     [[], "secret is an empty list"],
     [[oldSecret, undefined], "secret[1] is undefined"],
     [Buffer.alloc(32), "secret must be a string"],
-    ["hunter2", "The value has 7 characters"],
-    [oldSecret + newSecret, "Separate several secrets with commas or lines"],
+    ["hunter2", "the 7-character value"],
+    [oldSecret + newSecret, "commas or newlines"],
     [newSecret.slice(2), "must be 32 random bytes"],
   ])("rejects %j with the command that creates a secret", (secret, problem) => {
     expect(make({ secret })).toThrow(problem);
@@ -150,8 +150,8 @@ describe("the option", () => {
 
   test("is rejected together with tls or insecure", () => {
     const tls = { ca: "a", cert: "b", key: "c" };
-    expect(make({ secret: oldSecret, tls })).toThrow("secret and tls exclude each other");
-    expect(make({ secret: oldSecret, insecure: true })).toThrow("insecure has no meaning");
+    expect(make({ secret: oldSecret, tls })).toThrow("`secret` and `tls`");
+    expect(make({ secret: oldSecret, insecure: true })).toThrow(/`insecure` .* `secret`/);
   });
 
   test("is suggested for an address that is not a loopback address", () => {

@@ -96,7 +96,7 @@ describe("files that change while a node runs", () => {
       ),
     );
     await eventually(() =>
-      expect(eventOf(n1, "peerRejected")?.detail).toMatch(/n2: its certificate is signed by/),
+      expect(eventOf(n1, "peerRejected")?.detail).toMatch(/"n2": .* untrusted CA/),
     );
     await eventually(() => expect(eventOf(n2, "peerDisconnected")).toBeDefined());
   });
@@ -115,7 +115,7 @@ describe("files that change while a node runs", () => {
     await untilBothHear(n1, n2);
     files[0].write({ ca: newer.pem });
     await eventually(() =>
-      expect(eventOf(n1, "peerRejected")?.detail).toMatch(/n2: its certificate is signed by/),
+      expect(eventOf(n1, "peerRejected")?.detail).toMatch(/"n2": .* untrusted CA/),
     );
     await eventually(() => expect(eventOf(n2, "peerDisconnected")).toBeDefined());
   });
@@ -151,7 +151,7 @@ test("a new certificate that names another node is unusable", async () => {
   const { n1, n2, files } = await pair(stage);
   files[0].write(older.issue({ nodeId: "n3" }));
   await eventually(() =>
-    expect(eventOf(n1, "condition")?.detail).toMatch(/names quorate:\/\/c-1\/n3, but/),
+    expect(eventOf(n1, "condition")?.detail).toMatch(/identifies quorate:\/\/c-1\/n3, but/),
   );
   expect(loads(n1)).toBe(1);
   await untilBothHear(n1, n2);
@@ -168,7 +168,7 @@ describe("the expiry of a certificate", () => {
     expect(eventOf(n1, "condition")).toMatchObject({
       code: "QUORATE_CERTIFICATE_EXPIRING",
       detail: expect.stringMatching(
-        /^the certificate CN=Department, in the chain of tls\.cert \(.*\), expires on /,
+        /^certificate CN=Department .* tls\.cert \(.*\) expires on /,
       ),
     });
   });
@@ -193,7 +193,7 @@ describe("the expiry of a certificate", () => {
     await untilBothHear(n1, n2);
     nowMs += 21 * 24 * 60 * 60 * 1000;
     await eventually(() =>
-      expect(eventOf(n1, "peerRejected")?.detail).toMatch(/n2: its certificate expired on/),
+      expect(eventOf(n1, "peerRejected")?.detail).toMatch(/"n2": its certificate expired on/),
     );
     await eventually(() =>
       expect(fullCodeOf(eventOf(n2, "peerDisconnected"))).toBe(

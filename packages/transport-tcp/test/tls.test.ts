@@ -93,7 +93,7 @@ describe("nodes with certificates", () => {
     socket.write("QRFT: is there anybody without TLS?");
     await eventually(() => expect(eventOf(n1, "garbageReceived")).toBeDefined());
     expect(eventOf(n1, "garbageReceived")?.detail).toMatch(
-      /not the beginning of a TLS 1.3 connection/,
+      /not a valid TLS 1.3 handshake/,
     );
     expect(Buffer.concat(chunks).includes("c-1")).toBe(false);
     socket.destroy();
@@ -125,13 +125,13 @@ describe("a node is rejected", () => {
       "of another authority",
       filesOf({ nodeId: "n2" }, { by: stranger }),
       "QUORATE_TLS_FAILED/certificateRejected",
-      /not accepted/,
+      /certificate was rejected/,
     ],
     [
       "that is another one",
       filesOf({ nodeId: "n3" }),
       "QUORATE_TLS_FAILED/certificateMismatch",
-      /names .*n3, not n2/,
+      /identifies .*n3; expected node "n2"/,
     ],
     [
       "of another cluster",
@@ -156,7 +156,7 @@ describe("a node is rejected", () => {
       "whose certificate does not allow to dial others",
       filesOf({ nodeId: "n2", uses: ["serverAuth"] }),
       "QUORATE_TLS_FAILED/certificateRejected",
-      /needs the key usage digitalSignature and the extended key usages serverAuth and clientAuth/,
+      /must include digitalSignature, serverAuth and clientAuth/,
     ],
     [
       "whose time has not come",
@@ -179,7 +179,7 @@ describe("a node is rejected", () => {
     const n1 = await stage.start("n1", tlsOf("n1"));
     await using forger = await Caller.dial(n1, undefined);
     await eventually(() => expect(forger.heard).toContain('"reason":"certificateRejected"'));
-    expect(eventOf(n1, "peerRejected")?.detail).toBe("n2: it presented no certificate");
+    expect(eventOf(n1, "peerRejected")?.detail).toMatch(/"n2": .*didn't present a certificate/);
     expect(forger.heard).not.toContain("incarnation");
   });
 
@@ -194,7 +194,7 @@ describe("a node is rejected", () => {
     );
     expect(eventOf(n1, "peerUnreachable")?.isRejection).toBe(true);
     expect(eventOf(n1, "peerUnreachable")?.detail).toMatch(
-      /expecting n2: its certificate names .*n3/,
+      /expecting node "n2": .* identifies .*n3/,
     );
     expect(n3.events.filter((event) => event.type === "peerRejected")).toEqual([]);
   });
@@ -225,24 +225,24 @@ describe("a node does not start", () => {
       "QUORATE_TLS_FAILED/certificateMismatch",
       /this node is quorate:\/\/c-1\/n1/,
     ],
-    ["with a key that does not fit", misfit(), "QUORATE_TLS_FAILED/unusable", /not the key/],
+    ["with a key that does not fit", misfit(), "QUORATE_TLS_FAILED/unusable", /key doesn't match/],
     [
       "with a file that is none",
       filled({ cert: "nothing" }),
       "QUORATE_TLS_FAILED/unusable",
-      /tls\.cert .* no certificate/,
+      /tls\.cert .* doesn't contain a certificate/,
     ],
     [
       "with a certificate that does not allow to dial others",
       filesOf({ uses: ["serverAuth"] }),
       "QUORATE_TLS_FAILED/unusable",
-      /tls\.cert .* lacks the extended key usage clientAuth; serverAuth and clientAuth is required/,
+      /tls\.cert .* serverAuth and clientAuth.* missing clientAuth/,
     ],
     [
       "with a broken certificate",
       filled({ ca: brokenPem }),
       "QUORATE_TLS_FAILED/unusable",
-      /tls\.ca .* cannot be read/,
+      /tls\.ca .* can't be parsed/,
     ],
   ])("%s", async (_what, files, fullCode, message) => {
     const [code = "", reason] = fullCode.split("/");

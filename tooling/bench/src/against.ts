@@ -78,7 +78,7 @@ export async function compareAgainst(against: Against): Promise<Comparison[]> {
     const nodeArgs = ["--conditions=quorate-source", join(cwd, versionProgram)];
     const allArgs = [...nodeArgs, ...args, "--json", resultsFile];
     const ended = await execute({ program: process.execPath, args: allArgs, cwd });
-    checkSuccess(ended, `the benchmarks of ${version}`);
+    checkSuccess(ended, `benchmarking ${version}`);
     const results: Reading[] = JSON.parse(readFileSync(resultsFile, "utf8"));
     rmSync(resultsFile);
     if (ended.memoryBytes !== undefined) {
@@ -87,11 +87,14 @@ export async function compareAgainst(against: Against): Promise<Comparison[]> {
     return results;
   };
 
-  const sides = { here: () => run(root, "this version"), there: () => run(otherWorkspace, commit) };
+  const sides = {
+    here: () => run(root, "the working tree"),
+    there: () => run(otherWorkspace, commit),
+  };
   const onPair = (pair: number) => onProgress(`pair ${pair} of ${pairs}`);
   const { comparisons, unmatched } = await comparePairs(sides, pairs, onPair);
   if (unmatched.length > 0) {
-    onProgress(`not compared, because only one version has them: ${unmatched.join(", ")}`);
+    onProgress(`skipping results that only one version produced: ${unmatched.join(", ")}`);
   }
   return comparisons;
 }
@@ -142,14 +145,16 @@ async function installCommit(
 
   const revParse = ["rev-parse", "--verify", "--quiet", "--end-of-options", `${commit}^{commit}`];
   const { exitCode, stdout } = await execute({ program: "git", args: revParse, cwd: root });
-  if (exitCode !== 0) throw new CannotCompare(`unknown commit: ${commit}`);
+  if (exitCode !== 0) throw new CannotCompare(`unknown commit "${commit}"`);
   const hash = stdout.trim();
 
   onProgress(`installing ${commit} (${hash.slice(0, 10)})`);
   await run("git", ["clone", "--quiet", "--shared", "--no-checkout", root, workspace], root);
   await run("git", ["checkout", "--quiet", "--detach", hash], workspace);
   if (!existsSync(join(workspace, requiredFile))) {
-    throw new CannotCompare(`${commit} is too old: ${requiredFile} is missing`);
+    throw new CannotCompare(
+      `commit "${commit}" is too old to compare against: it doesn't contain "${requiredFile}"`,
+    );
   }
   await run("pnpm", ["install", "--frozen-lockfile", "--prefer-offline"], workspace);
 }

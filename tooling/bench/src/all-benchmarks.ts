@@ -52,7 +52,7 @@ export async function loadBenchmarks({
   ]);
   return files.flatMap((file) => {
     if (file.status === "fulfilled") return file.value;
-    console.error("some benchmarks cannot be loaded:", file.reason);
+    console.error("failed to load some benchmarks:", file.reason);
     return [];
   });
 }

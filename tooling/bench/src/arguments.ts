@@ -28,10 +28,10 @@ export interface Options {
 
 const usage = `usage: bench [NAME...] [OPTION...] [--readme]
        bench --against COMMIT [--pairs N] [NAME...] [OPTION...]
-options: --json FILE, --runs N, --keys N (of large-state),
-         --sample-ms MS (a load on servers lasts at least ${SAMPLE_LENGTH} times as long),
-         --database-mib N (of sqlite-large and archive-large),
-         --only-quorate (leaves out hashicorp/raft, etcd, Redis, PostgreSQL)`;
+options: --json FILE, --runs N, --keys N (for large-state),
+         --sample-ms MS (server workloads run for at least ${SAMPLE_LENGTH} times as long),
+         --database-mib N (for sqlite-large and archive-large),
+         --only-quorate (skips hashicorp/raft, etcd, Redis and PostgreSQL)`;
 
 const flags = {
   json: { type: "string" },
@@ -65,22 +65,37 @@ export async function readArguments(): Promise<Options> {
     }
 
     const sampleMs = Number(values["sample-ms"]);
-    assert(sampleMs > 0, "--sample-ms must be a number above 0");
+    assert(sampleMs > 0, "`--sample-ms` must be a positive number");
     const pairs = parseCount("--pairs", values.pairs ?? "15");
-    assert(values.pairs === undefined || against !== undefined, "--pairs needs --against COMMIT");
+    assert(
+      values.pairs === undefined || against !== undefined,
+      "`--pairs` requires `--against COMMIT`",
+    );
     if (readme) {
       const isPublished = (name: string) => /^(library|service|sqlite)/.test(name);
       const hasFigures = names.length === 0 || names.some(isPublished);
-      assert(hasFigures, "--readme needs benchmarks of `library`, `service` or `sqlite`");
-      assert(against === undefined, "--readme cannot be combined with --against");
-      assert(!onlyQuorate, "--readme needs the figures of the other systems");
-      const tooShort = `--readme needs --sample-ms ${MIN_PUBLISHED_MS} or more: loads of a second`;
+      assert(
+        hasFigures,
+        "`--readme` requires at least one `library`, `service` or `sqlite` benchmark",
+      );
+      assert(against === undefined, "`--readme` can't be combined with `--against`");
+      assert(
+        !onlyQuorate,
+        "`--readme` can't be combined with `--only-quorate`, because it needs results from the " +
+          "other systems",
+      );
+      const tooShort =
+        `\`--readme\` requires \`--sample-ms ${MIN_PUBLISHED_MS}\` or more, so that each ` +
+        "workload runs for at least a second";
       assert(sampleMs >= MIN_PUBLISHED_MS, tooShort);
     }
 
     const selected = select(known, names);
     const benchmarks = onlyQuorate ? selected.filter(measuresQuorateAlone) : selected;
-    assert(benchmarks.length > 0, "the named benchmarks do not measure Quorate alone");
+    assert(
+      benchmarks.length > 0,
+      "nothing to run: `--only-quorate` excludes all of the selected benchmarks",
+    );
     return { names, benchmarks, runs, sampleMs, keys, databaseMiB, json, readme, against, pairs };
   } catch (error) {
     console.error(error instanceof Error ? error.message : String(error));
@@ -96,7 +111,7 @@ function describeUsage(known: readonly Benchmark[]): string {
 
 function parseCount(flag: string, value: string): number {
   const count = Number(value);
-  assert(Number.isInteger(count) && count >= 1, `${flag} must be a whole number of at least 1`);
+  assert(Number.isInteger(count) && count >= 1, `\`${flag}\` must be a positive integer`);
   return count;
 }
 

@@ -24,7 +24,9 @@ export async function askForAction({ id, http }: Member, action: string, ...[inp
   const sent = httpRequest(`http://127.0.0.1:${http}/${action}`, { method: "POST", agent: false });
   const [response] = (await once(sent.end(body), "response")) as [IncomingMessage];
   const received = await text(response);
-  if (response.statusCode !== 200) throw new Error(`${action} failed at ${id}: ${received}`);
+  if (response.statusCode !== 200) {
+    throw new Error(`action "${action}" failed on node "${id}": ${received}`);
+  }
   return JSON.parse(received);
 }
 

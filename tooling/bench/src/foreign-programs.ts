@@ -35,7 +35,7 @@ export async function withoutMissingPrograms(
       const users = benchmarks.filter(({ needs }) => needs?.includes(program));
       for (const user of users) leftOut.add(user);
       const reason = error instanceof Error ? error.message : String(error);
-      report(`not measured: ${users.map(({ name }) => name).join(", ")}\n${reason}`);
+      report(`skipping ${users.map(({ name }) => name).join(", ")}:\n${reason}`);
     }
   }
   return benchmarks.filter((benchmark) => !leftOut.has(benchmark));
@@ -59,7 +59,7 @@ export function checkVersionsToPublish(versions: readonly string[]): void {
   const outdated = versions.find((version) => /^etcd 3\.[0-4]\./.test(version));
   if (outdated === undefined) return;
   throw new Error(
-    `--readme needs etcd 3.5 or later, but found ${outdated}. ` +
-      "Put a later etcd on the PATH (Debian 13: apt install etcd-server).",
+    `\`--readme\` requires etcd 3.5 or later, but found ${outdated}. Put a newer etcd on your ` +
+      "PATH (on Debian 13, run `apt install etcd-server`).",
   );
 }

@@ -63,7 +63,7 @@ async function member(): Promise<void> {
  */
 async function redlock(): Promise<void> {
   const { Redis } = await import("ioredis");
-  // @ts-expect-error The package does not export its types.
+  // @ts-expect-error The redlock package doesn't export its types.
   const { default: Redlock } = (await import("redlock")) as {
     default: new (
       clients: unknown[],

@@ -43,7 +43,7 @@ async function report(): Promise<void> {
   await save(summarise(series));
   const isComplete = process.exitCode !== 1 && benchmarks.length === options.benchmarks.length;
   if (options.readme && !isComplete) {
-    fail("the documents are unchanged, because figures are missing");
+    fail("not updating the documentation, because some results are missing");
   }
   publishReport(series, {
     toDocuments: options.readme && isComplete,

@@ -116,7 +116,9 @@ export function redisBenchmark(command: readonly string[]): NativeClient {
     // max latency in ms.
     const columns = output.trimEnd().split("\n").at(-1)?.split('","') ?? [];
     const rate = Number(columns[1]);
-    if (!Number.isFinite(rate)) throw new Error(`redis-benchmark reports no rate:\n${output}`);
+    if (!Number.isFinite(rate)) {
+      throw new Error(`couldn't find a request rate in the redis-benchmark output:\n${output}`);
+    }
     perSecond = rate;
     return {
       completed,

@@ -15,9 +15,12 @@ import { measure, type Series, summarise } from "./measure.ts";
 for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => process.exit(1));
 
 const options = await readArguments();
-assert(options.json !== undefined, "--json FILE is required");
+assert(options.json !== undefined, "`--json FILE` is required");
 const benchmarks = await withoutMissingPrograms(options.benchmarks, console.error);
-assert(benchmarks.length > 0, "all selected benchmarks need a program that is missing");
+assert(
+  benchmarks.length > 0,
+  "nothing to run: every selected benchmark needs a program that isn't installed",
+);
 
 const series: Series[] = [];
 for (const members of Map.groupBy(benchmarks, ({ group }) => group).values()) {

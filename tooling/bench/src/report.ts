@@ -130,7 +130,7 @@ function writeDocuments(runs: readonly Run[]): void {
 export function replaceFigures(file: string, figures: string): void {
   const text = readFileSync(file, "utf8");
   if (!betweenMarks.test(text)) {
-    throw new Error(`${file} lacks the lines <!-- bench:start --> and <!-- bench:end -->`);
+    throw new Error(`"${file}" is missing the <!-- bench:start --> and <!-- bench:end --> markers`);
   }
   const replaced = text.replace(betweenMarks, () => `\n${figures}\n`);
   writeFileSync(file, replaced);

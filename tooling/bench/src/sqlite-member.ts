@@ -84,7 +84,7 @@ const actions = {
   },
 
   endLoad() {
-    assert(background !== undefined, "no load has begun");
+    assert(background !== undefined, "`endLoad` was called before `beginLoad`");
     background.stop.abort();
     return background.load;
   },

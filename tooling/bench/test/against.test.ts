@@ -94,11 +94,11 @@ test("the other commit is measured by this version's benchmarks, which it may la
 });
 
 test.each([
-  { failures: { "git rev-parse": "" }, message: "unknown commit: v1" },
+  { failures: { "git rev-parse": "" }, message: 'unknown commit "v1"' },
   { failures: { "pnpm install": "no network" }, message: /^pnpm install .* failed:\nno network$/ },
   {
     failures: { "there bench": "unknown benchmark: write\nnames: read" },
-    message: "the benchmarks of v1 failed:\nunknown benchmark: write\nnames: read",
+    message: "benchmarking v1 failed:\nunknown benchmark: write\nnames: read",
   },
 ])("the comparison fails with a reason: $message", async ({ failures, message }) => {
   const machine = new Machine();
@@ -113,7 +113,7 @@ test("a commit without benchmarks is rejected before anything is installed", asy
   const machine = new Machine();
   machine.hasBenchmarks = false;
   await expect(machine.compare()).rejects.toThrow(
-    "v1 is too old: tooling/testkit/package.json is missing",
+    /"v1" is too old.*"tooling\/testkit\/package\.json"/,
   );
   expect(machine.commands.some((line) => line.startsWith("pnpm"))).toBe(false);
 });

@@ -14,9 +14,9 @@ test("correct data passes", async () => {
 });
 
 test.each([
-  ["delete from orders where id = 1", "count(*) of orders"],
-  ["insert into history select * from history", "count(*) of history"],
-  ["update tellers set balance = balance + 1 where id = 1", "sum(balance) of tellers"],
+  ["delete from orders where id = 1", 'count(*) in table "orders"'],
+  ["insert into history select * from history", 'count(*) in table "history"'],
+  ["update tellers set balance = balance + 1 where id = 1", 'sum(balance) in table "tellers"'],
 ])("the audit fails after: %s", async (sql, message) => {
   await client.query({ sql: "begin" });
   onTestFinished(async () => void (await client.query({ sql: "rollback" })));

@@ -113,5 +113,5 @@ test.each([
 
 test("a comparison with an unknown commit fails at once", () => {
   const { status, stderr } = bench("--against", "no-such-commit", "core");
-  expect({ status, stderr }).toEqual({ status: 1, stderr: "unknown commit: no-such-commit\n" });
+  expect({ status, stderr }).toEqual({ status: 1, stderr: 'unknown commit "no-such-commit"\n' });
 });

@@ -25,7 +25,7 @@ test("a benchmark without its program is left out, and the reason is reported", 
   const left = await withoutMissingPrograms(all, (text) => reports.push(text), provide);
 
   expect(left.map(({ name }) => name)).toEqual(["ours", "idle"]);
-  expect(reports).toEqual(["not measured: rate\nh2load is not installed"]);
+  expect(reports).toEqual(["skipping rate:\nh2load is not installed"]);
 });
 
 test("without Go, the reason names the packages to install", async () => {
@@ -34,6 +34,6 @@ test("without Go, the reason names the packages to install", async () => {
 });
 
 test("figures beside an etcd before 3.5 are not published", () => {
-  expect(() => checkVersionsToPublish(["etcd 3.4.23"])).toThrow("needs etcd 3.5 or later");
+  expect(() => checkVersionsToPublish(["etcd 3.4.23"])).toThrow("etcd 3.5 or later");
   expect(() => checkVersionsToPublish(["h2load 3.4.0", "etcd 3.5.16"])).not.toThrow();
 });

@@ -88,5 +88,5 @@ test("figures replace the text between the marks, and a document without marks i
   replaceFigures(file, "new");
   expect(readFileSync(file, "utf8")).toBe("a\n<!-- bench:start -->\nnew\n<!-- bench:end -->\nb");
   writeFileSync(file, "a");
-  expect(() => replaceFigures(file, "new")).toThrow("lacks the lines");
+  expect(() => replaceFigures(file, "new")).toThrow("missing the <!-- bench:start -->");
 });

@@ -2,7 +2,7 @@
 const { mkdtempSync } = require("node:fs");
 const { tryQuorate } = require("./trial.mjs");
 
-test("runs in the sandbox of Jest", async () => {
+test("runs inside Jest's sandbox", async () => {
   const result = await tryQuorate(mkdtempSync("data-"));
   process.stdout.write(`${result}\n`);
   expect(result).toContain("tea");

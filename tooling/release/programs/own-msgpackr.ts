@@ -20,6 +20,6 @@ for (const entryPoint of ["msgpackr", "msgpackr/index-no-eval"]) {
   assert.deepEqual(codec.decode(codec.encode(envelope)), envelope);
   assert(
     buffer.every((byte) => byte === 0),
-    `the codec wrote into the buffer of ${entryPoint}`,
+    `the codec wrote to the buffer that belongs to "${entryPoint}"`,
   );
 }

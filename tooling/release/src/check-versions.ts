@@ -20,7 +20,8 @@ export function checkVersions(current: readonly Manifest[], published: readonly 
   });
   if (problems.length === 0) return;
   throw new Error(
-    `${problems.join("\n")}\nAdd a changeset for each of these, and run \`pnpm next-versions\`.`,
+    `${problems.join("\n")}\nAdd a changeset for each of these packages, then run \`pnpm ` +
+      "next-versions`.",
   );
 }
 
@@ -44,7 +45,7 @@ function problemOf(
   if (range === undefined || satisfies(dependency.version, range)) return undefined;
   const cause = `${dependency.name} went from ${range} to ${dependency.version}`;
   const isCompatible = satisfies(dependency.version, `^${minVersion(range)?.version}`);
-  if (!isCompatible) return `${name} needs an incompatible version, because ${cause}.`;
+  if (!isCompatible) return `${name} needs a breaking version bump, because ${cause}.`;
   if (version === previous.version) return `${name} needs a new version, because ${cause}.`;
   return undefined;
 }

@@ -28,11 +28,14 @@ import { outdatedPins } from "./service-pins.ts";
 
 try {
   if (process.argv.length > 2) {
-    throw new Error("This command publishes and has no options. To rehearse, run release-check.");
+    throw new Error(
+      "This command publishes packages and doesn't take any options. For a dry run, use `pnpm " +
+        "release-check`.",
+    );
   }
   await release();
 } catch (error) {
-  console.error(`The release stopped: ${error instanceof Error ? error.message : String(error)}`);
+  console.error(`Release failed: ${error instanceof Error ? error.message : String(error)}`);
   process.exitCode = 1;
 }
 
@@ -48,9 +51,7 @@ async function release(): Promise<void> {
   checkVersions(manifests, published);
   const publishedTags = published.map(tagOf);
   const due = packages.filter(({ manifest }) => !publishedTags.includes(tagOf(manifest)));
-  console.log(
-    `${due.length} of ${packages.length} packages have a version that is not in ${registry}`,
-  );
+  console.log(`${due.length} of ${packages.length} packages need to be published to ${registry}`);
 
   if (due.length > 0) {
     // Start from a clean build, because the compiler leaves stale output behind when a source file
@@ -82,16 +83,21 @@ function tagOf({ name, version }: Manifest): string {
 function checkReady(packages: readonly WorkspacePackage[]): void {
   const changed = outputOf("git", ["status", "--porcelain"]);
   if (changed !== "") {
-    throw new Error(`Published links refer to a commit. Commit these changes first:\n${changed}`);
+    throw new Error(
+      "The working tree must be clean, because published links point to a commit. Commit these " +
+        `changes first:\n${changed}`,
+    );
   }
   if (waitingChangesets(root).length > 0) {
-    throw new Error("Changesets are waiting. Run `pnpm next-versions` and commit the result.");
+    throw new Error(
+      "Changesets are waiting to be applied. Run `pnpm next-versions` and commit the result.",
+    );
   }
   const outdated = [...outdatedPins(root).keys()];
   if (outdated.length > 0) {
     throw new Error(
-      `Another version of the service is named in ${outdated.join(", ")}. ` +
-        "Run `pnpm pin-service` and commit the result.",
+      `The counter service is pinned to a different version in ${outdated.join(", ")}. Run ` +
+        "`pnpm pin-service` and commit the result.",
     );
   }
   for (const { folder, manifest } of packages) {
@@ -99,8 +105,8 @@ function checkReady(packages: readonly WorkspacePackage[]): void {
     const changelog = existsSync(path) ? readFileSync(path, "utf8") : "";
     if (!changelog.includes(`\n## ${manifest.version}\n`)) {
       throw new Error(
-        `${folder}/CHANGELOG.md does not describe ${manifest.version}. ` +
-          "Add a changeset for this package.",
+        `"${folder}/CHANGELOG.md" doesn't have an entry for ${manifest.version}. Add a ` +
+          "changeset for this package.",
       );
     }
   }

@@ -25,7 +25,9 @@ export function dependenciesFirst(
     return !packages.some((other) => other.manifest.name in needed);
   });
   if (ready.length === 0) {
-    throw new Error(`There is a cycle among ${packages.map(({ folder }) => folder).join(", ")}.`);
+    throw new Error(
+      `There is a dependency cycle among ${packages.map(({ folder }) => folder).join(", ")}.`,
+    );
   }
   return [...ready, ...dependenciesFirst(packages.filter((each) => !ready.includes(each)))];
 }

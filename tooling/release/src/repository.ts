@@ -15,8 +15,8 @@ export function repositoryOf({ repository }: { readonly repository?: unknown }):
   if (/^https:\/\/[\w.-]+\/[\w.-]+\/[\w.-]+$/.test(address)) return address;
   const found = repository === undefined ? "not set" : JSON.stringify(repository);
   throw new Error(
-    `"repository" in the root's package.json is ${found}. ` +
-      'Set it to "https://github.com/OWNER/NAME": see RELEASING.md.',
+    `"repository" in the root package.json is ${found}. Set it to ` +
+      '"https://github.com/OWNER/NAME" (see RELEASING.md).',
   );
 }
 

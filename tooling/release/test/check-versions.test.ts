@@ -20,9 +20,9 @@ test.each([
 
 test.each([
   { range: "0.1.0", coreVersion: "0.1.1", version: "0.1.0", needs: "a new" },
-  { range: "0.1.0", coreVersion: "0.2.0", version: "0.1.1", needs: "an incompatible" },
-  { range: "^0.1.0", coreVersion: "0.2.0", version: "0.1.0", needs: "an incompatible" },
-  { range: "^0.1.0", coreVersion: "0.2.0", version: "0.1.1", needs: "an incompatible" },
+  { range: "0.1.0", coreVersion: "0.2.0", version: "0.1.1", needs: "a breaking" },
+  { range: "^0.1.0", coreVersion: "0.2.0", version: "0.1.0", needs: "a breaking" },
+  { range: "^0.1.0", coreVersion: "0.2.0", version: "0.1.1", needs: "a breaking" },
 ])("with core $coreVersion, $version of a user of $range is rejected", (given) => {
   const published = [core("0.1.0"), user("0.1.0", given.range)];
   expect(() => checkVersions([core(given.coreVersion), user(given.version)], published)).toThrow(

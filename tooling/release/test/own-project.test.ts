@@ -58,14 +58,14 @@ test("an optional peer is left out", () => {
 });
 
 test("a package that the clone lacks is rejected, in the command and in the project", () => {
-  expect(() => select({}, ["raft"])).toThrow('no package "raft"');
+  expect(() => select({}, ["raft"])).toThrow('no package called "raft"');
   expect(() => select({ dependencies: { "@quorate/gone": "1" } }, [])).toThrow("@quorate/gone");
 });
 
 test("a project may be beside the clone, but not inside it", () => {
   expect(projectFolder(`${root}-app`)).toBe(`${root}-app`);
-  expect(() => projectFolder(root)).toThrow("inside the clone");
-  expect(() => projectFolder(`${root}/packages/raft`)).toThrow("inside the clone");
+  expect(() => projectFolder(root)).toThrow("inside the Quorate clone");
+  expect(() => projectFolder(`${root}/packages/raft`)).toThrow("inside the Quorate clone");
 });
 
 test.each([

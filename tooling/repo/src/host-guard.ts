@@ -19,7 +19,7 @@ process.on("exit", () => {
   for (const name of new Set([...before.keys(), ...after.keys()])) {
     if (!Object.is(before.get(name), after.get(name))) changes.push(`${name} was changed`);
   }
-  if (process.listenerCount("exit") > 1) changes.push("a listener for exit remains");
+  if (process.listenerCount("exit") > 1) changes.push('an "exit" listener was left behind');
   if (changes.length === 0) return;
   process.stderr.write(`${changes.join("\n")}\n`);
   process.exitCode = 1;
@@ -27,7 +27,7 @@ process.on("exit", () => {
 
 process.on("newListener", (event: string | symbol) => {
   const name = String(event);
-  if (/^SIG|^uncaught|^unhandled/.test(name)) changes.push(`a listener for ${name} was added`);
+  if (/^SIG|^uncaught|^unhandled/.test(name)) changes.push(`a "${name}" listener was added`);
 });
 
 /** Captures the globals, their own and prototype properties, and the environment variables. */

@@ -84,14 +84,15 @@ export function countRun(run: TurboRun): Result {
 /** Returns a reason to fail the run even though no individual task failed, if there is one. */
 function problemOfRun(run: TurboRun, total: Result): string | undefined {
   if (run.unfinished > 0) return "the run was interrupted";
-  if (run.exitCode !== 0) return `turbo ended with exit code ${run.exitCode}`;
+  if (run.exitCode !== 0) return `turbo exited with code ${run.exitCode}`;
   const isEmpty = total.passed === 0 && total.skips.length === 0;
-  return isEmpty && !run.mayBeEmpty ? "no test ran: check the filter" : undefined;
+  return isEmpty && !run.mayBeEmpty ? "no tests ran; check the filter" : undefined;
 }
 
 function countTask(turboTask: TurboTask, read: TurboRun["read"]): Result {
   const { taskId, task, directory, execution } = turboTask;
-  const ending = execution.exitCode === 0 ? nothing : failure(`${taskId} failed: see its output`);
+  const ending =
+    execution.exitCode === 0 ? nothing : failure(`${taskId} failed; see its output above`);
   const tier = tierOfTask(task);
   if (tier === undefined) return ending;
   const report = read(`${directory}/${reportPath(tier)}`);
@@ -104,10 +105,10 @@ function countTask(turboTask: TurboTask, read: TurboRun["read"]): Result {
 
 /** Counts the tests in a Vitest report. `text` is undefined if the task didn't write one. */
 export function countReport(taskId: string, text: string | undefined): Result {
-  if (text === undefined) return failure(`${taskId}: left no report`);
+  if (text === undefined) return failure(`${taskId}: didn't write a report`);
   const { success, testResults, unhandledErrors } = fieldsOf(text);
   if (success === undefined || !Array.isArray(testResults)) {
-    return failure(`${taskId}: its report cannot be read`);
+    return failure(`${taskId}: couldn't parse the report`);
   }
 
   const files: readonly TestFile[] = testResults;
@@ -120,9 +121,9 @@ export function countReport(taskId: string, text: string | undefined): Result {
     ...broken.map(({ name, message = "" }) => `${taskId}: failed to run: ${name} ${message}`),
     ...stringsOf(unhandledErrors).map((message) => `${taskId}: unhandled error: ${message}`),
   ];
-  if (tests.length === 0 && problems.length === 0) problems.push(`${taskId}: ran no test`);
+  if (tests.length === 0 && problems.length === 0) problems.push(`${taskId}: didn't run any tests`);
   if (success !== true && problems.length === 0) {
-    problems.push(`${taskId}: errors outside of any test`);
+    problems.push(`${taskId}: errors occurred outside the tests`);
   }
   const skips = tests.filter(isSkipped).map((test) => `${taskId}: ${titleWithReason(test)}`);
   return {
@@ -140,24 +141,22 @@ export function countReport(taskId: string, text: string | undefined): Result {
 export function combine({ testCode, summary = "", checks }: CiRun): Result {
   const others = checks.map((check) => {
     const [name, code] = check.split("=");
-    return code === "0"
-      ? { ...nothing, passed: 1 }
-      : failure(`${name} ended with exit code ${code}`);
+    return code === "0" ? { ...nothing, passed: 1 } : failure(`${name} exited with code ${code}`);
   });
   const fields = fieldsOf(summary);
   const { passed, failed } = fields;
   const skips = stringsOf(fields["skips"]);
   if (!isCount(passed) || !isCount(failed)) {
-    return addResults([failure("the tests left no summary"), ...others]);
+    return addResults([failure("the tests didn't write a summary"), ...others]);
   }
   // The test command has already printed these problems, but repeat them so that they're at the end
   // of the log.
   const problems = stringsOf(fields["problems"]);
   if (failed > 0 && problems.length === 0) problems.push(`tests: ${failed} failed`);
   if (failed === 0 && testCode !== "0") {
-    problems.push(`the test command ended with exit code ${testCode}`);
+    problems.push(`the test command exited with code ${testCode}`);
   }
-  if (passed === 0) problems.push("no test passed");
+  if (passed === 0) problems.push("no tests passed");
   return addResults([
     { passed, failed: Math.max(failed, problems.length), problems, skips },
     ...others,

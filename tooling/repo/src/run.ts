@@ -28,7 +28,7 @@ export async function run({ program, args, output = "inherit" }: Command): Promi
   const terminate = () => child.kill("SIGTERM");
   process.on("SIGINT", ignore).on("SIGTERM", terminate);
   const [code] = await once(child, "close").catch((error: Error) => {
-    console.error(`${program} could not be started: ${error.message}`);
+    console.error(`couldn't start "${program}": ${error.message}`);
     return [1];
   });
   process.off("SIGINT", ignore).off("SIGTERM", terminate);

@@ -57,6 +57,8 @@ export function publishedPackages(at: string = root): readonly WorkspacePackage[
  */
 export function packagePatterns(yaml: string): readonly string[] {
   const list = /^packages:\n((?: +- .+\n?)*)/m.exec(yaml)?.[1];
-  if (list === undefined) throw new Error('pnpm-workspace.yaml has no line "packages:"');
+  if (list === undefined) {
+    throw new Error('pnpm-workspace.yaml doesn\'t contain a "packages:" line');
+  }
   return list.match(/(?<=- +"?)[^"\s]+/g) ?? [];
 }

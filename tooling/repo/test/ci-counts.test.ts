@@ -17,7 +17,7 @@ test("a further command that failed counts as one failed check", () => {
   expect(result).toEqual({
     passed: 8,
     failed: 1,
-    problems: ["demo ended with exit code 1"],
+    problems: ["demo exited with code 1"],
     skips: [],
   });
 });

@@ -74,7 +74,7 @@ test("a file that cannot be loaded counts as failed although none of its tests d
 
 test("a run without any test counts as failed", () => {
   expect(countReport("p", JSON.stringify({ success: true, testResults: [] })).problems).toEqual([
-    "p: ran no test",
+    "p: didn't run any tests",
   ]);
 });
 

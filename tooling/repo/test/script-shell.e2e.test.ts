@@ -88,7 +88,7 @@ test.each([
   const { start, library, cached } = machine({ node: nodeThatNeedsIt, aptGet });
   const ended = start('echo "$LD_LIBRARY_PATH"');
   expect(ended).toMatchObject({ status: 0, stdout: `${library}:/opt/before\n` });
-  expect(ended.stderr).toContain("Debian's package libatomic1");
+  expect(ended.stderr).toContain("Unpacking it from Debian's libatomic1");
   expect(cached()).toEqual(["libatomic"]);
 });
 

@@ -1,5 +1,5 @@
-// The names that any document may use without declaring them: the best-known exports, and a node
-// of an imaginary shop.
+// Names that code samples in any document can use without declaring them: the most common exports,
+// plus a node for an example shop application.
 import type { StateClient } from "@quorate/client";
 import type { StartNodeOptions } from "@quorate/node";
 import type { Database } from "@quorate/sqlite";

@@ -1,4 +1,4 @@
-// The module of docs/library/adapters.md that a later block imports.
+// Stands in for the "./open.js" module that code samples in docs/library/adapters.md import.
 import type { LogStorage } from "@quorate/contracts";
 
 export declare const module: string;

@@ -57,7 +57,9 @@ export async function provideProgram(
 export async function provideFile(wanted: DebianFile, cache: string): Promise<string> {
   if (pathIn(cache, wanted) === undefined) await unpackPackages(wanted, cache);
   const path = pathIn(cache, wanted);
-  if (path === undefined) throw new Error(`the packages in ${cache} lack ${wanted.path}.`);
+  if (path === undefined) {
+    throw new Error(`the packages in "${cache}" don't contain "${wanted.path}".`);
+  }
   return path;
 }
 
@@ -90,7 +92,9 @@ export function cacheFolder(name: string): string {
  */
 async function unpackPackages(wanted: DebianFile, cache: string): Promise<void> {
   if ((await findInstalled("apt-get")) === undefined) {
-    throw new Error("this system has no apt-get. Use its own package manager (macOS: brew).");
+    throw new Error(
+      "apt-get isn't available. Use your system's package manager instead (brew on macOS).",
+    );
   }
   await mkdir(dirname(cache), { recursive: true });
   const work = await mkdtemp(`${cache}-`);
@@ -100,7 +104,7 @@ async function unpackPackages(wanted: DebianFile, cache: string): Promise<void> 
     await chmod(work, 0o755);
     await download(wanted.packages, work);
     const archives = (await readdir(work)).filter((name) => name.endsWith(".deb"));
-    if (archives.length === 0) throw new Error("apt-get downloaded nothing.");
+    if (archives.length === 0) throw new Error("apt-get didn't download any packages.");
     for (const archive of archives) {
       await execute("dpkg-deb", ["-x", join(work, archive), join(work, "tree")], {
         timeout: downloadWithinMs,

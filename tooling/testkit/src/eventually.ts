@@ -22,7 +22,7 @@ export async function eventually(...args: [Look<unknown>] | [string, Look<unknow
     const found = await look();
     if (found !== undefined) return found;
     if (performance.now() - startMs > deadlineMs) {
-      throw new Error(`did not happen within ${deadlineMs} ms: ${what}`);
+      throw new Error(`timed out after ${deadlineMs} ms waiting for: ${what}`);
     }
     await pause(2);
   }

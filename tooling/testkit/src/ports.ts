@@ -24,7 +24,7 @@ export async function findFreePorts(count: number): Promise<readonly number[]> {
   const held = new Map<number, Server>();
   try {
     for (let tries = 0; held.size < count; tries += 1) {
-      if (tries > count * 100) throw new Error("no free loopback port was found");
+      if (tries > count * 100) throw new Error("couldn't find a free loopback port");
       const port = lowestPort + Math.floor(Math.random() * (highestPort - lowestPort + 1));
       if (recentPorts.includes(port)) continue;
       const server = await tryListen(port);

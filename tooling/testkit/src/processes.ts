@@ -62,7 +62,7 @@ export function start(
     }
   };
   const timer = setTimeout(() => {
-    output += `\nstill running after ${deadlineMs} ms: killed`;
+    output += `\nkilled after timing out (${deadlineMs} ms)`;
     kill();
   }, deadlineMs);
   const killer = cleanUp(kill);

@@ -67,7 +67,7 @@ async function provide(name: ProgramName) {
   return provideProgram(programs[name]).catch((cause: unknown) => {
     const hint = `Debian and Ubuntu: apt-get install ${programs[name].packages.join(" ")}`;
     throw new Error(
-      `${name} is not installed (${hint}), and could not be downloaded: ${String(cause)}`,
+      `${name} isn't installed (${hint}) and couldn't be downloaded: ${String(cause)}`,
       { cause },
     );
   });

@@ -48,8 +48,8 @@ export async function setup(): Promise<void> {
     process.env["QUORATE_CHROMIUM_ENV"] = JSON.stringify(env);
   } catch (cause) {
     const reason =
-      "there is no browser to test in. Install Chromium (Debian: apt-get install chromium), " +
-      "or set CHROMIUM to the path of its program";
+      "no browser is available. Install Chromium (Debian: apt-get install chromium), or set " +
+      "CHROMIUM to the path of its executable";
     if (process.env["CI"] === "true") throw new Error(reason, { cause });
     process.env["QUORATE_CHROMIUM_MISSING"] = reason;
   }

@@ -5,8 +5,8 @@ import { provideProgram } from "./debian-package.ts";
 import { programs } from "./programs.ts";
 
 const missing =
-  "there is no NATS broker. Install it (Debian: apt-get install nats-server; " +
-  "macOS: brew install nats-server), or set NATS_SERVER to the path of its program";
+  "no NATS broker is available. Install one (Debian: apt-get install nats-server; macOS: brew " +
+  "install nats-server), or set NATS_SERVER to the path of its executable";
 
 /**
  * Called by Vitest before any tests run, so that the test processes inherit NATS_SERVER. In CI,
@@ -19,7 +19,7 @@ export async function setup(): Promise<void> {
     process.env["NATS_SERVER"] = path;
   } catch (cause) {
     if (process.env["CI"] === "true") throw new Error(missing, { cause });
-    console.warn(`Debian's package nats-server could not be unpacked: ${String(cause)}`);
+    console.warn(`Couldn't unpack Debian's nats-server package: ${String(cause)}`);
   }
 }
 

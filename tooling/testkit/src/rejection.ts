@@ -6,7 +6,7 @@
  */
 export function rejectionOf(promise: Promise<unknown>): Promise<unknown> {
   return promise.then(
-    () => Promise.reject(new Error("resolved, but a rejection was expected")),
+    () => Promise.reject(new Error("expected the promise to reject, but it resolved")),
     (error: unknown) => error,
   );
 }

@@ -96,7 +96,9 @@ async function provideNode(): Promise<string> {
     const archive = await readFile(join(cwd, `${name}.tgz`));
     const integrity = `sha512-${createHash("sha512").update(archive).digest("base64")}`;
     if (integrity !== nodeIntegrity) {
-      throw new Error(`${name}.tgz has the hash ${integrity}, but must have ${nodeIntegrity}`);
+      throw new Error(
+        `integrity check failed for ${name}.tgz: expected ${nodeIntegrity}, got ${integrity}`,
+      );
     }
     await run(["tar", "-xzf", `${name}.tgz`, "package/bin/node.exe"], { cwd });
     await rename(join(cwd, "package/bin/node.exe"), path);

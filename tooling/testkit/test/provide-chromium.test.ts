@@ -11,12 +11,12 @@ describe("without a browser that starts", () => {
     vi.stubEnv("CHROMIUM", "/nowhere/chromium");
     vi.stubEnv("QUORATE_CHROMIUM_MISSING", "");
     await setup();
-    expect(process.env["QUORATE_CHROMIUM_MISSING"]).toContain("there is no browser to test in");
+    expect(process.env["QUORATE_CHROMIUM_MISSING"]).toContain("no browser is available");
   });
 
   test("a run in CI fails and says what to do", async () => {
     vi.stubEnv("CI", "true");
     vi.stubEnv("CHROMIUM", "/nowhere/chromium");
-    await expect(setup()).rejects.toThrow("set CHROMIUM to the path of its program");
+    await expect(setup()).rejects.toThrow("set CHROMIUM to");
   });
 });

@@ -14,7 +14,7 @@ export type Context = CommandContext<ServiceState>;
  */
 export function parseValue(text: string, flags: { readonly string?: true }): JsonValue {
   if (flags.string) return text;
-  return parseJsonOrString(text, "--string takes the whole value as a string.");
+  return parseJsonOrString(text, "Use `--string` to treat the whole value as a string.");
 }
 
 export const parseTtl = wholeNumber(1, { to: maxTtlMs, expected: ttlRule });
@@ -22,5 +22,5 @@ export const parseTtl = wholeNumber(1, { to: maxTtlMs, expected: ttlRule });
 export function parseInteger(text: string): number {
   const value = Number(text);
   if (text.trim() !== "" && Number.isSafeInteger(value)) return value;
-  throw new InvalidArgumentError("It must be an integer within ±(2^53−1).");
+  throw new InvalidArgumentError("Expected an integer within ±(2^53−1).");
 }

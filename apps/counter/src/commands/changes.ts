@@ -9,9 +9,9 @@ type Flags = { readonly after?: string; readonly limit?: number };
 export function addChangesCommand(cli: Context, register: Command): void {
   register
     .command("changes [prefix]")
-    .description("print the registers with a prefix, then every write, with cursors")
-    .option("--after <cursor>", "continue after this cursor, without a copy")
-    .option("--limit <items>", "end after this many cursors", wholeNumber(1))
+    .description("print registers that match a prefix, then stream every write with its cursor")
+    .option("--after <cursor>", "resume after this cursor, skipping the initial copy")
+    .option("--limit <items>", "exit after printing this many cursors", wholeNumber(1))
     .action((prefix = "", flags: Flags) => printChanges(cli, prefix, flags));
 }
 

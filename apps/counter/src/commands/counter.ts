@@ -7,17 +7,17 @@ import { addListCommands } from "./lists.ts";
 import { read } from "./reads.ts";
 
 export function addCounterCommands(cli: Context): void {
-  const counter = cli.program.command("counter").description("read and change counters");
+  const counter = cli.program.command("counter").description("read and update counters");
 
   addReadOptions(counter.command("get <name>"))
-    .description("print the counter's value")
+    .description("print a counter's value")
     .action(async (name: string, flags: ReadFlags) => {
       const found = await readCounter(cli, name, flags);
       cli.print(found, `${found.value}\n`);
     });
 
   addReadOptions(counter.command("ttl <name>"))
-    .description("print the milliseconds until the counter expires, or null if it does not")
+    .description("print a counter's remaining TTL in milliseconds, or null if it doesn't expire")
     .action(async (name: string, flags: ReadFlags) => {
       const found = await readCounter(cli, name, flags);
       cli.print(found, `${found.remainingMs ?? null}\n`);
@@ -25,9 +25,13 @@ export function addCounterCommands(cli: Context): void {
 
   cli
     .addIdempotencyKey(counter.command("add <name>"))
-    .argument("[by]", "the number to add; may be negative", parseInteger, 1)
-    .description("add to the counter and print its new value")
-    .option("--ttl-ms <ms>", "if the counter is new, delete it after this time", parseTtl)
+    .argument("[by]", "amount to add (can be negative)", parseInteger, 1)
+    .description("add to a counter and print its new value")
+    .option(
+      "--ttl-ms <ms>",
+      "expire the counter after this long (only applies to a new counter)",
+      parseTtl,
+    )
     .action(async (name: string, by: number, { ttlMs }: { readonly ttlMs?: number }) => {
       checkName(name);
       const { result: value, ...position } = await cli.write((call) =>
@@ -38,7 +42,7 @@ export function addCounterCommands(cli: Context): void {
 
   cli
     .addIdempotencyKey(counter.command("delete <name>"))
-    .description("delete the counter")
+    .description("delete a counter")
     .action(async (name: string) => {
       checkName(name);
       const { result: _lastValue, ...position } = await cli.write((call) =>
@@ -63,7 +67,7 @@ async function readCounter(cli: Context, name: string, flags: ReadFlags) {
   if (counter !== undefined) return { name, ...counter, ...position };
   throw new QuorateError<string>({
     code: "QUORATE_NOT_FOUND",
-    message: "There is no such counter.",
-    hint: "Check the name; a counter exists after its first increment.",
+    message: "The counter doesn't exist.",
+    hint: "Check the name. A counter is created the first time it's incremented.",
   });
 }

@@ -43,9 +43,9 @@ export function addListCommands<Value extends number | Register>(
   };
 
   addReadOptions(parent.command("list [prefix]"))
-    .description(`print the ${table.noun} with a prefix in ascending order`)
-    .option("--after <key>", "begin after this key")
-    .option("--limit <lines>", "end after this many lines", wholeNumber(1))
+    .description(`list ${table.noun} that match a prefix, in ascending order`)
+    .option("--after <key>", "start after this key")
+    .option("--limit <lines>", "exit after printing this many lines", wholeNumber(1))
     .action(async (prefix = "", { after, limit = Infinity, ...readFlags }: ListFlags) => {
       await using client = cli.connect();
       const request = { prefix, limit: Math.min(limit, maxPageEntries) };
@@ -56,8 +56,8 @@ export function addListCommands<Value extends number | Register>(
 
   parent
     .command("watch [prefix]")
-    .description(`print the ${table.noun} with a prefix, then their changes`)
-    .option("--limit <lines>", "end after this many lines", wholeNumber(1))
+    .description(`print ${table.noun} that match a prefix, then stream their changes`)
+    .option("--limit <lines>", "exit after printing this many lines", wholeNumber(1))
     .action(async (prefix = "", { limit }: ListFlags) => {
       await using client = cli.connect();
       const pages = table.watch(client, { prefix, limit: maxPageEntries }, cli.watchOptions());
@@ -90,8 +90,8 @@ async function* changedEntries<Value extends number | Register>(
     if (page.next !== undefined) {
       throw new QuorateError({
         code: "QUORATE_TOO_LARGE",
-        message: `${subject} exceed ${maxPageEntries} keys or 1 MiB.`,
-        hint: "Watch a longer prefix.",
+        message: `${subject} exceed the watch limit of ${maxPageEntries} keys or 1 MiB.`,
+        hint: "Use a longer prefix to watch fewer keys.",
       });
     }
     const now = new Map(page.entries);
@@ -110,6 +110,6 @@ function explainLostWatch(error: unknown): never {
   if (!(error instanceof QuorateError)) throw error;
   const cause = codeOf(error.cause);
   if (cause !== "QUORATE_STALE_TOO_OLD" && cause !== "QUORATE_NO_LEADER") throw error;
-  const hint = "Check that a majority of the nodes is running, then watch again.";
+  const hint = "Check that a majority of nodes are running, then restart the watch.";
   throw new QuorateError({ code: "QUORATE_NO_LEADER", message: error.message, hint });
 }

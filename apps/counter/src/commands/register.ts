@@ -27,7 +27,7 @@ type WriteFlags = {
 };
 
 export function addRegisterCommands(cli: Context): void {
-  const register = cli.program.command("register").description("read and change registers");
+  const register = cli.program.command("register").description("read and update registers");
   addReadCommands(cli, register);
   addWriteCommands(cli, register);
   addListCommands<Register>(cli, register, {
@@ -41,14 +41,14 @@ export function addRegisterCommands(cli: Context): void {
 
 function addReadCommands(cli: Context, register: Command): void {
   addReadOptions(register.command("get <key>"))
-    .description("print the register's value as JSON")
+    .description("print a register's value as JSON")
     .action(async (key: string, flags: ReadFlags) => {
       const found = await readRegister(cli, key, flags);
       cli.print(found, `${JSON.stringify(found.value)}\n`);
     });
 
   addReadOptions(register.command("ttl <key>"))
-    .description("print the milliseconds until the register expires, or null if it does not")
+    .description("print a register's remaining TTL in milliseconds, or null if it doesn't expire")
     .action(async (key: string, flags: ReadFlags) => {
       const found = await readRegister(cli, key, flags);
       cli.print(found, `${found.remainingMs ?? null}\n`);
@@ -56,22 +56,22 @@ function addReadCommands(cli: Context, register: Command): void {
 }
 
 function addWriteCommands(cli: Context, register: Command): void {
-  const ifMatch = new Option("--if-match <revision>", "only if the register has this revision");
+  const ifMatch = new Option("--if-match <revision>", "only if the register is at this revision");
   ifMatch.argParser(parseInteger);
   const timeToLive = new Option(
     "--ttl-ms <ms>",
-    "delete the register after this time; without it, the register does not expire",
+    "expire the register after this long (by default it never expires)",
   );
   timeToLive.argParser(parseTtl);
 
   cli
     .addIdempotencyKey(allowDashedValues(register.command("set <key> [value]")))
-    .description("set the register to VALUE: JSON, or else a string")
-    .option("--file <path>", "read VALUE from this file, or with - from standard input")
-    .option("--string", "treat VALUE as a string even if it is JSON")
+    .description("set a register to VALUE, parsed as JSON if possible or as a string otherwise")
+    .option("--file <path>", "read VALUE from a file (use - for standard input)")
+    .option("--string", "treat VALUE as a string even if it's valid JSON")
     .addOption(timeToLive)
     .addOption(ifMatch)
-    .option("--if-absent", "only if the register does not exist")
+    .option("--if-absent", "only if the register doesn't exist")
     .action(async (key: string, argument: string | undefined, flags: WriteFlags) => {
       checkName(key);
       const text = await readValue(argument, flags);
@@ -83,10 +83,10 @@ function addWriteCommands(cli: Context, register: Command): void {
 
   cli
     .addIdempotencyKey(allowDashedValues(register.command("cas <key> <expected> [value]")))
-    .description("set the register to VALUE if it equals EXPECTED")
-    .option("--string", "treat both values as strings even if they are JSON")
+    .description("set a register to VALUE if its current value is EXPECTED")
+    .option("--string", "treat both values as strings even if they're valid JSON")
     .addOption(timeToLive)
-    .option("--if-absent", "only if the register does not exist: cas --if-absent KEY VALUE")
+    .option("--if-absent", "only if the register doesn't exist (usage: cas --if-absent KEY VALUE)")
     .action(async (key: string, first: string, second: string | undefined, flags: WriteFlags) => {
       checkName(key);
       const { expected, value } = parseComparison([first, second], flags);
@@ -99,7 +99,7 @@ function addWriteCommands(cli: Context, register: Command): void {
 
   cli
     .addIdempotencyKey(register.command("delete <key>"))
-    .description("delete the register")
+    .description("delete a register")
     .addOption(ifMatch)
     .action(async (key: string, flags: WriteFlags) => {
       checkName(key);
@@ -118,7 +118,7 @@ async function readRegister(cli: Context, key: string, flags: ReadFlags) {
   if (register !== undefined) return { key, ...register, ...position };
   throw new QuorateError<string>({
     code: "QUORATE_NOT_FOUND",
-    message: "There is no such register.",
+    message: "The register doesn't exist.",
   });
 }
 
@@ -128,7 +128,10 @@ async function readRegister(cli: Context, key: string, flags: ReadFlags) {
  */
 function conditionOf({ ifMatch, ifAbsent }: WriteFlags): { expected?: ExpectedRevision } {
   if (ifMatch !== undefined && ifAbsent) {
-    throw new UsageError("--if-match and --if-absent cannot be combined", "Use one of them.");
+    throw new UsageError(
+      "`--if-match` and `--if-absent` can't be used together",
+      "Use one or the other.",
+    );
   }
   if (ifAbsent) return { expected: { noneOf: "any" } };
   return ifMatch === undefined ? {} : { expected: { oneOf: [ifMatch] } };
@@ -141,11 +144,13 @@ function conditionOf({ ifMatch, ifAbsent }: WriteFlags): { expected?: ExpectedRe
 function parseComparison([first, second]: [string, string | undefined], flags: WriteFlags) {
   if (flags.ifAbsent) {
     if (second === undefined) return { expected: undefined, value: parseValue(first, flags) };
-    const hint = "quorate-counter register cas --if-absent KEY VALUE";
-    throw new UsageError("with --if-absent there is no EXPECTED", hint);
+    const hint = "Use `quorate-counter register cas --if-absent KEY VALUE`.";
+    throw new UsageError("EXPECTED can't be used with `--if-absent`", hint);
   }
   if (second === undefined) {
-    const hint = "quorate-counter register cas KEY EXPECTED VALUE, or cas --if-absent KEY VALUE";
+    const hint =
+      "Use `quorate-counter register cas KEY EXPECTED VALUE` or `quorate-counter register cas " +
+      "--if-absent KEY VALUE`.";
     throw new UsageError("missing VALUE", hint);
   }
   return { expected: parseValue(first, flags), value: parseValue(second, flags) };

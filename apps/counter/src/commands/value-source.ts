@@ -11,7 +11,7 @@ type Flags = { readonly file?: string; readonly string?: true };
  * never reach EOF.
  */
 const MAX_BYTES = 1024 * 1024;
-const SOURCES = "Pass VALUE, or --file PATH, or --file - for standard input.";
+const SOURCES = "Pass either VALUE or `--file PATH`. Use `--file -` to read from standard input.";
 
 /**
  * Resolves to the unparsed value. Rejects with a `UsageError` unless exactly one source was given.
@@ -19,7 +19,7 @@ const SOURCES = "Pass VALUE, or --file PATH, or --file - for standard input.";
 export async function readValue(argument: string | undefined, flags: Flags): Promise<string> {
   if (flags.file !== undefined) {
     if (argument !== undefined) {
-      throw new UsageError("VALUE and --file cannot be combined", SOURCES);
+      throw new UsageError("VALUE and `--file` can't be used together", SOURCES);
     }
     return await readText(flags.file, flags);
   }
@@ -27,30 +27,37 @@ export async function readValue(argument: string | undefined, flags: Flags): Pro
   // Many tools treat `-` as standard input. If that's what the user meant, storing a literal dash
   // would silently discard their input.
   if (argument === "-" && !flags.string) {
-    const hint = "Use --file - to read standard input, or add --string to store a dash.";
-    throw new UsageError("the value - is ambiguous", hint);
+    const hint =
+      "Use `--file -` to read from standard input, or add `--string` to store a literal dash.";
+    throw new UsageError('the value "-" is ambiguous', hint);
   }
   return argument;
 }
 
 async function readText(file: string, flags: Flags): Promise<string> {
-  const source = file === "-" ? "standard input" : file;
+  const source = file === "-" ? "standard input" : `"${file}"`;
   const bytes = await readBytes(file).catch((error: unknown) => {
-    throw new UsageError(`${source} cannot be read: ${messageOf(error)}`, "Check --file.");
+    throw new UsageError(
+      `can't read ${source}: ${messageOf(error)}`,
+      "Check the path passed to `--file`.",
+    );
   });
   if (bytes === undefined) {
-    const hint = "Split the value into several registers.";
-    throw new UsageError(`${source} has more than ${MAX_BYTES} bytes`, hint);
+    const hint = "Split the value across several registers.";
+    throw new UsageError(`${source} exceeds the limit of ${MAX_BYTES} bytes`, hint);
   }
   // Reject empty input by default, so that a failed command earlier in a pipeline doesn't wipe the
   // register.
   if (bytes.length === 0 && !flags.string) {
-    throw new UsageError(`${source} is empty`, "Add --string to store an empty string.");
+    throw new UsageError(`${source} is empty`, "Add `--string` to store an empty string.");
   }
   try {
     return new TextDecoder("utf-8", { fatal: true }).decode(bytes);
   } catch {
-    throw new UsageError(`${source} is not UTF-8`, "Encode binary data, for example with base64.");
+    throw new UsageError(
+      `${source} isn't valid UTF-8`,
+      "Encode binary data first, for example as base64.",
+    );
   }
 }
 

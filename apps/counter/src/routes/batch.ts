@@ -22,15 +22,18 @@ import { inputOf } from "./input.ts";
 const maxWrites = 1000;
 
 const flag = v.boolean("must be true or false");
-const atomic = optional(flag, "If a write is rejected, none has an effect. Default: false.");
-const ifAbsent = optional(flag, "Only if the register does not exist.");
+const atomic = optional(
+  flag,
+  "If true, one rejected write rolls back the whole batch. Defaults to false.",
+);
+const ifAbsent = optional(flag, "Requires that the register doesn't exist.");
 const ifMatch = optional(
-  v.pipe(v.number("must be a revision, as a number"), v.safeInteger("must be a revision")),
-  "Only if the register has this revision.",
+  v.pipe(v.number("must be a revision number"), v.safeInteger("must be a revision number")),
+  "Requires the register to be at this revision.",
 );
 const name = v.string();
 const conditional = { key: name, ifMatch, ifAbsent };
-const value = optional(storableJson, "The register must have this value.");
+const value = optional(storableJson, "Requires the register to have this value.");
 
 /**
  * Maps each write type to the command that implements it and the fields to list in the OpenAPI
@@ -49,7 +52,7 @@ const described = Object.entries(types).map(([type, { fields }]) =>
 );
 
 const typeNames = Object.keys(types) as (keyof typeof types)[]; // a literal has no extra keys
-const typeRule = `must be an object with the type ${typeNames.join(", ")}`;
+const typeRule = `must be an object whose type is one of: ${typeNames.join(", ")}`;
 /**
  * Only validates the fields that are specific to this route, since the commands validate the rest.
  */
@@ -57,16 +60,26 @@ const write = v.pipe(
   v.looseObject({ type: v.picklist(typeNames, typeRule), ifMatch, ifAbsent }, typeRule),
   v.check(
     (each) => each.ifMatch === undefined || each.ifAbsent !== true,
-    "has both ifMatch and ifAbsent",
+    "can't have both `ifMatch` and `ifAbsent`",
   ),
 );
 type Write = v.InferOutput<typeof write>;
 
 const result = v.looseObject({
-  status: v.pipe(v.number(), v.description("The status that this write alone would have.")),
-  value: optional(storableJson, "The counter after an increment, or the value that differs."),
+  status: v.pipe(
+    v.number(),
+    v.description("The HTTP status this write would have returned as a separate request."),
+  ),
+  value: optional(
+    storableJson,
+    "The counter's new value after an increment, or the register's current value if a " +
+      "comparison failed.",
+  ),
   revision: v.nullish(v.number()),
-  code: optional(v.string(), "Present if this write was rejected, and had no effect."),
+  code: optional(
+    v.string(),
+    "The error code. Only present if this write was rejected and had no effect.",
+  ),
   detail: v.optional(v.string()),
 });
 export const batchRoutes: Hono = new Hono();
@@ -77,7 +90,9 @@ batchRoutes.post(
   // `body` declared there.
   validateJson({ atomic, writes: listOf(write) }),
   operation({
-    summary: "Make many writes in order. With atomic, all of them take effect or none.",
+    summary:
+      "Apply a batch of writes in order; if `atomic` is set, either all of them take effect or " +
+      "none do",
     kind: "write",
     body: { atomic, writes: listOf(v.variant("type", described)) },
     responses: { 200: responseSchema({ results: v.array(result) }) },

@@ -17,7 +17,7 @@ export const changeRoutes: Hono = new Hono();
 changeRoutes.get(
   "/registers",
   operation({
-    summary: "Follow every write of the registers with a prefix, without a gap",
+    summary: "Stream every write to registers that match a prefix, with no gaps",
     kind: "changes",
     responses: { 200: v.object({ ...changeFields, writes: v.array(registerWrite) }) },
   }),

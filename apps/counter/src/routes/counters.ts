@@ -22,7 +22,7 @@ const { call, read } = callersOf({ counters });
 
 const counter = { name: v.string(), value: v.pipe(v.number(), v.integer()) };
 const page = { counters: v.array(v.object(counter)), next: v.nullable(v.string()) };
-const remainingMs = optional(v.number(), "The time until the counter is deleted, in ms.");
+const remainingMs = optional(v.number(), "Milliseconds until the counter expires.");
 const responses = { 200: responseSchema(counter) };
 
 /** The fields in watch events, for a single counter and for a page of counters. */
@@ -50,8 +50,8 @@ counterRoutes.get(
     if (found !== undefined) return respond(c, { name, ...found });
     throw new QuorateError<string>({
       code: "QUORATE_NOT_FOUND",
-      message: "There is no such counter.",
-      hint: "Check the name; a counter exists after its first increment.",
+      message: "The counter doesn't exist.",
+      hint: "Check the name. A counter is created the first time it's incremented.",
       outcome: "none",
     });
   },

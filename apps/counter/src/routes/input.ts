@@ -28,7 +28,7 @@ export async function readFields(c: Context): Promise<object> {
 export function inputOf(body: object, ofRoute: object): Input {
   const field = Object.keys(ofRoute).find((name) => Object.hasOwn(body, name));
   if (field !== undefined) {
-    const message = `The field "${field}" is unknown here. GET /openapi.json lists the fields.`;
+    const message = `Unknown field "${field}". See \`GET /openapi.json\` for the fields this route accepts.`;
     throw requestError("QUORATE_REQUEST_INVALID", message, { field });
   }
   const input: object = {

@@ -19,7 +19,7 @@ const { read } = callersOf(serviceState);
 const lock = v.object({
   name: v.string(),
   owner: v.string(),
-  token: optional(v.number(), "Absent in the moment between two holders."),
+  token: optional(v.number(), "Omitted while the lock is passing from one holder to the next."),
   ttlMs: v.number(),
   remainingMs: v.number(),
   isRevoked: v.boolean(),
@@ -30,8 +30,11 @@ const job = v.object({
   name: v.string(),
   state: v.picklist(["idle", "running", "interrupted", "blocked"]),
   latestDueAt: v.number(),
-  blockedForMs: optional(v.number(), "Present if a wrong clock has blocked the job."),
-  lastRun: optional(run, "The run that has finished last."),
+  blockedForMs: optional(
+    v.number(),
+    "Only present if the job is blocked because a clock was wrong.",
+  ),
+  lastRun: optional(run, "The most recently finished run."),
   isFailing: v.boolean(),
   running: v.array(run),
   incomplete: v.array(run),
@@ -44,7 +47,7 @@ export const lockRoutes: Hono = new Hono();
 lockRoutes.get(
   "/locks",
   operation({
-    summary: "List the locks that are held",
+    summary: "List held locks",
     kind: "read",
     responses: { 200: responseSchema({ locks: v.array(lock), next }) },
   }),
@@ -58,7 +61,7 @@ lockRoutes.get(
 lockRoutes.get(
   "/jobs",
   operation({
-    summary: "List the jobs",
+    summary: "List jobs",
     kind: "read",
     responses: { 200: responseSchema({ jobs: v.array(job), next }) },
   }),

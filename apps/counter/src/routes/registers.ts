@@ -37,11 +37,11 @@ const stored = v.object({
   key: v.string(),
   value: storableJson,
   revision: v.pipe(v.number(), v.integer()),
-  ttlMs: optional(v.number(), "The time to live that the last write has given, in ms."),
+  ttlMs: optional(v.number(), "The TTL set by the most recent write, in milliseconds."),
 });
 const inspected = v.object({
   ...stored.entries,
-  remainingMs: optional(v.number(), "The time until the register is deleted, in ms."),
+  remainingMs: optional(v.number(), "Milliseconds until the register expires."),
 });
 const next = v.nullable(v.string());
 const page = { registers: v.array(inspected), next };
@@ -69,7 +69,7 @@ registerRoutes.get(
     const key = nameParam(c, "key");
     const register = await read.registers.inspect(key, c);
     if (register === undefined) {
-      throw requestError("QUORATE_NOT_FOUND", "There is no such register.");
+      throw requestError("QUORATE_NOT_FOUND", "The register doesn't exist.");
     }
     return respond(c, { key, ...register }, 200, { etag: etagOf(register.revision) });
   },

@@ -24,15 +24,16 @@ export const watchRoutes: Hono = new Hono();
 watchRoutes.get(
   "/",
   operation({
-    summary: "Watch one counter, one register, or one prefix: the state now, and after each change",
+    summary:
+      "Watch a counter, register or prefix, streaming its current state and then each change",
     kind: "watch",
     responses: { 200: v.union(events) },
   }),
   validateQuery({
-    counter: optional(v.string(), "The name of a counter."),
-    register: optional(v.string(), "The key of a register."),
-    counters: optional(v.string(), "A prefix of counters; may be empty."),
-    registers: optional(v.string(), "A prefix of registers; may be empty."),
+    counter: optional(v.string(), "The name of the counter to watch."),
+    register: optional(v.string(), "The key of the register to watch."),
+    counters: optional(v.string(), "Watch counters with this prefix, which can be empty."),
+    registers: optional(v.string(), "Watch registers with this prefix, which can be empty."),
     after: pageQuery.after,
     limit: pageQuery.limit,
   }),
@@ -41,13 +42,16 @@ watchRoutes.get(
     const given = [counter, register, counters, registers].filter((each) => each !== undefined);
     if (given.length !== 1) {
       const message =
-        "The query needs one of counter=NAME, register=KEY, counters=PREFIX and registers=PREFIX.";
+        "Specify exactly one of `counter=NAME`, `register=KEY`, `counters=PREFIX` or " +
+        "`registers=PREFIX`.";
       throw requestError("QUORATE_REQUEST_INVALID", message);
     }
     const isPage = counters !== undefined || registers !== undefined;
     if (!isPage && (after !== undefined || limit !== undefined)) {
       const field = after === undefined ? "limit" : "after";
-      const message = `The parameter "${field}" is only for counters=PREFIX and registers=PREFIX.`;
+      const message =
+        `The "${field}" parameter can only be used with \`counters=PREFIX\` or ` +
+        "`registers=PREFIX`.";
       throw requestError("QUORATE_REQUEST_INVALID", message, { field });
     }
     // `streamWatch` results are untyped, so the casts below restore each query's return type.

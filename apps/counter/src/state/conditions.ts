@@ -25,7 +25,8 @@ export type ExpectedRevision =
 export const expectedRevision = v.optional(
   v.custom<ExpectedRevision>(
     isCondition,
-    'must be a revision, "any", "none", or { oneOf, noneOf } with lists of revisions',
+    'must be a revision number, "any", "none", or an object with `oneOf` or `noneOf` revision ' +
+      "lists",
   ),
 );
 

@@ -7,7 +7,9 @@ import { fields, integer, pageRequest, recordName, timeToLive } from "./inputs.t
 /** The input fields for `add`, other than the counter's name. */
 export const addFields = {
   by: v.optional(integer, 1),
-  ttlMs: timeToLive("If this increment creates the counter, it is deleted after this time, in ms."),
+  ttlMs: timeToLive(
+    "The counter's TTL in milliseconds. Only applies if this increment creates the counter.",
+  ),
 };
 const addInput = fields({ name: recordName, ...addFields });
 

@@ -12,12 +12,13 @@ const encoder = new TextEncoder();
 /** Validates a counter name or register key. */
 export const recordName = v.custom<string>(
   isName,
-  `must be a string of 1 to ${MAX_NAME_BYTES} bytes of UTF-8, and not . or ..`,
+  `must be a string of 1 to ${MAX_NAME_BYTES} UTF-8 bytes, and can't be "." or ".."`,
 );
 
 export const json = v.custom<JsonValue>(
   (value) => isJson(value, MAX_JSON_LEVELS),
-  `must be JSON with at most ${MAX_JSON_LEVELS} levels, and no number that is too large`,
+  `must be a JSON value nested at most ${MAX_JSON_LEVELS} levels deep, with no out-of-range ` +
+    "numbers",
 );
 
 /**
@@ -70,8 +71,10 @@ export const pageRequest = v.optional(
 export function fields<Entries extends v.ObjectEntries>(entries: Entries) {
   const known = Object.keys(entries).join(", ");
   return v.strictObject(entries, ({ expected }): string => {
-    if (expected === "Object") return `must be an object; known fields: ${known}`;
-    return expected === "never" ? `is unknown; known: ${known}` : "is missing";
+    if (expected === "Object") return `must be an object (allowed fields: ${known})`;
+    return expected === "never"
+      ? `unknown field (allowed fields: ${known})`
+      : "required field is missing";
   });
 }
 
@@ -96,5 +99,5 @@ function isJson(value: unknown, levels: number): boolean {
 }
 
 function notInteger({ received }: v.BaseIssue<unknown>): string {
-  return `must be an integer, found ${received}`;
+  return `must be an integer, but got ${received}`;
 }

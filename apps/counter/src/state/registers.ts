@@ -31,11 +31,18 @@ export type Written = { readonly revision: number; readonly created: boolean };
 /** The input fields for `set`, other than the key and condition. */
 export const setFields = {
   value: json,
-  ttlMs: timeToLive("The register is deleted after this time, in ms. Default: it does not expire."),
+  ttlMs: timeToLive("The register's TTL in milliseconds. By default it never expires."),
 };
 const comparison = {
   ...setFields,
-  expected: v.optional(v.pipe(json, v.description("If absent, the register must not exist."))),
+  expected: v.optional(
+    v.pipe(
+      json,
+      v.description(
+        "The value the register must currently have. If omitted, the register must not exist.",
+      ),
+    ),
+  ),
 };
 /**
  * The input fields for `compareAndSet`, other than the key. The type is widened because the exact

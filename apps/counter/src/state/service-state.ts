@@ -21,16 +21,16 @@ export function describeRejection({
   switch (code) {
     case "QUORATE_COUNTER_RANGE":
       return (
-        `The counter is at ${details.value}; the result would exceed ±(2^53−1). ` +
-        "Its value is unchanged."
+        "The result would be outside the range ±(2^53−1), so the counter is unchanged at " +
+        `${details.value}.`
       );
     case "QUORATE_PRECONDITION":
-      if ("value" in details) return "The register is not as expected: it has another value.";
+      if ("value" in details) return "Precondition failed: the register has a different value.";
       return details.exists
-        ? `The register is not as expected: its revision is ${details.revision}.`
-        : "The register is not as expected: it does not exist.";
+        ? `Precondition failed: the register is at revision ${details.revision}.`
+        : "Precondition failed: the register doesn't exist.";
     case "QUORATE_NOT_FOUND":
-      return "There is nothing with this name.";
+      return "No counter or register exists with this name.";
     default:
       // Lock rejections already have messages in the error catalogue.
       return undefined;

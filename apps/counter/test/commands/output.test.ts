@@ -129,8 +129,8 @@ test("a missing counter ends with 1 and a hint", async () => {
   const missing = await run(["counter", "get", "none"], nodes);
   expect(missing).toMatchObject({ exitCode: 1, stdout: "" });
   expect(missing.stderr).toBe(
-    "error: QUORATE_NOT_FOUND: There is no such counter.\n" +
-      "  Check the name; a counter exists after its first increment.\n",
+    "error: QUORATE_NOT_FOUND: The counter doesn't exist.\n" +
+      "  Check the name. A counter is created the first time it's incremented.\n",
   );
 });
 
@@ -159,7 +159,7 @@ test("--forward for a stale read and a malformed index are usage errors", async 
     nodes,
   );
   expect(forwarded).toMatchObject({ exitCode: 2, stdout: "" });
-  expect(forwarded.stderr).toContain("--forward is not for stale reads");
+  expect(forwarded.stderr).toContain("`--forward` doesn't apply to stale reads");
   expect(await run(["register", "get", "r", "--min-index", "x"], nodes)).toMatchObject({
     exitCode: 2,
   });
@@ -179,8 +179,8 @@ test.each([
   { argv: ["counter", "ad", "x"], says: "Did you mean add?" },
   { argv: ["counter", "get", "x", "--endpoint", "y"], says: "Did you mean --endpoints?" },
   { argv: ["counter", "get"], says: "missing required argument 'name'" },
-  { argv: ["counter", "add", "x", "1.5"], says: "must be an integer" },
-  { argv: ["counter", "add", "x", "ten"], says: "must be an integer" },
+  { argv: ["counter", "add", "x", "1.5"], says: "Expected an integer" },
+  { argv: ["counter", "add", "x", "ten"], says: "Expected an integer" },
   { argv: ["counter", "get", "x", "-o", "yaml"], says: "Allowed choices are text, json" },
   {
     argv: ["counter", "get", "x", "--consistency", "eventual"],
@@ -190,7 +190,7 @@ test.each([
   { argv: ["register", "cas", "r", "1"], says: "missing VALUE" },
   {
     argv: ["register", "set", "r", "1", "--if-match", "1", "--if-absent"],
-    says: "cannot be combined",
+    says: "can't be used together",
   },
   { argv: ["start", "--confg", "x"], says: "Did you mean --config?" },
 ])("$argv is a usage error: $says", async ({ argv, says }) => {

@@ -34,8 +34,8 @@ test.each([
   [["k", "v", "--idempotency-key"], "argument missing"],
   [["k"], "missing VALUE"],
   [["k", "-"], "--file -"],
-  [["k", "v", "--file", "f"], "cannot be combined"],
-  [["k", "--file", "missing.json"], "missing.json cannot be read"],
+  [["k", "v", "--file", "f"], "can't be used together"],
+  [["k", "--file", "missing.json"], `can't read "missing.json"`],
 ])("register set %j is a usage error: %s", async (words, message) => {
   const { service, nodes } = oneNode();
   const ended = await run(["register", "set", ...words], nodes);
@@ -53,8 +53,8 @@ test.each([
 
 test.each([
   ["is empty", new Uint8Array()],
-  ["is not UTF-8", Uint8Array.of(0xff)],
-  ["has more than 1048576 bytes", new Uint8Array(1024 * 1024 + 1)],
+  ["isn't valid UTF-8", Uint8Array.of(0xff)],
+  ["exceeds the limit of 1048576 bytes", new Uint8Array(1024 * 1024 + 1)],
 ])("a file that %s is a usage error", async (message, content) => {
   const ended = await run(["register", "set", "k", "--file", fileWith(content)], oneNode().nodes);
   expect(ended).toMatchObject({ exitCode: 2, stderr: expect.stringContaining(message) });

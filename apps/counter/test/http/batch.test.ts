@@ -67,21 +67,21 @@ test("a write beyond a limit of the state is rejected alone", async () => {
 });
 
 test.each<[writes: unknown, detail: string]>([
-  [undefined, '"writes" is missing'],
-  [[], '"writes" must be an array of 1 to 1000 writes'],
-  [Array.from({ length: 1001 }, () => hit), '"writes" must be an array of 1 to 1000 writes'],
-  [[hit, null], '"writes[1]" must be an object with the type'],
-  [[hit, { type: "read" }], '"writes[1].type" must be an object with the type'],
-  [[hit, { type: "increment" }], "step 1 of the batch: counters.add: name: is missing"],
+  [undefined, '"writes" field is missing'],
+  [[], '"writes" field must be an array of 1 to 1000 writes'],
+  [Array.from({ length: 1001 }, () => hit), '"writes" field must be an array of 1 to 1000 writes'],
+  [[hit, null], '"writes[1]" field must be an object whose type is one of'],
+  [[hit, { type: "read" }], '"writes[1].type" field must be an object whose type is one of'],
+  [[hit, { type: "increment" }], "batch step 1: counters.add: name: required field is missing"],
   [[hit, { ...hit, by: 0.5 }], "by: must be an integer"],
-  [[hit, { ...hit, name: ".." }], "name: must be a string of 1 to 256 bytes"],
-  [[hit, { ...hit, name: "\ud800" }], "half a surrogate pair"],
-  [[hit, { type: "put", key: "k" }], "value: is missing"],
-  [[hit, { type: "put", key: "k", value: 1, ifmatch: 1 }], "ifmatch: is unknown"],
+  [[hit, { ...hit, name: ".." }], "name: must be a string of 1 to 256 UTF-8 bytes"],
+  [[hit, { ...hit, name: "\ud800" }], "lone surrogate"],
+  [[hit, { type: "put", key: "k" }], "value: required field is missing"],
+  [[hit, { type: "put", key: "k", value: 1, ifmatch: 1 }], "ifmatch: unknown field"],
   [[hit, { type: "put", key: "k", value: 1, ttlMs: 0 }], "ttlMs: must be"],
-  [[{ type: "put", key: "k", value: 1, ifMatch: 1, ifAbsent: true }], '"writes[0]" has both'],
-  [[hit, { ...hit, ifMatch: 1 }], "ifMatch: is unknown"],
-  [[hit, { type: "check", key: "k", expected: 1 }], '"expected" is unknown'],
+  [[{ type: "put", key: "k", value: 1, ifMatch: 1, ifAbsent: true }], `"writes[0]" field can't have both`],
+  [[hit, { ...hit, ifMatch: 1 }], "ifMatch: unknown field"],
+  [[hit, { type: "check", key: "k", expected: 1 }], 'Unknown field "expected"'],
 ])("a mistake rejects the whole batch: %#", async (writes, detail) => {
   const service = new FakeService();
   expect(await send(service, writes)).toMatchObject({

@@ -84,7 +84,7 @@ test.each([
     status: 400,
     json: {
       code: "QUORATE_INPUT_INVALID",
-      detail: `counters.add: by: must be an integer, found ${found}`,
+      detail: `counters.add: by: must be an integer, but got ${found}`,
       issues: [{ path: "by" }],
     },
   });
@@ -94,7 +94,7 @@ test("an unknown member is 400: a typing mistake must not add 1", async () => {
   const reply = await service.request("POST", increments, { body: { By: 5 } });
   expect(reply).toMatchObject({
     status: 400,
-    json: { detail: "counters.add: By: is unknown; known: name, by, ttlMs" },
+    json: { detail: "counters.add: By: unknown field (allowed fields: name, by, ttlMs)" },
   });
   expect((await service.request("GET", "/v1/counters/hits")).status).toBe(404);
 });
@@ -103,7 +103,7 @@ test("conditions are rejected, because a counter cannot check them", async () =>
   const reply = await service.request("POST", increments, { headers: { "if-match": '"1"' } });
   expect(reply).toMatchObject({
     status: 400,
-    json: { detail: "The header if-match is not supported here." },
+    json: { detail: expect.stringContaining("if-match header isn't supported") },
   });
 });
 

@@ -42,21 +42,21 @@ test.each(["/livez", "/readyz", "/metrics"])("%s accepts any parameter", async (
 });
 
 test.each<[method: string, path: string, place: string, body?: object]>([
-  ["PUT", "registers/k?ifAbsent=true", 'the header "If-None-Match: *"', { value: 1 }],
-  ["PUT", "registers/k", 'the header "If-None-Match: *"', { value: 1, ifAbsent: true }],
-  ["PUT", "registers/k?idempotency_key=a", "the header Idempotency-Key", { value: 1 }],
-  ["POST", "counters/c/increments?ttlMs=200", 'the field "ttlMs" of the JSON body'],
-  ["POST", "counters/c/increments?redirect=false", "must be never"],
-  ["POST", "batch?atomic", 'the field "atomic" of the JSON body'],
+  ["PUT", "registers/k?ifAbsent=true", 'the "If-None-Match: *" header', { value: 1 }],
+  ["PUT", "registers/k", 'the "If-None-Match: *" header', { value: 1, ifAbsent: true }],
+  ["PUT", "registers/k?idempotency_key=a", "the Idempotency-Key header", { value: 1 }],
+  ["POST", "counters/c/increments?ttlMs=200", 'the "ttlMs" field of the JSON body'],
+  ["POST", "counters/c/increments?redirect=false", 'must be "never"'],
+  ["POST", "batch?atomic", 'the "atomic" field of the JSON body'],
   ["POST", "call/counters/add?input=1", "its input as a body"],
-  ["DELETE", "registers/k?ifMatch=1", "the header If-Match"],
+  ["DELETE", "registers/k?ifMatch=1", "the If-Match header"],
   ["DELETE", "registers/k", "If-Match", { ifMatch: 1 }],
-  ["PATCH", "cluster/members/n2", 'the parameter "force"', { role: "learner", force: true }],
-  ["GET", "counters/c?minIndex=1", "the header Raft-Min-Index"],
-  ["GET", "counters/c?maxAgeMs=1", 'the parameter "max_age_ms"'],
+  ["PATCH", "cluster/members/n2", 'the "force" query parameter', { role: "learner", force: true }],
+  ["GET", "counters/c?minIndex=1", "the Raft-Min-Index header"],
+  ["GET", "counters/c?maxAgeMs=1", 'the "max_age_ms" query parameter'],
   ["GET", "counters?constructor=1", "prefix, after, limit"],
   ["GET", "counters?__proto__=1", "prefix, after, limit"],
-  ["GET", "watch?counter=c&limit=1", "only for counters=PREFIX"],
+  ["GET", "watch?counter=c&limit=1", "only be used with `counters=PREFIX`"],
 ])("%s %s has no effect, and reports: %s", async (method, path, place, body) => {
   const service = new FakeService();
   const { json } = await service.request(method, `/v1/${path}`, body && { body });

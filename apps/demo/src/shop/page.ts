@@ -13,7 +13,7 @@ export const page = `<!doctype html>
 </style>
 <h1>The shop</h1>
 <p id="node"></p>
-<h2>Order one</h2>
+<h2>Place an order</h2>
 <div id="stock"></div>
 <p id="result" role="status"></p>
 <h2>Latest orders</h2>
@@ -36,12 +36,12 @@ export const page = `<!doctype html>
       body: JSON.stringify({ customer: "you", item, quantity: 1 }),
     }).catch(() => Response.json({ message: "no response, so the outcome is unknown" }));
     const { id, message } = await response.json();
-    element("result").textContent = message ?? "Order " + id + " is on the disks of a majority.";
+    element("result").textContent = message ?? "Order " + id + " is stored on a majority of nodes.";
   }
 
   async function show() {
     const [status, stock, orders] = await Promise.all(["/v1/status", "/stock", "/orders"].map(get));
-    element("node").textContent = "This page comes from " + status.id + ", a " + status.role + ".";
+    element("node").textContent = "Served by " + status.id + " (" + status.role + ").";
     for (const { item, remaining } of stock) {
       const button = element(item) ?? create("button", { id: item, onclick: () => order(item) });
       button.textContent = item + " (" + remaining + " left)";
@@ -55,7 +55,7 @@ export const page = `<!doctype html>
 
   for (;;) {
     await show().catch(() => {
-      element("node").textContent = "This node is down, or has no majority.";
+      element("node").textContent = "This node is down or can't reach a majority.";
     });
     await new Promise((resolve) => setTimeout(resolve, 500));
   }

@@ -44,7 +44,9 @@ export function routes(orm: LibSQLDatabase): Hono {
     if (error instanceof HTTPException) return error.getResponse();
     console.error(error);
     const failure = quorateErrorOf(error);
-    if (failure === undefined) return c.json({ message: "see the log of the server" }, 500);
+    if (failure === undefined) {
+      return c.json({ message: "internal error; see the server log" }, 500);
+    }
     // An `outcome` of "unknown" tells the client that the order may have been placed.
     return c.json({ message: failure.message, outcome: failure.outcome }, 503);
   });

@@ -14,7 +14,7 @@ export function filesOf({ members }: Cluster): Promise<readonly ShopFile[]> {
 async function fileOf({ id, url }: ClusterMember): Promise<ShopFile> {
   const response = await fetch(`${url}/backup`, { method: "POST" });
   const text = await response.text();
-  if (!response.ok) throw new Error(`${id} could not write its backup: ${text}`);
+  if (!response.ok) throw new Error(`node "${id}" couldn't write its backup: ${text}`);
   return readShopFile(id, text);
 }
 

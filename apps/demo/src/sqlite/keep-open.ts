@@ -19,8 +19,8 @@ const sampleEveryMs = 200;
 /** Handles keyboard shortcuts and logs each new leader until `q` is pressed or `signal` aborts. */
 export async function keepOpen(shop: OpenShop): Promise<void> {
   const { cluster, print, log } = shop;
-  print(`\nThe shop stays open at ${cluster.urls.join("  ")}`);
-  print("keys  k kill the leader   r restart   d delete all orders   u undo that   q quit\n");
+  print(`\nThe shop is still running at ${cluster.urls.join("  ")}`);
+  print("keys  k kill leader   r restart   d delete all orders   u undo deletion   q quit\n");
   const quit = new AbortController();
   const signal = AbortSignal.any([shop.signal, quit.signal]);
   const mistakes = new Mistakes({ ...shop, signal });
@@ -69,7 +69,7 @@ class Mistakes {
   undo(): void {
     this.#enqueue(async () => {
       const latest = this.#made.at(-1);
-      if (latest === undefined) this.#shop.log("there is no deletion to undo");
+      if (latest === undefined) this.#shop.log("there's no deletion to undo");
       else await undoMistake(this.#shop, latest);
       this.#made.pop();
     });
@@ -86,12 +86,12 @@ class Mistakes {
 async function killLeader({ cluster, log }: OpenShop): Promise<void> {
   const leader = leaderOf(await new Observer(cluster).statuses());
   if (leader === undefined) {
-    log("there is no leader now");
+    log("there's no leader right now");
     return;
   }
   await cluster.kill(leader.id);
   const hasMajority = cluster.ids.filter((id) => cluster.isRunning(id)).length > 1;
-  log(`${leader.id} is killed (SIGKILL)${hasMajority ? "" : "; one node alone takes no orders"}`);
+  log(`${leader.id} killed (SIGKILL)${hasMajority ? "" : "; a single node can't take orders"}`);
 }
 
 /**
@@ -100,10 +100,10 @@ async function killLeader({ cluster, log }: OpenShop): Promise<void> {
  */
 function restart({ cluster, log, signal }: OpenShop): void {
   const down = cluster.ids.filter((id) => !cluster.isRunning(id));
-  if (down.length === 0) log("all nodes are running");
+  if (down.length === 0) log("all nodes are already running");
   for (const id of down) {
     cluster.start(id).then(
-      () => log(`${id} is back, and has caught up`),
+      () => log(`${id} is back and has caught up`),
       (error: unknown) => {
         if (!signal.aborted) log(messageOf(error));
       },

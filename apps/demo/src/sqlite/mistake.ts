@@ -32,7 +32,7 @@ export async function deleteOrders(shop: Shop): Promise<Mistake> {
   // in a later one.
   await delay(2);
   const { index, deleted } = await askLeader(shop, "DELETE", "/orders");
-  shop.log(`a mistake: "delete from orders" removes ${deleted} orders from all nodes`);
+  shop.log(`simulated mistake: \`delete from orders\` removed ${deleted} orders from all nodes`);
   return { before, index, deleted };
 }
 
@@ -40,7 +40,7 @@ export async function undoMistake(shop: Shop, { before, index }: Mistake): Promi
   const { cluster, log, signal } = shop;
   // Wait for the deletion to be archived, because `quorate restore` rejects a time later than the
   // archive's last write.
-  await until({ what: "the upload to the archive", withinMs: 60_000, signal }, async () => {
+  await until({ what: "the deletion to be archived", withinMs: 60_000, signal }, async () => {
     const { archive } = await askLeader(shop, "GET", "/v1/status");
     return archive.archivedIndex >= index ? true : undefined;
   });
@@ -55,13 +55,13 @@ export async function undoMistake(shop: Shop, { before, index }: Mistake): Promi
   await promisify(execFile)(program, args, { signal });
 
   const { copied } = await askLeader(shop, "POST", "/orders/copy-back");
-  log(`${copied} orders are back, copied from before.db while the shop runs`);
+  log(`restored ${copied} orders from before.db without stopping the shop`);
 }
 
 async function askLeader({ cluster, signal }: Shop, method: string, path: string) {
   const { id } = await new Observer(cluster).leader(0, signal);
   const response = await fetch(cluster.member(id).url + path, { method, signal });
   const text = await response.text();
-  if (!response.ok) throw new Error(`${method} ${path} has failed at ${id}: ${text}`);
+  if (!response.ok) throw new Error(`${method} ${path} failed on node "${id}": ${text}`);
   return JSON.parse(text);
 }

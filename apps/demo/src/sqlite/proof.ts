@@ -35,15 +35,15 @@ export function proveShop(sent: readonly SentOrder[], files: readonly ShopFile[]
   const acknowledged = countOf(sent, "acknowledged");
   const hashes = new Set(files.map(({ sha256 }) => sha256));
   const problems: string[] = [];
-  if (acknowledged === 0) problems.push("no order was acknowledged, so there is nothing to prove");
-  if (files.length === 0) problems.push("no file was read");
+  if (acknowledged === 0) problems.push("no orders were acknowledged, so there's nothing to prove");
+  if (files.length === 0) problems.push("no files were read");
   if (lost.size > 0) problems.push(describeWrites("lost", lost));
   if (duplicated.size > 0) problems.push(describeWrites("applied more than once", duplicated));
   if (unwanted.size > 0) {
-    problems.push(describeWrites("rejected or never sent, but stored", unwanted));
+    problems.push(describeWrites("stored despite being rejected or never sent", unwanted));
   }
   const failure = sent.map(({ result }) => result).find(({ kind }) => kind === "failed");
-  if (failure?.kind === "failed") problems.push(`the shop has failed: ${failure.reason}`);
+  if (failure?.kind === "failed") problems.push(`the shop returned an error: ${failure.reason}`);
   problems.push(...files.flatMap((file) => problemsOfFile(file)));
   if (hashes.size > 1) problems.push(`the files differ: ${[...hashes].join(", ")}`);
   return {
@@ -84,12 +84,16 @@ function compareOrders(sent: readonly SentOrder[], files: readonly ShopFile[]) {
 }
 
 function problemsOfFile({ nodeId, integrity, stock, orders }: ShopFile): readonly string[] {
-  const problems = integrity === "ok" ? [] : [`integrity_check of ${nodeId}: ${integrity}`];
+  const problems =
+    integrity === "ok" ? [] : [`integrity_check failed on node "${nodeId}": ${integrity}`];
   for (const { item, delivered, remaining } of stock) {
     const ofItem = orders.filter((order) => order.item === item);
     const sold = ofItem.reduce((sum, { quantity }) => sum + quantity, 0);
     if (remaining < 0 || sold + remaining !== delivered) {
-      problems.push(`${nodeId} has sold ${sold} of ${delivered} ${item}, and ${remaining} remain`);
+      problems.push(
+        `stock doesn't add up on node "${nodeId}": sold ${sold} of ${delivered} ${item}, with ` +
+          `${remaining} left`,
+      );
     }
   }
   return problems;

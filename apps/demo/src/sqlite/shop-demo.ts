@@ -47,7 +47,7 @@ export async function runShopDemo(options: ShopDemoOptions): Promise<boolean> {
     for (const { id, url } of cluster.members) log(`${id}  ${url}`);
 
     const customers = new Customers(cluster);
-    log("customers order from all three; each order is a transaction");
+    log("customers are ordering from all three nodes, with one transaction per order");
     const run = { ...options, cluster, customers };
     const pausesMs = await killUnderLoad(run);
 
@@ -78,7 +78,9 @@ async function deleteAndRestore(run: Run): Promise<void> {
   const mistake = await deleteOrders(run);
   const files = await filesOf(run.cluster);
   const spared = files.find(({ orders }) => orders.length > 0);
-  if (spared !== undefined) throw new Error(`${spared.nodeId} has orders after their deletion`);
+  if (spared !== undefined) {
+    throw new Error(`node "${spared.nodeId}" still has orders after they were all deleted`);
+  }
   await undoMistake(run, mistake);
 }
 
@@ -115,7 +117,7 @@ async function killAndRestartLeader(run: Run): Promise<number> {
   const observer = new Observer(cluster);
   const { id, term } = await observer.leader(0, signal);
   const fromMs = performance.now();
-  log(`${id}, the leader, is killed (SIGKILL) after ${customers.acknowledgedAtMs.length} orders`);
+  log(`killing the leader, ${id} (SIGKILL), after ${customers.acknowledgedAtMs.length} orders`);
   customers.avoid(id);
   await cluster.kill(id);
 
@@ -130,7 +132,7 @@ async function killAndRestartLeader(run: Run): Promise<number> {
   await delayUnless(signal, downMs);
   signal.throwIfAborted();
   await cluster.start(id);
-  log(`${id} is back, and has caught up`);
+  log(`${id} is back and has caught up`);
   customers.returnTo(id);
   return pauseMs;
 }
@@ -145,10 +147,10 @@ function describeShopVerdict(verdict: Verdict, sent: readonly SentOrder[]): read
   if (!verdict.holds) return describeVerdict(verdict, 3);
   const unknown = countOf(sent, "unknown");
   const details = [
-    `${verdict.acknowledged} acknowledged orders, each exactly once on each of 3 nodes`,
+    `${verdict.acknowledged} acknowledged orders, each stored exactly once on all 3 nodes`,
     `${countOf(sent, "rejected")} rejected orders, none of them stored`,
-    ...(unknown > 0 ? [`${unknown} without a response, none of them stored twice`] : []),
-    "all orders were deleted, and are back from the archive",
+    ...(unknown > 0 ? [`${unknown} with no response, none of them stored twice`] : []),
+    "all orders were deleted and then restored from the archive",
     "stock and orders add up",
     `3 identical files pass integrity_check (SHA-256 ${verdict.stateHash?.slice(0, 16)})`,
   ];

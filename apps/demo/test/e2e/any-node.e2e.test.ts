@@ -17,9 +17,9 @@ browserTest("the page of a follower describes the whole cluster and its past", a
   expect(stdout.match(/^\S+(?= +LEADER)/gm)).toEqual([first.id]);
 
   const { page, complaints } = await visit(url);
-  await expectText(page, `with the report of its leader ${first.id}`);
+  await expectText(page, `with status from the leader, ${first.id}`);
   await expect.poll(() => page.locator(".node.follower").count()).toBe(2);
-  await expectText(page, "The first election of a cluster needs every vote.");
+  await expectText(page, "as required in the first election");
 
   // The nodes and this test read the same clock.
   const killedAtMs = Date.now();
@@ -35,7 +35,7 @@ browserTest("the page of a follower describes the whole cluster and its past", a
 
   // The new page has not seen the first leader. Only the node remembers it.
   await page.reload();
-  await page.locator(".lanes .leader", { hasText: `leads term ${first.term}` }).waitFor();
+  await page.locator(".lanes .leader", { hasText: `leader, term ${first.term}` }).waitFor();
 
   await cluster.kill(peer);
   await expectText(page, new RegExp(`Why ${viewer} has no leader[^]*Start the missing nodes`));

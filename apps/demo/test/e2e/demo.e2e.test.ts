@@ -114,7 +114,7 @@ describe("the demo", () => {
         duplicated: 0,
       });
       expect(said.stderr).toMatch(
-        /n\d cut off from the others[^]*n\d LEADER term \d+[^]*n\d killed/,
+        /n\d cut off from the other nodes[^]*n\d LEADER term \d+[^]*n\d killed/,
       );
       const some = "[1-9]\\d*";
       expect(said.stderr).toMatch(
@@ -161,7 +161,7 @@ describe("the demo", () => {
     });
     expect(said.stderr).toMatch(/\(SIGKILL\)[^]*writes paused for \d+ ms[^]*is back[^]*PROOF HELD/);
     expect(said.stderr).toMatch(
-      /removes ([1-9]\d*) orders[^]*quorate restore[^]* \1 orders are back/,
+      /removed ([1-9]\d*) orders[^]*quorate restore[^]*restored \1 orders/,
     );
     expect(await Promise.all(urlsIn(said.stderr).map(responds))).toEqual([false, false, false]);
   });
@@ -173,7 +173,7 @@ describe("the demo", () => {
       "nats",
     );
     expect(await ended).toBe(1);
-    expect(said.stderr).toMatch(/The program \/nowhere cannot be started: .+ Install nats-server/);
+    expect(said.stderr).toMatch(/Failed to run "\/nowhere": .+ Install nats-server/);
   });
 
   test.each([
@@ -182,7 +182,7 @@ describe("the demo", () => {
   ])("explains how to install rclone if it %s", async (_, RCLONE) => {
     const { said, ended } = startDemoIn({ ...process.env, RCLONE }, "--nodes", "2");
     expect(await ended).toBe(1);
-    expect(said.stderr).toMatch(/Two nodes need rclone .+ Install rclone/);
+    expect(said.stderr).toMatch(/needs rclone .+ Install rclone/);
   });
 
   test("ends its nodes when it is interrupted", async () => {
@@ -242,8 +242,8 @@ describe("the demo of a pair", () => {
     const { said, ended } = await startPair("--seconds", "1", "--partitions", "1");
     expect({ code: await ended, said }).toMatchObject({ code: 0 });
     expect(JSON.parse(said.stdout)).toMatchObject({ ok: true, nodes: 2, lost: 0, duplicated: 0 });
-    expect(said.stderr).toMatch(/is whole[^]*cut off[^]*on one disk[^]*healed/);
-    expect(said.stderr).toMatch(/healed[^]*is whole[^]*killed[^]*LEADER[^]*restarted/);
+    expect(said.stderr).toMatch(/is healthy[^]*cut off[^]*on one disk[^]*healed/);
+    expect(said.stderr).toMatch(/healed[^]*is healthy[^]*killed[^]*LEADER[^]*restarted/);
     expect(await Promise.all(urlsIn(said.stderr).map(responds))).toEqual([false, false, false]);
   });
 

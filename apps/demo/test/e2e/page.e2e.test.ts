@@ -69,22 +69,22 @@ browserTest(
   "a click kills a node; the demo and the other nodes explain who leads then",
   async () => {
     const { page, complaints } = await open();
-    await expectText(page, /[1-9][\d,]* writes\s+acknowledged · 0 lost · 0 doubled so far/);
+    await expectText(page, /[1-9][\d,]* writes\s+acknowledged · 0 lost · 0 duplicated so far/);
     const { id } = await session.observer.leader();
     await button(page, id).click();
     await button(page, "Kill").press("Enter");
     await expectText(
       page,
-      new RegExp(`leads in term \\d+\\s+${id} is down. If one more node fails, writes wait.`),
+      new RegExp(`is the leader in term \\d+\\s+${id} is down. Writes will block if one more node fails.`),
     );
-    await expectText(page, /Why (n\d) leads[^]*voted for \1[^]*paused for .+, none was lost/);
+    await expectText(page, /Why (n\d) is the leader[^]*voted for \1[^]*paused for .+, none lost/);
     await page.close();
 
     const other = session.cluster.member(id === "n1" ? "n2" : "n1");
     const { page: own } = await open(other.url);
     await expectText(
       own,
-      new RegExp(`view of ${other.id}[^]*${id} is unreachable[^]*Why n\\d leads[^]*voted for`),
+      new RegExp(`${other.id}'s view[^]*${id} is unreachable[^]*Why n\\d is the leader[^]*voted for`),
     );
     expect(await button(own, other.id).count()).toBe(0);
     await session.cutOff(other.id);
@@ -113,9 +113,9 @@ browserTest(
     await button(page, "Heal all cuts").waitFor();
     expect(session.network.connectedGroupOf("n1")).toEqual(["n1", "n3"]);
     await page.keyboard.press("q");
-    await expectText(page, /Proving/);
+    await expectText(page, /Verifying/);
     expect((await session.prove()).problems).toEqual([]);
-    await page.getByRole("heading", { level: 1, name: "The proof held" }).waitFor();
+    await page.getByRole("heading", { level: 1, name: "Proof held" }).waitFor();
     expect(offered()).toEqual([]);
   },
 );

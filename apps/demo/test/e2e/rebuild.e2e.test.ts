@@ -30,7 +30,7 @@ describe.each(transports)("over %s, a node with a flipped bit in its log", (tran
     await expect(rejected.exited).resolves.toEqual({ code: 1, signal: null });
     expect(rejected.output).toContain("QUORATE_LOG_CORRUPT");
     expect(rejected.output).toContain("segment-0000000001.log is corrupted at offset");
-    expect(rejected.output).toContain("move the directory aside");
+    expect(rejected.output).toContain("move the data directory aside");
 
     moveAside(data);
     await cluster.start(victim);
@@ -70,7 +70,7 @@ describe("flipped bits on two nodes of three", () => {
     for (const { output } of rejected) {
       expect(output).toContain("QUORATE_LOG_CORRUPT");
       expect(output).toContain("segment-0000000001.log is corrupted at offset");
-      expect(output).toMatch(/If a majority .* Otherwise .* restore .* recover/);
+      expect(output).toMatch(/If a majority .* Otherwise .*quorate restore.*quorate recover/);
     }
     expect(files.map((file) => readFileSync(file))).toEqual(corrupted);
 
@@ -99,7 +99,7 @@ describe("flipped bits on two nodes of three", () => {
   });
 });
 
-describe("a node whose directory was replaced by an older copy of itself", () => {
+describe("a node whose directory was replaced by an outdated copy of its data", () => {
   test.each([
     ["file", "tcp"],
     ["sqlite", "tcp+tls"],
@@ -134,14 +134,14 @@ describe("a node whose directory was replaced by an older copy of itself", () =>
       const outdated = cluster.launch("n2");
       await expect(outdated.exited).resolves.toEqual({ code: 1, signal: null });
       expect(outdated.output).toContain("QUORATE_STORE_OUTDATED");
-      expect(outdated.output).toContain("older copy of itself");
+      expect(outdated.output).toContain("outdated copy of its data");
 
       // The directory has stored the rejection: the next start ends before it contacts a peer.
       const again = cluster.launch("n2");
       await expect(again.exited).resolves.toEqual({ code: 1, signal: null });
-      expect(again.output).toContain("older copy of itself");
+      expect(again.output).toContain("outdated copy of its data");
       expect(again.output).not.toContain('"msg":"ready"');
-      expect(again.output).toContain("Move the directory aside");
+      expect(again.output).toContain("move the directory aside");
 
       await cluster.start("n1");
       await third.ready;

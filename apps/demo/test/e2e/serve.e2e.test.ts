@@ -50,7 +50,7 @@ test("after a restart on other ports, the first calls reach the same data", asyn
 test("two nodes continue when one is killed, and SIGTERM to the command ends them", async () => {
   const { pids, output, child, exitCode } = await startCluster();
   process.kill(Number(pids[0]), "SIGKILL");
-  await expect.poll(output).toContain("n1 exited (SIGKILL)");
+  await expect.poll(output).toContain('"n1" exited (SIGKILL)');
   const url = `http://127.0.0.1:${port + 1}/v1/counters/hits/increments`;
   await expect.poll(async () => (await fetch(url, { method: "POST" })).status).toBe(200);
 
@@ -64,7 +64,7 @@ test("a taken port is reported with the remedy, and nothing is written", async (
   await once(other, "listening");
   const { exitCode, output } = launch();
   expect(await exitCode).toBe(1);
-  expect(output()).toContain(`Another program listens on 127.0.0.1:${port + 1}.`);
+  expect(output()).toContain(`already listening on 127.0.0.1:${port + 1}.`);
   expect(output()).toContain("--port");
   expect(readdirSync(cwd)).toEqual([]);
 });

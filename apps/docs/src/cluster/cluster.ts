@@ -82,7 +82,7 @@ export class Cluster {
   node(id: NodeId): Node {
     const node = this.nodes.find((each) => each.id === id);
     if (node !== undefined) return node;
-    throw new Error(`there is no node ${id}: use s1 to s${this.nodes.length}`);
+    throw new Error(`unknown node "${id}"; expected s1 to s${this.nodes.length}`);
   }
 
   /** Advances virtual time by one millisecond. */

@@ -55,6 +55,8 @@ export function kindOf(message: Message): PacketKind {
       return "read index";
     case "snapshotResponse":
     case "timeoutNow":
-      throw new Error(`this cluster never sends a message of the type ${message.type}`);
+      throw new Error(
+        `unexpected message type "${message.type}"; the simulated cluster should never send it`,
+      );
   }
 }

@@ -22,7 +22,9 @@ export function readDocument(file: string): Document {
 
 export function parseDocument(markdown: string, file: string): Document {
   const heading = /^# .+$/m.exec(markdown);
-  if (heading === null) throw new Error(`${file} has no title. Begin it with a line "# Title".`);
+  if (heading === null) {
+    throw new Error(`"${file}" doesn't have a title. Add a heading such as "# Title" at the top.`);
+  }
   const body = markdown.slice(heading.index + heading[0].length).trimStart();
   const paragraph = body.split("\n\n").find((block) => !/^(#|```|<|\||!\[|- )/.test(block)) ?? "";
   const [sentence = ""] = plainText(paragraph).split(/(?<=\.) |(?<=。)/);

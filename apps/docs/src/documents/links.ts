@@ -55,7 +55,10 @@ export function targetOf(url: string, file: string): Target {
   const [, relative = "", anchor = ""] = /^([^#]*)(.*)$/.exec(url) ?? [];
   const path = join(dirname(file), decodeURIComponent(relative)).replace(/\/$/, "");
   if (path.startsWith("..") || !exists(path)) {
-    throw new Error(`${file} links to ${url}, but the repository has no ${path}. Mend the link.`);
+    throw new Error(
+      `broken link in "${file}": "${url}" resolves to "${path}", which doesn't exist in the ` +
+        "repository.",
+    );
   }
   const readme = join(path, "README.md");
   if (isDocument(readme) && exists(readme)) return { kind: "document", path: readme, anchor };

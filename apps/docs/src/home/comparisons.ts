@@ -50,7 +50,11 @@ export function shownComparisons(): (Comparison & { readonly chineseTitle: strin
   const all = allComparisons();
   return Object.entries(shownTitles).map(([title, chineseTitle]) => {
     const found = all.find((each) => each.title === title);
-    if (found === undefined) throw new Error(`the home page needs "${title}" in ${publishedFile}`);
+    if (found === undefined) {
+      throw new Error(
+        `the home page shows the benchmark "${title}", but it's missing from "${publishedFile}"`,
+      );
+    }
     return { ...found, chineseTitle };
   });
 }

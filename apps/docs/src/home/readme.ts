@@ -19,7 +19,11 @@ export function readmeSection(heading: string, locale: Locale): Section {
   const position = sectionsOf("README.md").findIndex((text) => text.startsWith(`${heading}\n`));
   const file = fileFor("README.md", locale);
   const text = sectionsOf(file)[position];
-  if (text === undefined) throw new Error(`the home page needs "## ${heading}" in ${file}`);
+  if (text === undefined) {
+    throw new Error(
+      `the home page uses the "## ${heading}" section, but it's missing from "${file}"`,
+    );
+  }
 
   const linked = replaceLinks(text, linksIn(text, file), (target) => addressOf(target, locale));
   const [title = "", ...blocks] = linked.trim().split("\n\n");

@@ -21,7 +21,7 @@ export function sourceAt(path: string): Source {
 
 export function parse(path: string, text: string): Source {
   const { program, comments, errors } = parseSync(path, text);
-  if (errors.length > 0) throw new Error(`${path} cannot be parsed: ${errors[0]?.message}`);
+  if (errors.length > 0) throw new Error(`failed to parse "${path}": ${errors[0]?.message}`);
   return { path, text, program, comments };
 }
 

@@ -42,5 +42,8 @@ export function filesIn(folder: string): string[] {
 function findRoot(folder: string): string {
   if (existsSync(join(folder, "pnpm-workspace.yaml"))) return folder;
   if (dirname(folder) !== folder) return findRoot(dirname(folder));
-  throw new Error(`${process.cwd()} is outside the repository. Build the site from inside it.`);
+  throw new Error(
+    `"${process.cwd()}" isn't inside the Quorate repository. Run the site build from within ` +
+      "the repository.",
+  );
 }

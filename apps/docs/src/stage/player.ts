@@ -54,7 +54,7 @@ export class Player {
 
   constructor(scenes: readonly Scene[], options: PlayerOptions) {
     const [first] = scenes;
-    if (first === undefined) throw new Error("a story needs at least one scene");
+    if (first === undefined) throw new Error("a story must have at least one scene");
     this.scenes = scenes;
     this.options = options;
     this.scene = first;

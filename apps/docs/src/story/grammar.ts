@@ -19,12 +19,14 @@ export function parse<Meaning>(grammar: Grammar<Meaning>, sentence: string): Mea
     if (match !== null) return meaning(...match.slice(1));
   }
   const forms = Object.keys(grammar).join("; ");
-  throw new Error(`"${sentence}" has none of these forms: ${forms}`);
+  throw new Error(`can't parse "${sentence}"; expected one of these patterns: ${forms}`);
 }
 
 /** Narrows `word` to one of `choices`, or throws if it isn't in the list. */
 export function oneOf<Choice extends string>(choices: readonly Choice[], word: string): Choice {
   const choice = choices.find((each) => each === word);
-  if (choice === undefined) throw new Error(`"${word}" is none of these: ${choices.join(", ")}`);
+  if (choice === undefined) {
+    throw new Error(`invalid value "${word}"; expected one of: ${choices.join(", ")}`);
+  }
   return choice;
 }

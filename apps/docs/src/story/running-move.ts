@@ -33,7 +33,9 @@ export class RunningMove {
   finish(): void {
     while (!this.isOver) {
       if (this.#cluster.now - this.#startedAt > MAX_MOVE_MS) {
-        throw new Error(`not true within ${MAX_MOVE_MS} ms: ${this.#move.until.join(", ")}`);
+        throw new Error(
+          `timed out after ${MAX_MOVE_MS} ms waiting until: ${this.#move.until.join(", ")}`,
+        );
       }
       this.#cluster.tick();
     }

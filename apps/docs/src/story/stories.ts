@@ -38,5 +38,7 @@ export function scenesOf(page: "home" | "playground", locale: Locale): readonly 
 function read<Schema extends v.GenericSchema>(path: string, schema: Schema): v.InferOutput<Schema> {
   const result = v.safeParse(schema, parse(readText(path)));
   if (result.success) return result.output;
-  throw new Error(`${path} is not a story; see stories/README.md:\n${v.summarize(result.issues)}`);
+  throw new Error(
+    `"${path}" isn't a valid story file (see stories/README.md):\n${v.summarize(result.issues)}`,
+  );
 }

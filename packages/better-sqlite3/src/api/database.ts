@@ -129,8 +129,8 @@ export class Database {
   /** Always throws `QUORATE_SQL_REJECTED`. */
   table(_name: string, _definition: unknown): never {
     throw unsupported(
-      "table() is not supported, because node:sqlite has no virtual tables in JavaScript",
-      "pass the rows as JSON, and select from json_each(?)",
+      "`table()` isn't supported, because node:sqlite can't define virtual tables in JavaScript",
+      "pass the rows as JSON and select from `json_each(?)`",
     );
   }
 
@@ -141,8 +141,8 @@ export class Database {
     checkType(path, "string", "first");
     if (this.#connection.call("hasExtension", path)) return this;
     throw unsupported(
-      `${path} would be missing on the leader, which runs the writes`,
-      "load it in the option setup too, in the module that QUORATE_OPTIONS_FILE names",
+      `extension "${path}" wouldn't be loaded on the leader, where writes run`,
+      "load it in the `setup` option too, in your QUORATE_OPTIONS_FILE module",
     );
   }
 
@@ -235,7 +235,7 @@ function checkOptions(options: Options): void {
   // case we'd silently store the data in plain text.
   if (nativeBinding) {
     throw unsupported(
-      "nativeBinding is not supported: SQL runs in node:sqlite",
+      "the `nativeBinding` option isn't supported, because SQL runs in node:sqlite",
       "remove the option",
     );
   }
@@ -248,5 +248,5 @@ function checkPath(path: string, action: string): void {
 
 function checkIsMain(options: SerializeOptions | undefined): void {
   if ((options?.attached ?? "main") === "main") return;
-  throw unsupported("only the database main is replicated", "remove the option attached");
+  throw unsupported('only the "main" database is replicated', "remove the `attached` option");
 }

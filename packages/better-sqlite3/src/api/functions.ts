@@ -60,7 +60,7 @@ export class Functions {
       throw new TypeError(`User-defined function ${name}() returned an invalid value`);
     } catch (error) {
       this.#thrown ??= { error };
-      return { error: `the function ${name} has thrown` };
+      return { error: `user-defined function ${name}() threw an error` };
     }
   }
 

@@ -27,12 +27,12 @@ export function readManifest(directory: string): Manifest | undefined {
   try {
     const manifest: Manifest = JSON.parse(readFileSync(path, "utf8"));
     if (typeof manifest.path === "string") return manifest;
-    throw new Error("it names no file");
+    throw new Error('the "path" field is missing or invalid');
   } catch (error) {
     throw errorOf({
       code: "QUORATE_STORAGE_FAILED",
-      message: `${path} cannot be read: ${String(error)}`,
-      hint: "delete it; the node writes it again",
+      message: `can't read "${path}": ${String(error)}`,
+      hint: "delete the file, and the node will recreate it",
       outcome: "none",
     });
   }

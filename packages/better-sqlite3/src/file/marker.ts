@@ -9,13 +9,14 @@ import { isManifestOf, manifestPathIn, readManifest } from "./manifest.ts";
 import type { DatabasePaths } from "./paths.ts";
 import { replaceFile } from "./replace.ts";
 
+/** Existing markers are recognized by this exact line, so it must never be reworded. */
 const FIRST_LINE =
   "Quorate replicates this database. This file is only a marker, and has no data.\n";
 const TEXT = `${FIRST_LINE}
-A copy of this file is NO BACKUP. Use db.backup() or QUORATE_ARCHIVE.
-To open the database, set QUORATE_DATABASE to this file, and run the program with
+Copying this file does NOT back up the database. Use db.backup() or QUORATE_ARCHIVE.
+To open the database, set QUORATE_DATABASE to this file and run the application with
 node --import @quorate/better-sqlite3/register
-The data is in QUORATE_DATA, or else in the folder of this name with the ending .quorate.
+The data is in QUORATE_DATA or, by default, in the directory <this file>.quorate.
 Deleting this file does not delete the database.
 `;
 
@@ -71,8 +72,10 @@ export function checkNotDeleted({ file, directory }: DatabasePaths): void {
   rememberIfExists(file);
   if (seenFiles.has(file) && !existsSync(file) && existsSync(manifestPathIn(directory))) {
     throw unsupported(
-      `${file} was deleted, but it was only the marker of a database that still has its rows`,
-      `restart to keep them. To begin empty, stop all nodes, and delete ${directory} on each too`,
+      `"${file}" was deleted, but it was only a marker file and the database still contains ` +
+        "its data",
+      "restart to keep the data. To start with an empty database, stop all nodes and also " +
+        `delete "${directory}" on each one`,
     );
   }
 }

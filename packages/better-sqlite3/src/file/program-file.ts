@@ -42,7 +42,7 @@ export class ProgramFile {
     // Check this before importing. Failing afterwards would leave behind a cluster in the archive
     // or a member in the peers' configuration.
     if (this.#needsMarker() && isImmovable(file)) {
-      throw notReplaceable(this.#paths, "it is mounted, or its folder is read-only");
+      throw notReplaceable(this.#paths, "it's a mount point or its directory is read-only");
     }
     const manifest = readManifest(directory);
     if (manifest === undefined) return;
@@ -118,31 +118,33 @@ export class ProgramFile {
 export function databaseLost({ file, directory }: DatabasePaths): QuorateError {
   return rejection(
     "QUORATE_STORAGE_MISMATCH",
-    `${file} is the marker of a replicated database, but ${directory} does not have its data`,
-    "set QUORATE_DATA and QUORATE_PEERS as before, or restore an archive into new data " +
-      "directories, or replace the marker with a backup. Those two lose all later writes. " +
-      "To begin empty, delete the marker on every node. Then start again",
+    `"${file}" is the marker file for a replicated database, but the data is missing from ` +
+      `"${directory}"`,
+    "set QUORATE_DATA and QUORATE_PEERS to their previous values. Alternatively, restore an " +
+      "archive into new data directories or replace the marker with a backup, both of which lose " +
+      "any later writes. To start with an empty database, delete the marker on every node. Then " +
+      "restart",
   );
 }
 
 function inUse(file: string): QuorateError {
-  const message = `${file} is open in another program, whose later writes would be lost`;
-  return rejection("QUORATE_DATA_LOCKED", message, "stop that program, and start again");
+  const message = `another process has "${file}" open, and any further writes it makes would be lost`;
+  return rejection("QUORATE_DATA_LOCKED", message, "stop that process and try again");
 }
 
 function otherDatabase({ file, directory }: DatabasePaths, name: string): QuorateError {
   return rejection(
     "QUORATE_STORAGE_MISMATCH",
-    `${directory} holds the database ${name}, so it cannot hold ${basename(file)} too`,
-    "correct QUORATE_DATABASE, or give each file its own QUORATE_DATA. " +
-      `If you have renamed the file, delete ${manifestPathIn(directory)}`,
+    `"${directory}" already holds database "${name}", so it can't be used for "${basename(file)}"`,
+    "check QUORATE_DATABASE, or give each file its own QUORATE_DATA. If you renamed the file, " +
+      `delete "${manifestPathIn(directory)}"`,
   );
 }
 
 function notImported({ file, directory }: DatabasePaths): QuorateError {
   return rejection(
     "QUORATE_STORAGE_MISMATCH",
-    `the content of ${file} was not imported into ${directory}, and would be ignored`,
+    `the data in "${file}" was never imported into "${directory}" and would be ignored`,
     IGNORED_FILE_HINT,
   );
 }
@@ -150,27 +152,32 @@ function notImported({ file, directory }: DatabasePaths): QuorateError {
 function notReplaceable({ file, directory }: DatabasePaths, cause: string): QuorateError {
   return rejection(
     "QUORATE_STORAGE_FAILED",
-    `no marker can replace ${file} (${cause}), so the loss of ${directory} would go unnoticed`,
-    "keep the file in a writable folder: in a container, mount the folder, not the file. " +
-      "Or set QUORATE_DATA to a directory on a volume, and move any existing data directory there",
+    `can't replace "${file}" with a marker file (${cause}), so losing "${directory}" would go ` +
+      "undetected",
+    "keep the file in a writable directory (in a container, mount the directory rather than " +
+      "the file), or set QUORATE_DATA to a directory on a volume and move any existing data " +
+      "directory there",
   );
 }
 
 function markerNotWritten(file: string, cause: unknown) {
   const consequence =
     contentOf(file) === "plain"
-      ? "other tools and cp find an old copy of the database there"
-      : "the program may take its database for new";
+      ? "`cp` and other tools will find a stale copy of the database there"
+      : "the application may assume that its database is new";
   return {
     code: "QUORATE_STORAGE_FAILED",
-    detail: `no marker can be written to ${file}, so ${consequence}: ${messageOf(cause)}`,
-    hint: "make its folder writable for one start; in a container, mount the folder, not the file",
+    detail: `can't write the marker file "${file}", so ${consequence}: ${messageOf(cause)}`,
+    hint:
+      "make the file's directory writable and restart once; in a container, mount the " +
+      "directory rather than the file",
   };
 }
 
 function movedNotice(file: string, aside: string): string {
   return (
-    `quorate: the old file is now ${aside}, and ${file} is a marker without data. ` +
-    "From now on cp is no backup: use db.backup() or QUORATE_ARCHIVE."
+    `quorate: moved the old database file to "${aside}". "${file}" is now a marker file with ` +
+    "no data, so copying it is no longer a backup. Use `db.backup()` or QUORATE_ARCHIVE " +
+    "instead."
   );
 }

@@ -73,7 +73,7 @@ export class NodeHandle {
 
   newLink(): Link {
     if (!this.#hasStopped) return new Link(this.#supervisor);
-    throw notStarted("the threads of the database have ended", "restart the process");
+    throw notStarted("the database threads have exited", "restart the process");
   }
 
   /**
@@ -118,8 +118,8 @@ function startSupervisor(data: SupervisorData): Worker {
   supervisor.unref();
   if (Atomics.wait(data.started, 0, 0, START_LIMIT_MS) !== "timed-out") return supervisor;
   throw notStarted(
-    `the thread of the database has not started within ${START_LIMIT_MS} ms`,
-    "check that the modules of --require and --import work in a worker thread, " +
-      "and that they open the database only if isMainThread is true",
+    `the database thread didn't start within ${START_LIMIT_MS} ms`,
+    "check that modules loaded with `--require` or `--import` work in a worker thread, and " +
+      "that they only open the database if `isMainThread` is true",
   );
 }

@@ -42,7 +42,8 @@ export class Callbacks {
   }
 
   end(): void {
-    this.#unavailableReason = "the function's caller has left";
+    this.#unavailableReason =
+      "the caller that registered this function is no longer waiting for the statement";
   }
 
   #call(callback: Omit<Callback, "type">): Value {

@@ -26,7 +26,7 @@ type Inventory = {
   readonly extensions: ReadonlySet<string>;
 };
 
-const SETUP_HINT = "add it in the option setup, in the module that QUORATE_OPTIONS_FILE names";
+const SETUP_HINT = "register it in the `setup` option, in your QUORATE_OPTIONS_FILE module";
 
 export class FunctionProxies {
   readonly #usersSetup: Setup | undefined;
@@ -68,7 +68,7 @@ export class FunctionProxies {
     const { builtIn, functions } = this.#takeInventory();
     if (functions.has(name)) return false;
     if (builtIn.has(name)) {
-      const message = `${name}() cannot be replaced, because writes would still use that of SQLite`;
+      const message = `can't override ${name}(), because writes would still use SQLite's built-in version`;
       throw rejection("QUORATE_SQL_REJECTED", message, SETUP_HINT);
     }
     const isNew = !isDeepStrictEqual(this.#proxies.get(name), traits);
@@ -87,7 +87,7 @@ export class FunctionProxies {
   checkTrigger(sql: string): void {
     for (const name of functionsOfTrigger(sql)) {
       if (this.#takeInventory().onLeader.has(name)) continue;
-      const message = `a trigger cannot call ${name}(), because the leader lacks that function`;
+      const message = `a trigger can't call ${name}(), because that function isn't defined on the leader`;
       throw rejection("QUORATE_SQL_REJECTED", message, SETUP_HINT);
     }
   }
@@ -154,8 +154,8 @@ export function explainMissing(error: unknown, names: ReadonlySet<string>): unkn
   return isMissing ? functionInTransaction(`${name}()`) : error;
 }
 
-export function functionInTransaction(name = "a function of the application"): Error {
-  const message = `${name} works only in reads, and not in a writing or immediate transaction`;
+export function functionInTransaction(name = "a user-defined function"): Error {
+  const message = `${name} can only be used in reads, not in a write or immediate transaction`;
   return rejection("QUORATE_SQL_REJECTED", message, SETUP_HINT);
 }
 

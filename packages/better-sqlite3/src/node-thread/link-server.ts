@@ -157,21 +157,22 @@ export class LinkServer {
 function onlyInWorker(): Error {
   return rejection(
     "QUORATE_OPTIONS_INVALID",
-    "with QUORATE_STANDBY, the main thread must load the driver before it starts a worker",
-    "start the program with node --import better-sqlite3, in addition to the preload",
+    "when QUORATE_STANDBY is set, the main thread must load the driver before starting a " +
+      "worker thread",
+    "start the application with `node --import better-sqlite3` in addition to the preload script",
   );
 }
 
 function notActive(): Error {
-  const message = "this program is not the active one of its cluster";
-  return rejection("QUORATE_LOCK_LOST", message, "start it again, so that it waits as a standby");
+  const message = "this isn't the cluster's active application instance";
+  return rejection("QUORATE_LOCK_LOST", message, "restart it so that it waits as a standby");
 }
 
 function checkIsIntendedNode({ protocolVersion, replicationVariables }: ProcessSettings): void {
-  const host = `process ${process.pid} runs the node of this data directory`;
+  const host = `process ${process.pid} is already running the node for this data directory`;
   if (protocolVersion !== PROTOCOL_VERSION) {
-    const message = `${host} with another release of @quorate/better-sqlite3`;
-    throw rejection("QUORATE_DATA_LOCKED", message, "restart that process with this release");
+    const message = `${host} with a different version of @quorate/better-sqlite3`;
+    throw rejection("QUORATE_DATA_LOCKED", message, "restart that process with this version");
   }
   // The guest's replication settings must match the host's. Otherwise writes could go to an old
   // bucket, or three nodes on one server could silently collapse into one.
@@ -180,8 +181,9 @@ function checkIsIntendedNode({ protocolVersion, replicationVariables }: ProcessS
   // Leave the value out of the message, because an archive URL may contain a password.
   throw rejection(
     "QUORATE_DATA_LOCKED",
-    `${host} ${process.env[name] ? "with another" : "without"} ${name}`,
-    "to change the value, stop that process first, and all others that use this directory. " +
-      "Otherwise give each node its own QUORATE_DATA, and a command the variables of its server",
+    `${host} ${process.env[name] ? "with a different" : "without"} ${name}`,
+    "to change the value, first stop that process and any others that use this directory. " +
+      "Otherwise, give each node its own QUORATE_DATA, and run one-off commands with the same " +
+      "environment variables as their server",
   );
 }

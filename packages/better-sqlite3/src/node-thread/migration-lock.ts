@@ -118,7 +118,7 @@ export class MigrationLock {
         if (lock !== undefined) return lock;
         await new Promise((resolve) => setTimeout(resolve, POLL_MS));
       }
-      const hint = `another node has been changing the schema for ${timeoutMs} ms: try again`;
+      const hint = `another node is still changing the schema after ${timeoutMs} ms; try again later`;
       throw rejection("SQLITE_BUSY", "database is locked", hint);
     } catch (error) {
       // The leader calls `openDatabase` directly and hasn't enabled locks, so carry on without one.

@@ -11,10 +11,10 @@ export async function loadOptions(): Promise<DatabaseOptions> {
   const path = process.env["QUORATE_OPTIONS_FILE"];
   if (!path) return {};
   const invalid = (reason: string, hint: string) => {
-    const message = `the module ${path} of QUORATE_OPTIONS_FILE cannot be used: ${reason}`;
+    const message = `can't use QUORATE_OPTIONS_FILE module "${path}": ${reason}`;
     return rejection("QUORATE_OPTIONS_INVALID", message, hint);
   };
-  const hint = "name a module whose default export is an object with options for openDatabase";
+  const hint = "point it at a module whose default export is an object of `openDatabase` options";
   const { default: options } = await import(pathToFileURL(resolve(path)).href).catch(
     (error: unknown) => Promise.reject(invalid(messageOf(error), hint)),
   );
@@ -23,7 +23,7 @@ export async function loadOptions(): Promise<DatabaseOptions> {
   }
   // Guests have to be able to find the data directory without running this module.
   if (options.data !== undefined) {
-    throw invalid("it has the option data", "set QUORATE_DATA instead");
+    throw invalid("it sets the `data` option", "set QUORATE_DATA instead");
   }
   return options;
 }

@@ -13,10 +13,10 @@ export function explainLimit(error: unknown, statements: readonly string[]): unk
   if (!isNearLimit || !statements.some(isLimitedChange)) return error;
   return new QuorateError({
     code: "QUORATE_SQL_REJECTED",
-    message: "UPDATE and DELETE have no ORDER BY or LIMIT in the SQLite of Node",
+    message: "the SQLite built into Node.js doesn't support ORDER BY or LIMIT in UPDATE and DELETE",
     hint:
-      "choose the rows by their key in a subquery: " +
-      "where rowid in (select rowid from … where … order by … limit …)",
+      "select the rows by key in a subquery instead: `where rowid in (select rowid from … " +
+      "where … order by … limit …)`",
     // Keep the original outcome, because earlier statements in the script may have committed.
     outcome: Object(error).outcome,
   });
@@ -27,27 +27,28 @@ export function explainLimit(error: unknown, statements: readonly string[]): unk
  * tools don't print the hint. A single node uses SQLite's exact message.
  */
 export function outdatedRead(hasPeers: boolean): QuorateError {
-  const remedy = "set QUORATE_BEGIN_IMMEDIATE=true, so that a plain BEGIN waits for other writers";
+  const remedy = "set QUORATE_BEGIN_IMMEDIATE=true so that a plain BEGIN waits for other writers";
   return rejection(
     "SQLITE_BUSY_SNAPSHOT",
     hasPeers ? `database is locked: ${remedy}` : "database is locked",
-    `another connection has changed what this transaction has read: run it again, or ${remedy}`,
+    "another connection changed data that this transaction had read; retry the transaction, or " +
+      `${remedy}`,
   );
 }
 
 export function lockedByOwnThread(beginsImmediate: boolean): QuorateError {
   const remedy = beginsImmediate
-    ? "use a pool of one connection, or unset QUORATE_BEGIN_IMMEDIATE"
-    : "write through that one";
-  const hint = `another connection of this thread has an open transaction: ${remedy}`;
+    ? "limit the pool to one connection, or unset QUORATE_BEGIN_IMMEDIATE"
+    : "use that connection for the write";
+  const hint = `another connection on this thread has an open transaction; ${remedy}`;
   return rejection("SQLITE_BUSY", "database is locked", hint);
 }
 
 export function interruptedWrite(): QuorateError {
   return new QuorateError({
     code: "QUORATE_WORKER_FAILED",
-    message: "the process that ran the node has ended during this write",
-    hint: "read whether the write has taken effect; this connection is usable again",
+    message: "the process running the node exited during this write",
+    hint: "check whether the write took effect before retrying it; you can keep using this connection",
     outcome: "unknown",
   });
 }

@@ -137,8 +137,9 @@ export class Standby {
     engine.monitor.activeNodeId = id;
     if (id === undefined || id === this.#printedId) return;
     this.#printedId = id;
-    const own = id === node.id ? "so the program runs here" : "and this node waits as a standby";
-    this.#parts.print(`quorate: ${node.monitor.names.of(id)} is active, ${own}`);
+    const own =
+      id === node.id ? "so the application runs here" : "so this node is waiting as a standby";
+    this.#parts.print(`quorate: node "${node.monitor.names.of(id)}" is active, ${own}`);
   }
 
   #isTemporary(error: unknown): boolean {

@@ -24,8 +24,14 @@ let variablesOfHost: readonly string[] = [];
 export function checkMayTakeOver(): void {
   const missing = variablesOfHost.find((name) => !isSet(name));
   if (missing === undefined) return;
-  const message = `the node's process has ended, and this one cannot take over without ${missing}`;
-  throw rejection("QUORATE_OPTIONS_INVALID", message, "give it the variables of the server");
+  const message =
+    `the process running the node has exited, and this one can't take over because ${missing} ` +
+    "isn't set";
+  throw rejection(
+    "QUORATE_OPTIONS_INVALID",
+    message,
+    "run it with the same environment variables as the server",
+  );
 }
 
 /** Connects to the directory's host, or returns undefined if no host is listening. */
@@ -34,7 +40,7 @@ export async function becomeGuest(directory: string): Promise<NodeAccess | undef
     return new Guest(directory, await connectTo(directory));
   } catch (error) {
     if (codeOf(error) !== "EACCES") return undefined;
-    const message = `the node of ${directory} belongs to another user`;
+    const message = `the node for "${directory}" is running as a different user`;
     throw rejection("QUORATE_DATA_LOCKED", message, "run the command as that user");
   }
 }

@@ -87,8 +87,9 @@ function checkIsOwner(directory: string): void {
   if (owner === 0) return;
   throw rejection(
     "QUORATE_DATA_LOCKED",
-    `the files in ${directory} belong to the user ${owner}, so root does not start their node`,
-    "run the program as that user, or change their owner with chown -R",
+    `refusing to start the node as root, because the files in "${directory}" belong to user ` +
+      `${owner}`,
+    "run the application as that user, or change the files' owner with `chown -R`",
   );
 }
 
@@ -100,8 +101,8 @@ async function tryToLock(directory: string) {
     if (codeOf(error) === "QUORATE_DATA_LOCKED") return undefined;
     throw rejection(
       "QUORATE_STORAGE_FAILED",
-      `the data directory ${directory} cannot be used: ${messageOf(error)}`,
-      "set QUORATE_DATA to a directory on a local disk to which this user may write",
+      `can't use data directory "${directory}": ${messageOf(error)}`,
+      "set QUORATE_DATA to a directory on a local disk that this user can write to",
     );
   }
 }
@@ -113,7 +114,7 @@ function untilEnded(thread: Worker): Promise<Disconnect> {
   });
   thread.on("error", (error) => (disconnect ??= endedBy(String(error))));
   return new Promise((resolve) => {
-    thread.on("exit", (code) => resolve(disconnect ?? endedBy(`it exited with code ${code}`)));
+    thread.on("exit", (code) => resolve(disconnect ?? endedBy(`exit code ${code}`)));
   });
 }
 
@@ -125,7 +126,8 @@ async function serveGuest(socket: Socket, attach: (end: LinkEnd) => void): Promi
   writeMessage(socket, heartbeat);
   const timer = setInterval(() => writeMessage(socket, heartbeat), HEARTBEAT_MS);
   let callbackLimit: NodeJS.Timeout | undefined;
-  const failCallback = () => send(end, { error: "the function's process does not respond" });
+  const failCallback = () =>
+    send(end, { error: "the process that registered this function isn't responding" });
   socket.on("error", () => socket.destroy());
   end.port.on("message", (message: { readonly type: string }) => {
     if (message.type === "callback") callbackLimit = setTimeout(failCallback, CALLBACK_LIMIT_MS);

@@ -36,7 +36,7 @@ parentPort?.on("message", (message: NewLink | "stop") => {
 process.on("exit", () => {
   incrementAndWake(node.revocations);
   incrementAndWake(stopped);
-  disconnectLinks(endedBy("it was stopped"));
+  disconnectLinks(endedBy("it was shut down"));
 });
 if (isEager) current = connect("eager");
 incrementAndWake(started);

@@ -12,7 +12,7 @@ export type NodeAccess = {
   readonly ended: Promise<Disconnect>;
 };
 
-export const takeover: Disconnect = { ...endedBy("its process has ended"), isTakeover: true };
+export const takeover: Disconnect = { ...endedBy("its process exited"), isTakeover: true };
 
 /**
  * Creates a `Disconnect` with outcome `none`. remote-session.ts changes that to `unknown` if a call
@@ -25,16 +25,18 @@ export function failedWith(failure: Omit<Failure, "outcome">): Disconnect {
 export function endedBy(reason: string): Disconnect {
   return failedWith({
     code: "QUORATE_WORKER_FAILED",
-    message: `the thread of the database has ended: ${reason}`,
-    hint: "correct the cause; the next call starts the node again",
+    message: `the database thread has stopped: ${reason}`,
+    hint: "fix the cause; the next call will restart the node",
   });
 }
 
 export function unreachable(directory: string): Disconnect {
   return failedWith({
     code: "QUORATE_DATA_LOCKED",
-    message: `another process runs the node of ${directory}, and does not respond`,
-    hint: "resume or end that process; the name of the file driver-lock-… there has its id",
+    message: `another process is running the node for "${directory}" but isn't responding`,
+    hint:
+      'resume or stop that process; its ID is in the name of the "driver-lock-…" file in that ' +
+      "directory",
     retryable: true,
   });
 }

@@ -60,8 +60,8 @@ test("without QUORATE_DATA, any failure to write the marker rejects every start"
   const paths = { file, directory: `${file}.quorate` };
   mkdirSync(paths.directory);
 
-  await expect(ensureMarker(paths)).rejects.toThrow("no marker can replace");
-  await expect(ensureMarker(paths)).rejects.toThrow("no marker can replace");
+  await expect(ensureMarker(paths)).rejects.toThrow(/can't replace .* marker/);
+  await expect(ensureMarker(paths)).rejects.toThrow(/can't replace .* marker/);
 });
 
 test("a file that its old server writes during the import is rejected at every start", async () => {
@@ -101,8 +101,8 @@ test("an immovable file is reported at each start, and rejected once it changes"
   writePlain(paths.file, "old");
   const hash = await hashOfFile(paths.file, () => false);
 
-  expect(await ensureMarker(paths, hash)).toEqual([expect.stringContaining("find an old copy")]);
-  expect(await ensureMarker(paths, hash)).toEqual([expect.stringContaining("find an old copy")]);
+  expect(await ensureMarker(paths, hash)).toEqual([expect.stringContaining("stale copy")]);
+  expect(await ensureMarker(paths, hash)).toEqual([expect.stringContaining("stale copy")]);
 
   writePlain(paths.file, "changed");
   await expect(ensureMarker(paths, hash)).rejects.toThrow("would be ignored");
@@ -126,7 +126,7 @@ test("a corrupt manifest is reported with its remedy", async () => {
   const paths = newPaths();
   writeFileSync(manifestPathIn(paths.directory), "{");
 
-  await expect(ensureMarker(paths)).rejects.toThrow(/cannot be read.*delete it/);
+  await expect(ensureMarker(paths)).rejects.toThrow(/can't read .*delete the file/);
 });
 
 test("the folder of a new release gets the marker, but only if the database exists", async () => {

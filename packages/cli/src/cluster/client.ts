@@ -36,13 +36,13 @@ export function fetchFromAnyNode(cli: Cli, endpoints = cli.endpoints()): FetchFu
   return async (url, init) => {
     const response = await cli.fetch(url, init).catch((error: unknown) => {
       const isUntrusted = fullCodeOf(error) === "QUORATE_TLS_FAILED/certificateRejected";
-      if (isUntrusted) skipOnce(url, "its certificate is not accepted");
+      if (isUntrusted) skipOnce(url, "the node's certificate isn't trusted");
       if (fullCodeOf(error) === "QUORATE_TLS_FAILED/required") {
-        skipOnce(url, "the token requires TLS");
+        skipOnce(url, "the token can only be sent over TLS");
       }
       throw error;
     });
-    if (response.status === 401) skipOnce(url, "it does not accept the token");
+    if (response.status === 401) skipOnce(url, "the node rejected the token");
     return response;
   };
 }

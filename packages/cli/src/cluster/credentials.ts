@@ -57,7 +57,10 @@ function readTls({ flags, variables }: Sources): Record<string, string> | undefi
     if (pem !== undefined) tls[name] = pem;
   }
   if (Object.hasOwn(tls, "cert") !== Object.hasOwn(tls, "key")) {
-    throw invalid("a certificate needs its key", "Set both --cert-file and --key-file.");
+    throw invalid(
+      "a client certificate and its private key must be given together",
+      "Set both `--cert-file` and `--key-file`.",
+    );
   }
   return Object.keys(tls).length === 0 ? undefined : tls;
 }
@@ -68,8 +71,8 @@ function readFile(path: unknown, name: string): string | undefined {
     return readFileSync(path, "utf8");
   } catch (error) {
     // Leave the path out of the message, in case the user passed the token itself by mistake.
-    const hint = `Check the path in --${name}-file or QUORATE_${name.toUpperCase()}_FILE.`;
-    throw invalid(`the ${name} file cannot be read (${codeOf(error)})`, hint);
+    const hint = `Check the path in \`--${name}-file\` or QUORATE_${name.toUpperCase()}_FILE.`;
+    throw invalid(`can't read the ${name} file (${codeOf(error)})`, hint);
   }
 }
 
@@ -77,10 +80,10 @@ function untrusted(url: string, cause: unknown): QuorateError {
   return new QuorateError({
     code: "QUORATE_TLS_FAILED",
     reason: "certificateRejected",
-    message: `The certificate of ${new URL(url).origin} is not accepted (${systemCodeOf(cause)}).`,
+    message: `The certificate presented by ${new URL(url).origin} isn't trusted (${systemCodeOf(cause)}).`,
     hint:
-      "Name its authority with --ca-file or QUORATE_CA_FILE, " +
-      "and use a host that the certificate lists.",
+      "Specify its certificate authority with `--ca-file` or QUORATE_CA_FILE, and connect to a " +
+      "host that's listed in the certificate.",
     cause,
   });
 }

@@ -94,10 +94,10 @@ export function listFindings(
   return findings.toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind));
 }
 
+/** Formats a finding as "node: detail. Hint: …", even if the detail also mentions the node. */
 export function describeFinding({ node, detail, hint }: Finding): string {
-  const subject = detail.startsWith(`${node} `) ? "" : `${node}: `;
-  const fact = `${subject}${detail.replace(/\.$/, "")}.`;
-  return hint === undefined ? fact : `${fact} To do: ${hint}`;
+  const fact = `${node}: ${detail.replace(/\.$/, "")}.`;
+  return hint === undefined ? fact : `${fact} Hint: ${hint}`;
 }
 
 export function needsAttention({ kind }: Finding): boolean {
@@ -109,11 +109,12 @@ function* archiveFindingsOf({ statuses }: ClusterHealth): Iterable<Finding> {
   if (statuses.every(({ archive }) => archive === undefined)) return;
   for (const { id: node, archive } of statuses) {
     if (archive === undefined) {
-      const detail = "lacks the option archive, so nothing is uploaded while it leads";
-      yield { kind: "archive", node, detail, hint: "Give all nodes the same archive." };
+      const detail =
+        "the `archive` option isn't set, so nothing is uploaded while this node is the leader";
+      yield { kind: "archive", node, detail, hint: "Configure the same archive on every node." };
     } else if (archive.gaps > 0) {
-      const detail = `has left ${countText(archive.gaps, "gap")} in the archive since its start`;
-      const hint = "See the periods that can be restored with quorate archive list.";
+      const detail = `has left ${countText(archive.gaps, "gap")} in the archive since it started`;
+      const hint = "Run `quorate archive list` to see which time ranges can be restored.";
       yield { kind: "past", node, detail, hint };
     }
   }
@@ -130,8 +131,8 @@ function unlocatedFindingsOf(node: string, { leader }: ClusterHealth): readonly 
   }
   if (node === leader.id) return leader.conditions.map((condition) => findingOf(node, condition));
   if (stateOf(leader, node) !== "silent") return [];
-  const hint = "Check that this node runs, and that it can reach the other nodes.";
-  return [{ kind: "down", node, detail: "does not respond to the leader", hint }];
+  const hint = "Check that this node is running and can reach the other nodes.";
+  return [{ kind: "down", node, detail: "isn't responding to the leader", hint }];
 }
 
 /**
@@ -143,8 +144,8 @@ function failingJobsIn(metrics: string, node: string): readonly Finding[] {
   return Array.from(series, ([, quotedName]) => ({
     kind: "job",
     node,
-    detail: `reports that the job ${quotedName} is failing`,
-    hint: "Find the run and its node with quorate jobs show.",
+    detail: `reports that job ${quotedName} is failing`,
+    hint: "Run `quorate jobs show` to find the failed run and the node it ran on.",
   }));
 }
 
@@ -154,7 +155,9 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
   const node = id ?? endpoint;
   const foreign = foreignClusterOf(report, clusterId);
   if (foreign !== undefined) {
-    const hint = "Remove its address from the endpoints, or start it with its own data directory.";
+    const hint =
+      "Remove this node's address from the endpoints, or restart it with the correct data " +
+      "directory.";
     return [{ kind: "data", node, detail: foreign.detail, hint }];
   }
   const portHint = wrongPortHintOf(endpoint, error?.cause);
@@ -172,7 +175,7 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
     findings.push({
       kind: "symptom",
       node,
-      detail: `cannot confirm that ${status.leaderId} still leads`,
+      detail: `can't confirm that node "${status.leaderId}" is still the leader`,
     });
   }
   const diagnosis = diagnosisOf(status);
@@ -184,7 +187,7 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
     // the blame on a healthy node.
     return [
       ...findings,
-      { kind: "data", node, detail: `has the data of the cluster ${status.clusterId}` },
+      { kind: "data", node, detail: `has data from cluster ${status.clusterId}` },
     ];
   }
   for (const key of ["cluster", "version"] as const) {
@@ -192,7 +195,7 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
       findings.push({
         kind: key === "cluster" ? "data" : "minor",
         node,
-        detail: `its ${key} is ${status[key]}, that of ${view.id} is ${view[key]}`,
+        detail: `reports ${key} "${status[key]}", but node "${view.id}" reports "${view[key]}"`,
       });
     }
   }
@@ -202,7 +205,7 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
     findings.push({
       kind: "data",
       node,
-      detail: `its state differs from that of ${view.id} at index ${view.lastApplied}`,
+      detail: `state has diverged from node "${view.id}" at index ${view.lastApplied}`,
       hint,
     });
   }

@@ -18,8 +18,9 @@ import { withoutRashAdvice } from "./rash-advice.ts";
 
 /** The hint to show when the CLI doesn't know a member's HTTP address. */
 export const ADDRESS_HINT =
-  "Add its HTTP address to --endpoints or QUORATE_ENDPOINTS. To let the commands find it, start " +
-  "it with advertise: { http }, or with { peer, http } as its entry in members.";
+  "Add the node's HTTP address to `--endpoints` or QUORATE_ENDPOINTS. To let the CLI discover " +
+  "it, start the node with `advertise: { http }`, or use `{ peer, http }` as its entry in " +
+  "`members`.";
 
 export type ClusterHealth = {
   readonly reports: readonly NodeReport[];
@@ -154,7 +155,7 @@ export function foreignClusterOf(
 ): Condition | undefined {
   if (clusterId === undefined) return undefined;
   if (!status?.clusterId || status.clusterId === clusterId) return undefined;
-  const detail = `${endpoint} belongs to the cluster ${status.clusterId}, not to ${clusterId}`;
+  const detail = `${endpoint} belongs to cluster ${status.clusterId}, not cluster ${clusterId}`;
   return { code: "QUORATE_CLUSTER_MISMATCH", detail };
 }
 
@@ -194,15 +195,15 @@ function hasMajority({ nodes }: Cluster): boolean {
  */
 function disputeOf(reports: readonly NodeReport[]): string | undefined {
   const ids = reports.flatMap(({ status }) =>
-    status?.clusterId ? `${status.id} has the id ${status.clusterId}` : [],
+    status?.clusterId ? `node "${status.id}" has cluster ID ${status.clusterId}` : [],
   );
   if (ids.length === 0) return undefined;
   const suspension = suspensionIn(reports.flatMap(({ status }) => status ?? []));
   if (suspension !== undefined) return suspension;
   return (
-    `The nodes have the data of different clusters: ${ids.join(", ")}. No leader or majority ` +
-    "decides, so this command cannot tell which cluster is the right one. Do not empty any " +
-    "directory. Start the missing voters, or compare the ids with those in the names of backups."
+    `The nodes have data from different clusters: ${ids.join(", ")}. There's no leader or ` +
+    "majority to show which cluster is the right one. Don't wipe any data directories. Start " +
+    "the missing voters, or compare these IDs with the ones in your backup file names."
   );
 }
 
@@ -228,7 +229,7 @@ export function conditionsOf(
 
 /** Returns a condition's description, followed by its hint if the node sent one. */
 export function withRemedy({ detail, hint }: Condition): string {
-  return hint === undefined ? detail : `${detail}. To do: ${hint}`;
+  return hint === undefined ? detail : `${detail}. Hint: ${hint}`;
 }
 
 /** Returns the lines of a node's diagnosis that aren't already covered by its conditions. */
@@ -249,12 +250,12 @@ export function diagnosisOf({
 /** Returns a one-line summary of the cluster's health. */
 export function summaryOf(health: ClusterHealth): string {
   const { clusterId, dispute, view, statuses, voters, connected, tolerates } = health;
-  if (view === undefined) return "no node responds";
-  if (dispute !== undefined) return `cluster ${view.cluster}  NO LEADER  the cluster ids differ`;
+  if (view === undefined) return "no nodes responded";
+  if (dispute !== undefined) return `cluster ${view.cluster}  NO LEADER  cluster IDs don't match`;
   if (health.leaderId === undefined && statuses.every(({ lastIndex }) => lastIndex === 0)) {
     // Don't print voter counts, because an empty node only lists itself as a voter while it's still
     // discovering its peers.
-    return `cluster ${view.cluster}  NO LEADER  no responding node has data`;
+    return `cluster ${view.cluster}  NO LEADER  all responding nodes are empty`;
   }
   const members = membersText({ voters: voters.length, all: view.members.length });
   const absent = voters.filter((id) => !statuses.some((status) => status.id === id));
@@ -266,7 +267,7 @@ export function summaryOf(health: ClusterHealth): string {
   const missing: string[] = [];
   if (down > 0) missing.push(`${down} down`);
   if (impaired > 0) missing.push(`${impaired} impaired`);
-  const source = health.leader ? "seen through the leader" : "without HTTP address";
+  const source = health.leader ? "reported by the leader" : "with no HTTP address";
   if (unknown > 0) missing.push(`${unknown} ${source}`);
   const bound = unknown > 0 && health.leader === undefined ? "at least " : "";
   const verdict =
@@ -298,7 +299,9 @@ export function databaseLinesOf({ view }: ClusterHealth): readonly string[] {
   const parts = [`database ${bytesText(sizeBytes)}`, `WAL ${bytesText(walBytes)}`, `hash ${hash}`];
   if (activeNodeId !== undefined) parts.push(`active node ${activeNodeId}`);
   if (transaction !== undefined) {
-    parts.push(`transaction of ${transaction.nodeId} open for ${durationText(transaction.openMs)}`);
+    parts.push(
+      `transaction from node "${transaction.nodeId}" open for ${durationText(transaction.openMs)}`,
+    );
   }
   if (waitingWrites > 0) parts.push(`${countText(waitingWrites, "write")} waiting`);
   return [parts.join("  ")];

@@ -23,7 +23,7 @@ type Attempt = JsonRequest & { readonly endpoint: string; readonly signal: Abort
 const UNREACHABLE_HINT = "Check that the nodes are running and that the endpoints are correct.";
 
 const OTHER_PORT_HINT =
-  "The endpoint may be the peer port or the client port of a node: use its HTTP address.";
+  "The endpoint may be a node's peer or client port; use its HTTP address instead.";
 
 /**
  * Sends a request, following up to `maxRedirects` redirects to the leader. Rejects with the node's
@@ -101,7 +101,7 @@ export function networkError(
   const reason = systemCodeOf(cause) ?? describeCause(cause);
   return new QuorateError({
     code: "QUORATE_UNREACHABLE",
-    message: `${endpoint} did not respond (${reason}).`,
+    message: `${endpoint} didn't respond (${reason}).`,
     hint: wrongPortHintOf(endpoint, cause) ?? UNREACHABLE_HINT,
     retryable: true,
     outcome: hasEffect && !wasNotSent(cause) ? "unknown" : "none",
@@ -116,7 +116,10 @@ export function wrongPortHintOf(url: string, error: unknown): string | undefined
   // A TLS server closes a plain HTTP connection without sending a response.
   const mayExpectTls = url.startsWith("http:") && systemCodeOf(error) === "UND_ERR_SOCKET";
   if (!mayExpectTls) return undefined;
-  return `${UNREACHABLE_HINT} With TLS, they begin with https://. ${OTHER_PORT_HINT}`;
+  return (
+    `${UNREACHABLE_HINT} If the nodes use TLS, the endpoints must start with https://. ` +
+    `${OTHER_PORT_HINT}`
+  );
 }
 
 /**
@@ -152,15 +155,15 @@ function checkRedirect({ from, to }: { from: string; to: string }, redirectsLeft
       code: "QUORATE_TLS_FAILED",
       reason: "required",
       message:
-        `${from} redirects to the leader at ${to}, ` +
-        "which would receive the request unencrypted.",
-      hint: "Use the https:// address of every node in --endpoints.",
+        `${from} redirected to the leader at ${to}, but following the redirect would send the ` +
+        "request unencrypted.",
+      hint: "Use an https:// address for every node in `--endpoints`.",
     });
   }
   if (redirectsLeft === 0) {
     throw new QuorateError({
       code: "QUORATE_NO_LEADER",
-      message: `the nodes point to each other, the last to ${to}`,
+      message: `the nodes keep redirecting to each other; the last redirect was to ${to}`,
       hint: "Try again in a moment.",
       retryable: true,
     });
@@ -170,7 +173,7 @@ function checkRedirect({ from, to }: { from: string; to: string }, redirectsLeft
 function withoutJson(endpoint: string, status: number): ErrorFields {
   return {
     ...problemOf({}, endpoint, status),
-    message: `${endpoint} responded with status ${status} and without JSON.`,
+    message: `${endpoint} responded with status ${status}, but the body wasn't JSON.`,
     hint: "Check that the endpoint is a Quorate node.",
   };
 }

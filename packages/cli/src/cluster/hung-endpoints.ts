@@ -24,7 +24,7 @@ export async function skipHungEndpoints(cli: Cli): Promise<readonly string[]> {
   const others = cli.endpoints().filter((endpoint) => !hung.includes(endpoint));
   if (others.length === 0) throw hungError(hung);
   for (const endpoint of hung) {
-    cli.io.stderr(`Warning: ${endpoint} does not respond, and is skipped.\n`);
+    cli.io.stderr(`Warning: skipping ${endpoint} because it isn't responding.\n`);
   }
   return others;
 }
@@ -72,7 +72,7 @@ function hungError(endpoints: readonly string[]): QuorateError {
   return new QuorateError({
     code: "QUORATE_UNREACHABLE",
     message: `${endpoints.join(", ")} neither responded nor refused the connection.`,
-    hint: "Check for a frozen node or a firewall that drops packets, or use other endpoints.",
+    hint: "Check for a frozen node or a firewall that's dropping packets, or try different endpoints.",
     retryable: true,
     outcome: "none",
   });

@@ -36,7 +36,7 @@ export async function askMembers(
   withinMs?: number,
 ): Promise<MemberList> {
   const unknownOutcomeHint =
-    "Check quorate members list before you retry it: the change may have taken effect.";
+    "The change may have taken effect, so check `quorate members list` before retrying.";
   const body = await askCluster(cli, { ...request, unknownOutcomeHint }, withinMs);
   if (Array.isArray(body["members"])) {
     // The response came from a Quorate node, so the remaining fields don't need validating.
@@ -45,8 +45,8 @@ export async function askMembers(
   }
   throw new QuorateError({
     code: "QUORATE_RESPONSE_INVALID",
-    message: "The response contains no list of members.",
-    hint: "Check that the endpoint is a Quorate node of this version.",
+    message: "The response doesn't contain a member list.",
+    hint: "Check that the endpoint is a Quorate node running the same version as this CLI.",
   });
 }
 
@@ -100,7 +100,7 @@ export async function waitForMembers(
     const awaited = list.members.filter(({ id }) => ids.length === 0 || ids.includes(id));
     const found = awaited.flatMap((member) => obstacleOf(member, waitedMs) ?? []);
     if (needsAllVoters) found.push(...lackOfVoters(list));
-    if (list["committed"] !== true) found.push("a change of the members is not committed");
+    if (list["committed"] !== true) found.push("a membership change hasn't been committed yet");
     if (found.length === 0) return list;
     obstacles = found.join("; ");
     const rejection = withheldPromotion(list, awaited);
@@ -114,10 +114,10 @@ export async function waitForMembers(
   }
   throw new QuorateError({
     code: "QUORATE_MEMBER_BEHIND",
-    message: `After ${timeoutMs} ms, ${obstacles}.`,
+    message: `Timed out after ${timeoutMs} ms: ${obstacles}.`,
     hint:
-      "Run quorate doctor for the cause, or wait longer with quorate members wait. " +
-      "A change that was made stays in effect.",
+      "Run `quorate doctor` to find the cause, or `quorate members wait` to keep waiting. Any " +
+      "change that was already made stays in effect.",
   });
 }
 
@@ -126,7 +126,10 @@ export function requireMembers({ members }: MemberList, ids: readonly string[]):
   const known = members.map(({ id }) => id);
   const unknown = ids.find((id) => !known.includes(id));
   if (unknown !== undefined) {
-    throw new UsageError(`${unknown} is not a member`, `The members are ${known.join(", ")}.`);
+    throw new UsageError(
+      `node "${unknown}" isn't a member of the cluster`,
+      `The members are ${known.join(", ")}.`,
+    );
   }
 }
 
@@ -150,11 +153,13 @@ function withheldPromotion(
     code: "QUORATE_CHANGE_REJECTED",
     reason: "listsTooFew",
     message:
-      `${learner.id} has caught up, but stays a learner: the configuration of ${names} lists ` +
-      "less than a majority of the voters, and would bootstrap a second cluster on empty disks.",
+      `node "${learner.id}" has caught up but can't be promoted: the configuration on ${names} ` +
+      "doesn't list a majority of the voters, so it would bootstrap a second cluster if the " +
+      "data directories were empty.",
     hint:
-      `Restart ${names}, one node at a time, with all nodes in "members" or with a bootstrapUntil ` +
-      `that has passed. ${learner.id} then becomes a voter by itself.`,
+      `Restart ${names} one at a time, either with every node listed in \`members\` or with ` +
+      `\`bootstrapUntil\` set to a time in the past. Node "${learner.id}" will then be ` +
+      "promoted automatically.",
   });
 }
 
@@ -166,7 +171,8 @@ function lackOfVoters({ members, desiredVoters = 0 }: MemberList): readonly stri
   const voters = members.filter(({ role }) => role === "voter").length;
   if (voters >= desiredVoters) return [];
   return [
-    `the cluster has ${voters} of ${desiredVoters} voters (start more nodes, or lower voters)`,
+    `the cluster has ${voters} of ${desiredVoters} voters (start more nodes, or lower the ` +
+      "`voters` option)",
   ];
 }
 
@@ -176,8 +182,10 @@ function obstacleOf(member: ListedMember, waitedMs: number): string | undefined 
   // since then.
   const responds = lastContactMs < Math.min(waitedMs, MAX_SILENCE_MS);
   if (!responds) {
-    return store === "replaced" ? `${id} waits for its readmission` : `${id} does not respond`;
+    return store === "replaced"
+      ? `node "${id}" is waiting to be readmitted`
+      : `node "${id}" isn't responding`;
   }
-  if (matchIndex === 0 || behind) return `${id} has not caught up`;
-  return promotes ? `${id} waits for its promotion` : undefined;
+  if (matchIndex === 0 || behind) return `node "${id}" hasn't caught up`;
+  return promotes ? `node "${id}" is waiting to be promoted` : undefined;
 }

@@ -17,11 +17,12 @@ import {
 import { mixedTransportsIn, TRANSPORT_HINT } from "./mixed-transports.ts";
 import { isSeenRunning } from "./rash-advice.ts";
 
-const RECOVER = "use quorate recover, which loses the writes that only they have stored.";
-const LAST_RESORT = `Only if their data is lost, ${RECOVER}`;
+const RECOVER =
+  "run `quorate recover`, which loses any writes that were only stored on those nodes.";
+const LAST_RESORT = `As a last resort, if their data is gone for good, ${RECOVER}`;
 const LATE_VOTES =
-  "Enough voters run, but their votes do not arrive in time. " +
-  "If this lasts, check for packet loss, slow disks and CPU load.";
+  "Enough voters are running, but their votes aren't arriving in time. If this persists, check " +
+  "for packet loss, slow disks and high CPU load.";
 
 /**
  * Explains why there's no leader and how to fix it. Returns undefined if the cluster has a leader.
@@ -31,7 +32,10 @@ export function explainMissingLeader(health: ClusterHealth): string | undefined 
   if (leaderId !== undefined) return undefined;
   if (dispute !== undefined) return dispute;
   if (view === undefined) {
-    return "No node reports its status. Check the endpoints, the token, and that the nodes run.";
+    return (
+      "None of the nodes reported a status. Check that they're running, and that the endpoints " +
+      "and token are correct."
+    );
   }
   const running = statuses.filter(({ id }) => voters.includes(id));
   return (
@@ -55,8 +59,8 @@ function explainAbsentVoters(
   const displaced = down.filter((id) => foreign.some((report) => report.id === id));
   if (running.length < quorum && displaced.length > 0) {
     return (
-      `${quorumText(health)}, and ${displaced.join(", ")} runs with the data of another cluster. ` +
-      "Start it with its own data directory."
+      `${quorumText(health)}, but data from another cluster was found on ` +
+      `${displaced.join(", ")}. Restart each affected node with the correct data directory.`
     );
   }
   const ofPair = explainAbsentPartner(health);
@@ -66,7 +70,9 @@ function explainAbsentVoters(
     // help.
     const ofArchive = reportedCause(statuses, waitsForArchive);
     if (ofArchive !== undefined) return ofArchive;
-    if (down.length > 0) return `The first election needs all voters. Start ${down.join(", ")}.`;
+    if (down.length > 0) {
+      return `Every voter must be running for the first election. Start ${down.join(", ")}.`;
+    }
     const cause = reportedCause(running, ({ code }) => code === "QUORATE_NOT_BOOTSTRAPPED");
     if (cause !== undefined) return cause;
   }
@@ -74,22 +80,23 @@ function explainAbsentVoters(
   const seen = down.filter((id) => isSeenRunning(id, reports, statuses));
   if (withData < quorum && withData + seen.length >= quorum) {
     return (
-      `${quorumText(health)}. Enough of them run, but the connections to ${seen.join(", ")} ` +
-      "are rejected. Correct the setting that the conditions below name."
+      `${quorumText(health)}. Enough voters are running, but connections to ${seen.join(", ")} ` +
+      "are being rejected. Fix the setting named in the conditions below."
     );
   }
   if (running.length >= quorum) return undefined;
   const unlocated = down.filter((id) => health.unlocated.includes(id));
   if (unlocated.length > 0) return explainUnlocatedVoters(health, unlocated);
   const cause =
-    `${quorumText(health)}, and ${down.join(", ")} cannot be reached. ` +
-    `Start ${quorum - running.length} of them.`;
+    `${quorumText(health)}, but ${down.join(", ")} can't be reached. Start at least ` +
+    `${quorum - running.length} of them.`;
   if (statuses.length === running.length) {
     return `${cause} ${LAST_RESORT}`;
   }
   return (
-    `${cause} Check their volumes, because a node with an empty directory has a new id. ` +
-    `Other nodes cannot replace them: if their data is lost, ${RECOVER}`
+    `${cause} Check their volumes, because a node that starts with an empty data directory ` +
+    "gets a new ID. Other nodes can't take their place, so if their data is gone for good, " +
+    `${RECOVER}`
   );
 }
 
@@ -103,11 +110,14 @@ function explainAbsentPartner(health: ClusterHealth): string | undefined {
   const [partner, ...others] = voters.filter((id) => id !== view.id);
   if (partner === undefined || others.length > 0) return undefined;
   if (statuses.some((status) => status.id === partner && hasData(status))) return undefined;
-  const fact = `${view.id} waits for ${partner}, which may have run alone.`;
+  const fact = `Node "${view.id}" is waiting for its partner "${partner}", which may have been running alone.`;
   if (isSeenRunning(partner, reports, statuses)) {
-    return `${fact} It rejects connections. Correct the setting that the conditions below name.`;
+    return (
+      `${fact} The partner is rejecting connections. Fix the setting named in the conditions ` +
+      "below."
+    );
   }
-  return explanationOf(view) ?? `${fact} Start ${partner} with its data.`;
+  return explanationOf(view) ?? `${fact} Start node "${partner}" with its existing data.`;
 }
 
 function explainUnlocatedVoters(health: ClusterHealth, unlocated: readonly string[]): string {
@@ -118,7 +128,8 @@ function explainUnlocatedVoters(health: ClusterHealth, unlocated: readonly strin
   if (ofNode !== undefined) return seesSilence ? `${ofNode} ${LAST_RESORT}` : ofNode;
   return (
     `${quorumText(health)}. No HTTP address is known for ${unlocated.join(", ")}, so this ` +
-    `command cannot tell how many run. Check that each voter runs. ${LAST_RESORT} ${ADDRESS_HINT}`
+    `command can't tell how many voters are up. Check that they're all running. ${LAST_RESORT} ` +
+    `${ADDRESS_HINT}`
   );
 }
 
@@ -140,21 +151,21 @@ function explainImpairedVoters(
   const misnamed = idsOf(({ cluster }) => cluster !== view?.cluster);
   if (misnamed !== "") {
     return (
-      `The name of the cluster is not ${view?.cluster} on ${misnamed}. ` +
-      "Use one name on all nodes."
+      `The cluster name on ${misnamed} doesn't match "${view?.cluster}". Use the same name on ` +
+      "every node."
     );
   }
   const withData = running.filter(hasData).length;
   if (connected.length < (withData === 0 ? voters.length : quorum)) {
-    const remedy = explanationOf(view) ?? "Repair the connections below.";
-    return `The voters run, but too few reach each other. ${remedy}`;
+    const remedy = explanationOf(view) ?? "Fix the connections listed below.";
+    return `The voters are running, but too few of them can reach each other. ${remedy}`;
   }
   if (withData === 0 || withData >= quorum) return undefined;
   const empty = idsOf((status) => !hasData(status));
   return (
-    `${quorumText(health)} with their data, and the disk of ${empty} is empty. ` +
-    "Start a voter that has its data, or see quorate recover --help. " +
-    "A recovery loses the writes that only the lost disks had."
+    `${quorumText(health)} with their data intact, but the data directory is empty on ` +
+    `${empty}. Start a voter that still has its data, or see \`quorate recover --help\`. ` +
+    "Recovery loses any writes that were only stored on the lost disks."
   );
 }
 

@@ -6,7 +6,8 @@ import type { Condition } from "@quorate/raft";
 import type { NodeStatus } from "@quorate/server/http";
 import type { NodeReport } from "./node-reports.ts";
 
-export const TRANSPORT_HINT = "Restart the nodes with one transport, and with their data.";
+export const TRANSPORT_HINT =
+  "Restart the nodes so that they all use the same transport, keeping their existing data.";
 
 /** Conditions that a transport mismatch can cause, at either end of a connection. */
 const SYMPTOMS = new Set([
@@ -25,7 +26,7 @@ export function mixedTransportsIn(statuses: readonly NodeStatus[]): string | und
   const groups = Array.from(byTransport, ([transport, nodes]) => {
     return `${transport} on ${nodes.map(({ id }) => id).join(", ")}`;
   });
-  return `The nodes have different transports: ${groups.join("; ")}`;
+  return `The nodes are using different transports: ${groups.join("; ")}`;
 }
 
 /** Replaces the symptoms of a transport mismatch with a condition that explains the real cause. */

@@ -25,7 +25,7 @@ const REJECTION_CODES: ReadonlySet<string | undefined> = new Set([
   "QUORATE_DECODE_FAILED",
 ]);
 const REACH_HINT =
-  "check that it can reach the other voters, and that all nodes use the same transport";
+  "check that this node can reach the other voters, and that all nodes use the same transport";
 
 /**
  * Replaces any advice to create a new cluster in a leaderless node's report. Call this when the CLI
@@ -48,7 +48,7 @@ function safeDiagnosisOf(status: NodeStatus): Pick<NodeStatus, "diagnosis" | "di
     return isUnsafe ? { diagnosis: "", diagnosisLines: [] } : {};
   }
   const diagnosisLines = lines.map((line) =>
-    line.isHint && advisesNewCluster(line) ? { ...line, text: `To do: ${REACH_HINT}.` } : line,
+    line.isHint && advisesNewCluster(line) ? { ...line, text: `Hint: ${REACH_HINT}.` } : line,
   );
   return { diagnosis: diagnosisLines.map(({ text }) => text).join("\n"), diagnosisLines };
 }

@@ -82,13 +82,13 @@ export async function saveSnapshot(
     }
   }
   const reasons = problems.map(({ code, message }) => `${code}: ${message}`);
-  const message = `No node returned a snapshot. ${reasons.join(" ")}`;
+  const message = `None of the nodes returned a snapshot. ${reasons.join(" ")}`;
   // Prefer an error reported by a node, such as a missing leader, since it's more informative than
   // an unreachable endpoint.
   const reported = problems.find(({ code }) => code !== "QUORATE_UNREACHABLE");
   const hint =
-    "Check that the nodes are running and that there is a leader. " +
-    "Without a leader, quorate snapshot save FILE --stale saves what one node has.";
+    "Check that the nodes are running and have a leader. If there's no leader, `quorate " +
+    "snapshot save FILE --stale` saves a single node's local state.";
   throw new QuorateError({
     code: reported?.code ?? "QUORATE_UNREACHABLE",
     reason: reasonOf(reported),
@@ -103,7 +103,7 @@ function concernsOneNode(error: unknown): error is QuorateError {
 
 async function requestSnapshot(cli: Cli, request: SnapshotRequest): Promise<Response> {
   const timeoutMs = cli.timeoutMs(DEFAULT_TIMEOUT_MS);
-  const notice = `waiting up to ${timeoutMs} ms for the snapshot of ${request.endpoint}\n`;
+  const notice = `waiting up to ${timeoutMs} ms for a snapshot from ${request.endpoint}\n`;
   const timer = setTimeout(() => cli.io.stderr(notice), MAX_SILENCE_MS);
   try {
     return await openResponse(cli, { ...request, timeoutMs }, "raft-index");
@@ -130,8 +130,8 @@ async function* completeBody(
     reason = ` (${describeCause(error)})`;
   }
   const received = `${bytes} of ${expectedBytes} bytes`;
-  const message = `The snapshot ended after ${received}${reason}. It came from ${endpoint}.`;
-  const hint = "Try again: the node may have stopped during the transfer.";
+  const message = `The snapshot download from ${endpoint} stopped after ${received}${reason}.`;
+  const hint = "The node may have stopped during the transfer. Try again.";
   throw new QuorateError({ code: "QUORATE_RESPONSE_INVALID", message, hint, retryable: true });
 }
 
@@ -147,7 +147,7 @@ async function* untilSilent(body: Response["body"]): AsyncIterable<Uint8Array> {
       const { promise: silence, resolve } = Promise.withResolvers<undefined>();
       const timer = setTimeout(() => resolve(undefined), MAX_SILENCE_MS);
       const chunk = await Promise.race([reader.read(), silence]).finally(() => clearTimeout(timer));
-      if (chunk === undefined) throw new Error(`nothing arrived for ${MAX_SILENCE_MS} ms`);
+      if (chunk === undefined) throw new Error(`no data received for ${MAX_SILENCE_MS} ms`);
       if (chunk.done) return;
       yield chunk.value;
     }

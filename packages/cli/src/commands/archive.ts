@@ -13,25 +13,27 @@ import { pointText, timeText } from "../program/time.ts";
 type Flags = { readonly clusterId?: string };
 
 const PROBLEM_HINT =
-  "Put intact copies of the objects back. Otherwise move corrupted objects away: a running leader\n" +
-  "replaces those that its latest state needs, within minutes of its next write.\n";
+  "Replace the affected objects with intact copies, or move corrupted ones out of the archive. " +
+  "A running\nleader will re-upload those needed for its latest state within minutes of its " +
+  "next write.\n";
 
 const FORK_HINT =
-  "A restore needs --cluster-id until you move the folder with the wrong id away.\n";
+  "You'll need `--cluster-id` to restore until you move the wrong cluster's directory out of " +
+  "the archive.\n";
 
 export function addArchiveCommands(cli: Cli): void {
   const parent = cli.program.command("archive").description("list and verify an archive");
   const define = (name: string) =>
     addOutputOption(parent.command(name))
       .argument("[url]", "s3://BUCKET/PREFIX, or a directory (default: QUORATE_ARCHIVE)")
-      .option("--cluster-id <id>", "only this cluster of the archive");
+      .option("--cluster-id <id>", "only include the cluster with this ID");
   define("list")
-    .description("print the periods that can be restored")
+    .description("list the time ranges that can be restored")
     .action((url: string | undefined, flags: Flags) =>
       list(cli, url ?? defaultArchive(cli), flags),
     );
   define("verify")
-    .description("download and check every object, and rehearse a restore without writing it")
+    .description("download and check every object, then do a dry run of a restore")
     .action((url: string | undefined, flags: Flags) =>
       verify(cli, url ?? defaultArchive(cli), flags),
     );
@@ -43,8 +45,8 @@ export function addArchiveCommands(cli: Cli): void {
 export function defaultArchive({ io }: Cli): string {
   const location = io.env["QUORATE_ARCHIVE"];
   if (location) return location;
-  const hint = "Pass its URL or path as the argument, or set QUORATE_ARCHIVE.";
-  throw new UsageError("no archive or backup is named", hint);
+  const hint = "Pass its URL or path as an argument, or set QUORATE_ARCHIVE.";
+  throw new UsageError("no archive or backup was specified", hint);
 }
 
 async function list(cli: Cli, url: string, { clusterId }: Flags): Promise<void> {
@@ -52,8 +54,10 @@ async function list(cli: Cli, url: string, { clusterId }: Flags): Promise<void> 
   const { listArchive } = await import("@quorate/raft");
   const archive = await openArchive(url);
   const clusters = await listArchive(archive, { clusterId });
-  const missing = clusterId === undefined ? "cluster" : `cluster with the id ${clusterId}`;
-  const none = `${archive.name} has no ${missing}.\nUse the URL of the nodes, with its whole prefix.\n`;
+  const missing = clusterId === undefined ? "cluster" : `cluster with ID ${clusterId}`;
+  const none =
+    `No ${missing} found in ${archive.name}.\nUse the same URL as the nodes, including the ` +
+    "full prefix.\n";
   const text = clusters.map(describeCluster).join("\n") || none;
   cli.report({ archive: archive.name, clusters }, text);
 }
@@ -80,7 +84,7 @@ async function rehearse(cli: Cli, archive: Archive, cluster: ArchivedCluster) {
   if (problems.length > 0) return cluster;
   const { readArchive } = await import("@quorate/raft");
   const at = periods.at(-1)?.to.index;
-  cli.io.stderr(`Rehearsing a restore of cluster ${clusterId}.\n`);
+  cli.io.stderr(`Testing a restore of cluster ${clusterId} (dry run).\n`);
   try {
     const data = await readArchive(archive, { clusterId, at, onProgress: progressPrinter(cli) });
     for await (const _ of data.entries()) continue;
@@ -101,11 +105,11 @@ function describeCluster(archived: ArchivedCluster): string {
     `${from.index} to ${to.index}`,
   ]);
   return [
-    `Cluster ${cluster} with the id ${clusterId}: ${size}\n`,
+    `Cluster "${cluster}" (ID ${clusterId}): ${size}\n`,
     // A cluster that was restored from a plain SQLite file doesn't have a source index.
     descent?.index ? `Restored from index ${descent.index} of cluster ${descent.sourceId}.\n` : "",
     tableText(["FROM", "TO", "INDEXES"], rows),
-    periods.length > 1 ? "The gaps between these periods cannot be restored.\n" : "",
+    periods.length > 1 ? "The gaps between these time ranges can't be restored.\n" : "",
     ...problems.map((problem) => `Problem: ${problem}\n`),
     ...forks.map((fork) => `Fork: ${fork}.\n${FORK_HINT}`),
   ].join("");
@@ -114,7 +118,9 @@ function describeCluster(archived: ArchivedCluster): string {
 function describeVerdict({ periods, problems, forks }: ArchivedCluster): string {
   const end = periods.at(-1)?.to;
   if (end === undefined) return `Nothing can be restored.\n${PROBLEM_HINT}`;
-  if (problems.length > 0) return `Only the listed periods can be restored.\n${PROBLEM_HINT}`;
-  if (forks.length > 0) return "All objects are intact, but the fork needs a decision.\n";
-  return `All objects are intact. A restore reaches ${pointText(end)}.\n`;
+  if (problems.length > 0) return `Only the listed time ranges can be restored.\n${PROBLEM_HINT}`;
+  if (forks.length > 0) {
+    return "All objects are intact, but you need to decide which side of the fork to keep.\n";
+  }
+  return `All objects are intact. You can restore up to ${pointText(end)}.\n`;
 }

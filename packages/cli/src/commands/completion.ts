@@ -34,7 +34,7 @@ export function addCompletion({ program, io }: Cli): void {
   program
     .command("completion")
     .addArgument(new Argument("<shell>").choices(Object.keys(scripts)))
-    .description("print the script that completes commands in bash, zsh or fish")
+    .description("print a shell completion script for bash, zsh or fish")
     .addHelpText("after", `\nIn ~/.bashrc:   eval "$(${name} completion bash)"`)
     .addHelpText("after", `In ~/.zshrc:    eval "$(${name} completion zsh)"   (after compinit)`)
     .addHelpText("after", `In config.fish: ${name} completion fish | source`)

@@ -14,23 +14,24 @@ import { checkAdapters } from "../service/compose.ts";
 type Flags = Unchecked & { readonly config?: string };
 
 const variablesHelp = `
-Each key of the file is also a variable: --raft-heartbeat-ms is QUORATE_RAFT_HEARTBEAT_MS.
-Flags override variables, and variables override the file. {id} in a path is the id of the node.`;
+Every config key can also be set with an environment variable. For example, the variable for
+\`--raft-heartbeat-ms\` is QUORATE_RAFT_HEARTBEAT_MS. Flags override environment variables, which
+override the config file. In paths, {id} is replaced with the node ID.`;
 
 export function addStartCommand(cli: Cli, adapters: Adapters): void {
   addConfigOptions(cli.program.command("start"), adapters)
-    .description("run one node of a cluster")
+    .description("start a cluster node")
     .action(async (flags: Flags) => {
       cli.exitCode = await cli.io.startNode(fileOf(cli, flags), flags);
     });
 }
 
 export function addConfigCommands(cli: Cli, adapters: Adapters): void {
-  const config = cli.program.command("config").description("check a configuration");
+  const config = cli.program.command("config").description("validate a configuration");
   addConfigOptions(addOutputOption(config.command("check [file]")), adapters)
     .description(
-      "check the configuration and the certificates of a node; " +
-        "without an id, the configuration of all",
+      "validate a node's configuration and certificates; without an ID, validate the " +
+        "configuration for every member",
     )
     .action((file: string | undefined, flags: Flags) => {
       const program = { env: cli.io.env, adapters };

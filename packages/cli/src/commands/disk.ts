@@ -29,7 +29,7 @@ type ShowFlags = { readonly from?: number; readonly to?: number };
 const DEFAULT_ENTRIES = 10;
 
 export function addDiskCommands(cli: Cli, snapshot: Command): void {
-  const log = cli.program.command("log").description("inspect the log of a stopped node");
+  const log = cli.program.command("log").description("inspect a stopped node's log");
 
   addOutputOption(log.command("show <directory>"))
     .description("print the log in a data directory")
@@ -39,12 +39,12 @@ export function addDiskCommands(cli: Cli, snapshot: Command): void {
 
   addOutputOption(log.command("verify <directory>"))
     .description(
-      "verify the log and the snapshots in a data directory; exit code 1 if they are corrupted",
+      "verify the log and snapshots in a data directory; exits with code 1 if they're corrupted",
     )
     .action((directory: string) => verifyDirectory(cli, directory));
 
   addOutputOption(snapshot.command("inspect <file>"))
-    .description("print and verify a backup; exit code 1 if it is corrupted")
+    .description("describe and verify a backup file; exits with code 1 if it's corrupted")
     .action((path: string) => inspectBackup(cli, path));
 }
 
@@ -91,8 +91,9 @@ async function verifyDirectory(cli: Cli, directory: string): Promise<void> {
 
 async function inspectBackup(cli: Cli, path: string): Promise<void> {
   if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) {
-    const hint = "Name a backup. For a data directory, use quorate log verify.";
-    throw new UsageError(`${path} is not a file`, hint);
+    const hint =
+      "Pass the path to a backup file. To check a data directory, use `quorate log verify`.";
+    throw new UsageError(`"${path}" is not a file`, hint);
   }
   const { isSqliteFile, verifySqliteFile } = await import("../offline/sqlite-file.ts");
   if (await isSqliteFile(path)) {
@@ -114,8 +115,11 @@ async function inspectLogIn(directory: string) {
   const { metadata, ...found } = inspection.report;
   const { segments, identity, corruption } = found;
   if (segments.length === 0 && identity === undefined && corruption === undefined) {
-    const hint = "Use the data directory of a node: the value of `data` in its configuration.";
-    throw new UsageError(`${directory} contains no log of the file storage`, hint);
+    const hint = "Pass a node's data directory, which is the `data` key in its configuration.";
+    throw new UsageError(
+      `"${directory}" doesn't contain a log written by the \`file\` storage adapter`,
+      hint,
+    );
   }
   const { clusterIdInMetadata } = await import("@quorate/raft/internal");
   const report: Log = { ...found, clusterId: clusterIdInMetadata({ identity, metadata }) };
@@ -126,9 +130,11 @@ async function requireFileStorage(directory: string): Promise<void> {
   requireDirectory(directory);
   const { storageTypeOf } = await import("../offline/storages.ts");
   if (storageTypeOf(directory, readdirSync(directory)) === "file") return;
-  const hint = "Save a snapshot of the running node and inspect it: quorate snapshot save FILE.";
+  const hint =
+    "Run `quorate snapshot save FILE` against the running node, and inspect that file instead.";
   throw new UsageError(
-    `${directory} contains SQLite databases; this command reads only the file storage`,
+    `"${directory}" contains SQLite databases, but this command only supports the \`file\` ` +
+      "storage adapter",
     hint,
   );
 }
@@ -145,7 +151,7 @@ async function inspectDatabaseIn(
 
 function requireDirectory(directory: string): void {
   if (statSync(directory, { throwIfNoEntry: false })?.isDirectory() === true) return;
-  throw new UsageError(`${directory} is not a directory`, "Use the data directory of a node.");
+  throw new UsageError(`"${directory}" is not a directory`, "Pass a node's data directory.");
 }
 
 /**
@@ -155,12 +161,15 @@ function requireDirectory(directory: string): void {
 function findInconsistencies(log: Log, latest?: SnapshotReport): readonly Inconsistency[] {
   const { directory, identity, clusterId, base, last } = log;
   const remedy =
-    "Do not start from it. If a majority of the nodes is intact, or another node leads, " +
-    "move it aside. Otherwise restore a backup, which loses all later writes.";
+    "Don't start a node from this directory. If a majority of the nodes are intact, or another " +
+    "node is the leader, move it aside. Otherwise restore from a backup, which loses all " +
+    "writes made since then.";
   if (last.index === 0 && latest === undefined) return [];
   if (identity === undefined || clusterId === undefined) {
-    const missing = identity === undefined ? "identity" : "metadata of its own";
-    const means = `The directory has data, but no ${missing}: the origin of the data is unknown.`;
+    const missing = identity === undefined ? "identity" : "metadata";
+    const means =
+      `The directory contains data but its ${missing} is missing, so there's no way to tell ` +
+      "where the data came from.";
     return [{ code: "QUORATE_LOG_CORRUPT", file: directory, means, remedy }];
   }
   if (latest?.stored !== undefined && latest.stored.clusterId !== clusterId) {
@@ -170,10 +179,12 @@ function findInconsistencies(log: Log, latest?: SnapshotReport): readonly Incons
     return [{ code: "QUORATE_CLUSTER_MISMATCH", file: latest.file, means, remedy }];
   }
   if (base.index > (latest?.index ?? 0)) {
-    const found = latest ? `the latest ends at entry ${latest.index}` : "there is none";
+    const found = latest
+      ? `the latest snapshot ends at entry ${latest.index}`
+      : "there are no snapshots";
     const means =
-      `The log begins after entry ${base.index}, ` +
-      `so a snapshot up to there is needed, but ${found}.`;
+      `The log starts after entry ${base.index} and needs a snapshot up to that point, but ` +
+      `${found}.`;
     return [{ code: "QUORATE_LOG_CORRUPT", file: directory, means, remedy }];
   }
   return [];

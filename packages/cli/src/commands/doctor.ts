@@ -37,10 +37,10 @@ const EXPLAINING_EVENTS = new Set([
 
 export function addDoctorCommand(cli: Cli): void {
   addClusterOptions(cli.program.command("doctor"))
-    .description("explain faults, such as a missing leader")
+    .description("diagnose problems such as a missing leader")
     .option(
       "--bundle <file>",
-      "also save status, events and metrics of all nodes; contains no secrets and no data",
+      "also save every node's status, events and metrics to a file (excludes secrets and data)",
     )
     .action(async ({ bundle }: { readonly bundle?: string }) => {
       const health = await checkHealth(cli);
@@ -60,7 +60,7 @@ export function addDoctorCommand(cli: Cli): void {
         metrics,
       };
       await writeOutputFile(bundle, [`${JSON.stringify(contents, undefined, 2)}\n`], 0o600);
-      cli.io.stderr(`wrote ${bundle}\n`);
+      cli.io.stderr(`wrote "${bundle}"\n`);
     });
 }
 
@@ -82,13 +82,15 @@ function textOf(
   const recent = recentEventsOf(health, events);
   if (recent.length > 0) lines.push("", "Recent events (UTC)");
   lines.push(...recent.flatMap(linesOf));
-  lines.push("", findings.length > 0 ? "Conditions" : "No condition needs attention.");
+  lines.push("", findings.length > 0 ? "Conditions" : "No conditions need attention.");
   for (const [position, { node, detail, hint }] of findings.entries()) {
     lines.push(`  ${node}  ${detail}`);
     const isSharedWithNext = hint === findings[position + 1]?.hint;
-    if (hint !== undefined && !isSharedWithNext) lines.push(`      To do: ${hint}`);
+    if (hint !== undefined && !isSharedWithNext) lines.push(`      Hint: ${hint}`);
   }
-  if (health.leaderId !== undefined) lines.push("", `${health.leaderId} leads and responds.`);
+  if (health.leaderId !== undefined) {
+    lines.push("", `Node "${health.leaderId}" is the leader and is responding.`);
+  }
   return `${lines.join("\n")}\n`;
 }
 
@@ -98,7 +100,7 @@ function linesOf(event: ServiceEvent): readonly string[] {
   // Incidents are one-off events that won't appear in the list of conditions, so print their hints
   // here.
   if (event.type !== "incident" || event.hint === undefined) return [line];
-  return [line, `      To do: ${event.hint}`];
+  return [line, `      Hint: ${event.hint}`];
 }
 
 /** Returns recent elections, warnings and errors, along with events that help to explain them. */
@@ -135,7 +137,7 @@ async function download(
       const response = await openResponse(cli, { endpoint, path, timeoutMs: TIMEOUT_MS });
       return [[status.id, await response.text()]];
     } catch (error) {
-      cli.io.stderr(`${status.id}: cannot read ${path}: ${String(error)}\n`);
+      cli.io.stderr(`${status.id}: failed to fetch ${path}: ${String(error)}\n`);
       return [];
     }
   };

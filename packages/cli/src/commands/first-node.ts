@@ -16,8 +16,11 @@ export type NodeFlags = Addresses & SettingsFlags & { readonly cluster?: string 
 
 export function addInitialVoterOptions(command: Command): Command {
   command
-    .option("--id <id>", 'id of the first node in "members" (default: a random id, for "peers")')
-    .option("--cluster <name>", "name of the new cluster (default: that of the old cluster)");
+    .option(
+      "--id <id>",
+      "the first node's ID in `members` (default: a random ID, for use with `peers`)",
+    )
+    .option("--cluster <name>", "name of the new cluster (default: the old cluster's name)");
   return addOutputOption(addAddresses(command));
 }
 
@@ -29,20 +32,23 @@ export async function firstNodeOf(flags: NodeFlags): Promise<Pick<InitialVoter, 
   if (http === undefined) {
     if (peer === undefined && client === undefined) return { id };
     const hint =
-      "Add all addresses of the node, or none: then it uses those in its configuration file.";
-    throw new UsageError("--http is missing", hint);
+      "Pass all of the node's addresses, or omit them all to use the ones in its config file.";
+    throw new UsageError("`--http` is missing", hint);
   }
   const httpAddress = parseHttpAddress(http);
   if (httpAddress === undefined) {
-    const hint = "Write it as HOST:PORT or https://HOST:PORT.";
-    throw new UsageError(`--http "${http}" is not an address`, hint);
+    const hint = "Use the format HOST:PORT or https://HOST:PORT.";
+    throw new UsageError(`"${http}" is not a valid address for \`--http\``, hint);
   }
   const otherAddresses: { peer?: string; client?: string } = {};
   for (const purpose of ["peer", "client"] as const) {
     const address = flags[purpose];
     if (address === undefined) continue;
     if (parseHostPort(address) === undefined) {
-      throw new UsageError(`--${purpose} "${address}" is not an address`, "Write it as HOST:PORT.");
+      throw new UsageError(
+        `"${address}" is not a valid address for \`--${purpose}\``,
+        "Use the format HOST:PORT.",
+      );
     }
     otherAddresses[purpose] = address;
   }
@@ -57,7 +63,7 @@ export async function firstNodeOf(flags: NodeFlags): Promise<Pick<InitialVoter, 
 export function noteRandomId(cli: Cli, { id }: NodeFlags): void {
   if (id !== undefined) return;
   cli.io.stderr(
-    'The node gets a random id. If you use named "members", run this command with --id instead.\n',
+    "The node will get a random ID. If you use named `members`, rerun this command with `--id`.\n",
   );
 }
 
@@ -70,35 +76,38 @@ export function report(
   const { cluster, id, isNamed } = initialVoter;
   const { directory, from } = created;
   const renaming = [
-    `The name has changed: set "cluster": "${cluster}" in the configuration before step 3.`,
-    "Certificates contain the name. With TLS, repeat your quorate tls init with --renew.",
+    `The cluster name has changed, so set "cluster": "${cluster}" in the configuration before ` +
+      "step 3.",
+    "Certificates include the cluster name, so if you use TLS, rerun `quorate tls init` with " +
+      "`--renew`.",
   ];
   const withMembers = [
-    `  3. Start all nodes: ${id} with this directory, the others with empty directories.`,
-    `     Each configuration must list all of them in "members", also that of ${id}.`,
-    "  4. For each of the others: quorate members add ID --peer … --http … --wait",
-    "     quorate status shows the complete command for each of them.",
+    `  3. Start all nodes: "${id}" with this directory, and the others with empty directories.`,
+    `     Every node, including "${id}", must list all of the nodes in \`members\`.`,
+    "  4. For each of the other nodes, run: quorate members add ID --peer … --http … --wait",
+    "     `quorate status` shows the full command for each node.",
   ];
   const moving =
-    "     To keep its configuration, move the directory into the place of its old one.";
+    "     To reuse the node's configuration, move this directory to where its old one was.";
   const withPeers = [
-    '  3. Start one node with this directory, and with "peers" or your broker.',
+    "  3. Start one node with this directory, using `peers` or your broker.",
     ...(created.isMovable ? [moving] : []),
-    "  4. Start the others with empty directories. They join by themselves.",
+    "  4. Start the other nodes with empty directories. They will join automatically.",
   ];
   const outside = [
-    "     Also move away all data that their storage keeps outside those directories,",
-    "     or give each node an empty place. A node with a new directory rejects old data.",
+    "     Also move aside any data their storage keeps outside those directories, or give each",
+    "     node an empty location. A node with a new directory will reject the old data.",
   ];
   const lines = [
-    `${directory} is the data directory of ${id}, the only member of the new cluster ${cluster}.`,
+    `Created data directory "${directory}" for node "${id}", the only member of new cluster ` +
+      `"${cluster}".`,
     ...describeContent(created),
     ...describeStorage(created),
     "Next steps:",
-    "  1. Stop all nodes of the old cluster, and move their data directories away.",
+    "  1. Stop every node in the old cluster and move their data directories away.",
     ...(isOwnStorage(created) ? [] : outside),
-    "  2. If you use locks, wait for their longest time to live, or stop all their holders.",
-    "     Until then, a holder from the old cluster may work at the same time as a new one.",
+    "  2. If you use locks, wait for the longest time to live to pass, or stop all lock holders.",
+    "     Until then, a holder from the old cluster could run at the same time as a new one.",
     ...(isNamed ? withMembers : withPeers),
     ...(from === undefined || cluster === from.cluster ? [] : renaming),
   ];
@@ -110,25 +119,26 @@ function isOwnStorage({ storage, isMovable }: NewCluster): boolean {
 }
 
 function describeStorage({ storage, isMovable }: NewCluster): readonly string[] {
-  const selection = storage === "file" ? [] : [`Start its node with the storage "${storage}".`];
+  const selection = storage === "file" ? [] : [`Start the node with storage type "${storage}".`];
   if (isMovable) return selection;
   return [
     ...selection,
-    "The storage keeps the data outside the directory. Do not move the directory,",
-    "and give the node the same path and the same section storage as this command had.",
+    "This storage adapter keeps its data outside the directory. Don't move the directory,",
+    "and start the node with the same path and `storage` section that this command used.",
   ];
 }
 
 function describeContent({ from, clusterId }: NewCluster): readonly string[] {
   if (from === undefined) {
     return [
-      "It contains the SQLite file, which openDatabase imports at its first start.",
-      "Such a file has neither the tables and locks of `state`, nor the name of its cluster.",
-      "If your application sets `cluster`, restore with the same name in --cluster.",
+      "It contains the SQLite file, which `openDatabase` will import on first startup.",
+      "A plain SQLite file doesn't include the tables and locks in `state`, or the cluster name.",
+      "If your application sets `cluster`, pass the same name to `--cluster` when you restore.",
     ];
   }
   return [
-    `It contains the data of node ${from.node} of cluster ${from.cluster}, up to ${pointText(from)}.`,
-    `The cluster id was ${from.clusterId}, and is now ${clusterId}.`,
+    `It contains the data from node "${from.node}" in cluster "${from.cluster}", up to ` +
+      `${pointText(from)}.`,
+    `The cluster ID has changed from ${from.clusterId} to ${clusterId}.`,
   ];
 }

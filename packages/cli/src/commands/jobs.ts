@@ -11,7 +11,7 @@ import { quoteName } from "../program/terminal.ts";
 export function addJobCommands(cli: Cli): void {
   const group = cli.program.command("jobs").description("inspect and reset scheduled jobs");
   addClusterOptions(group.command("list [prefix]"))
-    .description("print the jobs that have ever started")
+    .description("list the jobs that have started at least once")
     .action(async (prefix: string = "") => {
       await using session = await openLocks(cli);
       const jobs: ListedJob[] = [];
@@ -32,7 +32,7 @@ export function addJobCommands(cli: Cli): void {
     });
 
   addClusterOptions(group.command("show <name>"))
-    .description("print the latest due time of a job, and its last, running and incomplete runs")
+    .description("show a job's latest due time, its last run, and any active or incomplete runs")
     .action(async (name: string) => {
       await using session = await openLocks(cli);
       const job = await session.locks.inspectJob(name);
@@ -40,7 +40,7 @@ export function addJobCommands(cli: Cli): void {
     });
 
   addClusterOptions(group.command("reset <name>"))
-    .description("unblock a job whose latest due time is in the future because of a wrong clock")
+    .description("unblock a job whose latest due time is in the future because a clock was wrong")
     .action(async (name: string) => {
       await using session = await openLocks(cli);
       const wasBlocked = await cli.change(() => session.locks.resetJob(name));
@@ -70,8 +70,8 @@ function describeJob(job: Awaited<ReturnType<Locks["inspectJob"]>>): string {
   ];
   if (job.blockedForMs !== undefined) {
     lines.push(
-      "blocked      The latest due time is in the future, so no earlier due time starts.",
-      "             Correct the clocks, and then run quorate jobs reset.",
+      "blocked      The latest due time is in the future, so runs due before then won't start.",
+      "             Fix the clocks, then run `quorate jobs reset`.",
     );
   }
   return `${lines.join("\n")}\n`;
@@ -81,7 +81,7 @@ function describeLastRun(run: ListedJob["lastRun"]): readonly string[] {
   if (run === undefined) return [];
   const line = `${run.status.padEnd(12)} ${dateText(run.dueAt)} ${quoteName(run.owner)}`;
   if (run.status === "succeeded") return [line];
-  return [line, "             The error is in the output of that node."];
+  return [line, "             See that node's output for the error."];
 }
 
 function describeIncomplete(run: IncompleteRun): string {

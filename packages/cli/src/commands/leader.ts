@@ -12,17 +12,15 @@ type Leadership = {
 };
 
 export function addLeaderCommands(cli: Cli): void {
-  const group = cli.program
-    .command("leader")
-    .description("show the leader, and transfer leadership");
+  const group = cli.program.command("leader").description("show the leader or transfer leadership");
   const print = (details: Leadership): void => {
     const { id, name = id, http } = details.leader;
-    const place = http === null ? ", and has no known HTTP address" : ` at ${http}`;
-    cli.report(details, `${name} leads in term ${details.term}${place}\n`);
+    const place = http === null ? " (HTTP address unknown)" : ` (${http})`;
+    cli.report(details, `${name} is the leader in term ${details.term}${place}\n`);
   };
 
   addClusterOptions(group.command("show"))
-    .description("print the leader, its term, and its address")
+    .description("show the current leader, its term and its address")
     .action(async () => {
       const reports = await collectReports(cli, cli.endpoints(), { confirm: false });
       const latest = latestClaimOf(reports);
@@ -30,18 +28,18 @@ export function addLeaderCommands(cli: Cli): void {
       print(latest);
       if (latest.confirmed) return;
       cli.io.stderr(
-        `${latest.endpoint} reports this leader; the leader itself did not confirm it\n`,
+        `this leader was reported by ${latest.endpoint}, but not confirmed by the leader itself\n`,
       );
     });
 
   addClusterOptions(group.command("transfer [id]"))
-    .description("transfer leadership to the node ID, or to the voter with the most complete log")
+    .description("transfer leadership to the given node, or to the most up-to-date voter")
     .action(async (to: string | undefined) => {
       if (to === "") {
-        throw new UsageError("the id of the node is empty", "quorate leader transfer [ID]");
+        throw new UsageError("the node ID is empty", "quorate leader transfer [ID]");
       }
       const unknownOutcomeHint =
-        "Check the current leader with quorate leader show before you retry it.";
+        "Run `quorate leader show` to check the current leader before retrying.";
       const path = "/v1/cluster/leader-transfer";
       const body = await askCluster(cli, {
         method: "POST",
@@ -74,13 +72,12 @@ function noLeader(reports: readonly NodeReport[]): QuorateError {
     `${id}: ${status === undefined ? error?.message : `${status.role} in term ${status.term}`}`;
   const nodes = reports.map((report) => describe(report).replace(/\.$/, "")).join("; ");
   if (reports.every(({ status }) => status === undefined)) {
-    const message = `No node responds. ${nodes}`;
+    const message = `None of the nodes responded. ${nodes}`;
     const hint = "Check that the nodes are running and that the endpoints are correct.";
     return new QuorateError({ code: "QUORATE_UNREACHABLE", message, hint, retryable: true });
   }
-  const message = `No node knows a leader. ${nodes}`;
+  const message = `None of the nodes know of a leader. ${nodes}`;
   const hint =
-    "Try again in a moment. " +
-    "If the error persists, check that a majority of the nodes is running.";
+    "Try again in a moment. If the error persists, check that a majority of the nodes are running.";
   return new QuorateError({ code: "QUORATE_NO_LEADER", message, hint, retryable: true });
 }

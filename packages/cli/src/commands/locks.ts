@@ -11,7 +11,7 @@ import { quoteName } from "../program/terminal.ts";
 export function addLockCommands(cli: Cli): void {
   const group = cli.program.command("locks").description("inspect and release locks");
   addClusterOptions(group.command("list [prefix]"))
-    .description("print the locks that are held")
+    .description("list the locks that are currently held")
     .action(async (prefix: string = "") => {
       await using session = await openLocks(cli);
       const locks: LockInfo[] = [];
@@ -32,7 +32,7 @@ export function addLockCommands(cli: Cli): void {
     });
 
   addClusterOptions(group.command("show <name>"))
-    .description("print the owner, token and remaining time of a lock, and the waiting owners")
+    .description("show a lock's owner, token, remaining time and waiters")
     .action(async (name: string) => {
       await using session = await openLocks(cli);
       const lock = await session.locks.inspect(name);
@@ -40,10 +40,8 @@ export function addLockCommands(cli: Cli): void {
     });
 
   addClusterOptions(group.command("release <name>"))
-    .description(
-      "revoke a lock; the next owner gets it when the holder has stopped or its time has expired",
-    )
-    .option("--immediately", "pass the lock on at once, even if the holder still works")
+    .description("revoke a lock; the next waiter gets it once the holder stops or its TTL expires")
+    .option("--immediately", "hand the lock over immediately, even if the holder is still running")
     .action(async (name: string, { immediately }: { readonly immediately?: boolean }) => {
       await using session = await openLocks(cli);
       const wasHeld = await cli.change(() => session.locks.revoke(name, { immediately }));

@@ -41,11 +41,11 @@ const parseIds = (text: string): string[] => text.split(",");
 export function addMemberCommands(cli: Cli): void {
   const members = cli.program
     .command("members")
-    .description("list and change the members of the cluster");
+    .description("list and change the cluster's members");
 
   addClusterOptions(members.command("list"))
-    .description("print every member, its role and its lag")
-    .option("--stale", "accept possibly outdated data from any node; works without a leader")
+    .description("list every member with its role and replication lag")
+    .option("--stale", "allow a stale read from any node; works without a leader")
     .action(async ({ stale }: { readonly stale?: true }) => {
       const path = `${MEMBERS_PATH}?consistency=stale`;
       print(cli, await (stale ? askMembers(cli, { path }) : listMembers(cli)));
@@ -55,7 +55,8 @@ export function addMemberCommands(cli: Cli): void {
 
   addClusterOptions(members.command("wait [ids...]"))
     .description(
-      "wait until these members, or all, have caught up and have their votes (default: up to 60 s)",
+      "wait for the given members, or all members, to catch up and finish any pending " +
+        "promotion (default timeout: 60 s)",
     )
     .action(async (ids: readonly string[]) => {
       print(cli, await waitForMembers(cli, ids, { needsAllVoters: ids.length === 0 }));
@@ -65,14 +66,14 @@ export function addMemberCommands(cli: Cli): void {
     members.command("prioritize <id>").argument("<priority>", "0 to 100", parsePriority),
   )
     .description(
-      "set the priority of a voter: leaders with a lower priority transfer leadership to it",
+      "set a voter's priority; a leader with a lower priority will transfer leadership to it",
     )
     .action((id: string, priority: number, flags: Flags) =>
       patch(cli, { id, body: { priority } }, flags),
     );
 
   addChangeOptions(members.command("readmit <id>"))
-    .description('readmit a node that lost its disk; only needed with raft.readmission "manual"')
+    .description('readmit a node that lost its data; only needed if `raft.readmission` is "manual"')
     .action((id: string, flags: Flags) =>
       change(cli, { method: "POST", path: `${pathOf(id)}/readmission`, awaited: id }, flags),
     );
@@ -88,19 +89,19 @@ export function addMemberCommands(cli: Cli): void {
 function addRoleCommands(cli: Cli, members: Command): void {
   addAddresses(addChangeOptions(members.command("add <id>")))
     .description(
-      "add a node that runs with an empty directory; it becomes a voter when it has caught up",
+      "add a running node with an empty data directory; it becomes a voter once it catches up",
     )
-    .option("--learner", "add it as a learner, without a vote until it is promoted")
+    .option("--learner", "add the node as a learner, which can't vote until you promote it")
     .action((id: string, flags: Flags) =>
       change(cli, { ...additionOf(id, flags), awaited: id }, flags),
     );
 
   addForce(addChangeOptions(members.command("promote <id>")))
-    .description("make a learner a voter; it must have caught up")
+    .description("promote a caught-up learner to voter")
     .action((id: string, flags: Flags) => patch(cli, { id, body: { role: "voter" } }, flags));
 
   addForce(addChangeOptions(members.command("demote <id>")))
-    .description("make a voter a learner; it continues to receive the log")
+    .description("demote a voter to learner; it keeps replicating the log")
     .action((id: string, flags: Flags) => patch(cli, { id, body: { role: "learner" } }, flags));
 
   addForce(addChangeOptions(members.command("remove <id>")))
@@ -110,9 +111,9 @@ function addRoleCommands(cli: Cli, members: Command): void {
     );
 
   addForce(addChangeOptions(members.command("change")))
-    .description("change several members in one step, such as --promote n4,n5 --remove n1,n2")
-    .option("--promote <ids>", "learners to make voters; they must have caught up", parseIds)
-    .option("--demote <ids>", "voters to make learners", parseIds)
+    .description("change several members in one step, for example `--promote n4,n5 --remove n1,n2`")
+    .option("--promote <ids>", "learners to promote; they must have caught up", parseIds)
+    .option("--demote <ids>", "voters to demote to learners", parseIds)
     .option("--remove <ids>", "members to remove from the cluster", parseIds)
     .action((flags: GroupFlags) => change(cli, groupChangeOf(flags), flags));
 }
@@ -121,32 +122,34 @@ function addChangeOptions(command: Command): Command {
   return addClusterOptions(command)
     .option(
       "--if-match <index>",
-      "only if the members have not changed since this configuration index, or INDEX@CLUSTER_ID",
+      "only apply the change if the membership hasn't changed since this configuration index " +
+        "(INDEX or INDEX@CLUSTER_ID)",
       parseIndex,
     )
     .option(
       "--wait",
-      "then wait like quorate members wait: for this member, or for all that remain",
+      "after the change, wait for this member (or all remaining members), as `quorate members " +
+        "wait` does",
     );
 }
 
 function parseIndex(text: string): string {
   if (/^(?:0|[1-9]\d{0,14})(?:@[0-9a-f]{1,128})?$/.test(text)) return text;
-  throw new InvalidArgumentError("It must be the index that quorate members list prints.");
+  throw new InvalidArgumentError("It must be the index shown by `quorate members list`.");
 }
 
 function addForce(command: Command): Command {
   return command.option(
     "--force",
-    "even if the nodes that respond now would not be a majority afterwards",
+    "apply the change even if the nodes that are responding would no longer be a majority",
   );
 }
 
 function additionOf(id: string, { peer, http, client, learner }: Flags): ClusterRequest {
   if (http === undefined) {
     throw new UsageError(
-      "no HTTP address",
-      `Add the addresses of ${id}: --peer HOST:PORT --http HOST:PORT.`,
+      "the HTTP address is missing",
+      `Pass the addresses for node "${id}" with \`--peer HOST:PORT --http HOST:PORT\`.`,
     );
   }
   return {
@@ -160,7 +163,7 @@ function groupChangeOf({ promote = [], demote = [], remove = [] }: GroupFlags): 
   if (promote.length + demote.length + remove.length === 0) {
     throw new UsageError(
       "nothing to change",
-      "Use --promote, --demote or --remove with the ids of members.",
+      "Pass member IDs to `--promote`, `--demote` or `--remove`.",
     );
   }
   return { method: "PATCH", path: MEMBERS_PATH, body: { promote, demote, remove } };
@@ -191,19 +194,19 @@ async function replace(
   if (!before.members.some((member) => member.id === id)) {
     await askMembers(cli, additionOf(id, flags));
   }
-  cli.io.stderr(`${id} was added; waiting until it has caught up\n`);
+  cli.io.stderr(`added node "${id}"; waiting for it to catch up\n`);
   const { members } = await waitForMembers(cli, [id]).catch((error: unknown) => {
     cli.io.stderr(
-      `${old} was not removed; run the same command again when ${id} can become a voter\n`,
+      `node "${old}" wasn't removed; rerun this command once node "${id}" can become a voter\n`,
     );
     throw error;
   });
   if (!members.some((member) => member.id === id && member.role === "voter")) {
-    const message = `${id} is a learner; ${old} was not removed`;
-    const hint = `Run quorate members promote ${id} first.`;
+    const message = `node "${id}" is still a learner, so node "${old}" wasn't removed`;
+    const hint = `Run \`quorate members promote ${id}\` first.`;
     throw new QuorateError({ code: "QUORATE_CHANGE_REJECTED", message, hint });
   }
-  cli.io.stderr(`${id} is a voter; removing ${old}\n`);
+  cli.io.stderr(`node "${id}" is now a voter; removing node "${old}"\n`);
   // Never force the removal. The new voter already counts towards the majority, so the leader will
   // only refuse if another voter has stopped responding, and it's up to the user whether to give up
   // on that one.
@@ -219,7 +222,7 @@ function addRetryHint(error: unknown): never {
     throw error;
   }
   const remedy = error.hint.replace(/\.?$/, ".");
-  const hint = `${remedy} Afterwards, run this command again to complete the replacement.`;
+  const hint = `${remedy} Then rerun this command to finish the replacement.`;
   throw copyError(error, { hint });
 }
 
@@ -239,7 +242,7 @@ function print(cli: Cli, list: MemberList): void {
 
 function warningOf(condition: Condition): string {
   const { detail, hint = describeCode(fullCodeOf(condition)).hint } = condition;
-  return `warning: ${detail}. To do: ${hint.replace(/\.$/, "")}.\n`;
+  return `warning: ${detail}. Hint: ${hint.replace(/\.$/, "")}.\n`;
 }
 
 function rowOf(member: ListedMember, leaderId: string | undefined) {
@@ -263,6 +266,6 @@ function roleText({ role, promotes, leaving, priority }: ListedMember): string {
 }
 
 function storeText({ store }: ListedMember): string {
-  if (store === "replaced") return "replaced, waits for readmission";
+  if (store === "replaced") return "replaced, awaiting readmission";
   return store === "current" ? "ok" : "-";
 }

@@ -31,8 +31,11 @@ export function addSettingsOptions(
   help: { readonly data: string; readonly storage: string },
 ): Command {
   return command
-    .option("--config <file>", "file with the keys data and storage (default: QUORATE_CONFIG)")
-    .option("--data <directory>", `${help.data} (default: QUORATE_DATA, --config, or ./data)`)
+    .option(
+      "--config <file>",
+      "config file to read the `data` and `storage` keys from (default: QUORATE_CONFIG)",
+    )
+    .option("--data <directory>", `${help.data} (default: QUORATE_DATA, \`--config\`, or ./data)`)
     .option("--storage, --storage-type <type>", help.storage);
 }
 
@@ -51,8 +54,8 @@ export function storageSectionOf({ storage = {} }: Unchecked): StorageSection {
     const { type, ...options } = storage;
     if (type === undefined || typeof type === "string") return { type, options };
   }
-  const hint = 'Write it as "storage": { "type": "file" }.';
-  throw new UsageError("the section storage of the configuration is invalid", hint);
+  const hint = 'Use the format "storage": { "type": "file" }.';
+  throw new UsageError("the `storage` section of the configuration is invalid", hint);
 }
 
 /**
@@ -63,7 +66,8 @@ function fileOfVariable({ io }: Cli): string | undefined {
   const file = io.env["QUORATE_CONFIG"] || undefined;
   if (file === undefined || existsSync(file)) return file;
   io.stderr(
-    `${file} of QUORATE_CONFIG does not exist, so its keys data and storage are unknown.\n`,
+    `Config file "${file}" (from QUORATE_CONFIG) doesn't exist, so its \`data\` and ` +
+      "`storage` keys can't be used.\n",
   );
   return undefined;
 }
@@ -74,6 +78,6 @@ function directoryOf({ data = "./data" }: Unchecked, id: string | undefined): st
     const directory = id === undefined ? data : data.replaceAll("{id}", id);
     if (directory !== ":memory:" && !directory.includes("{id}")) return directory;
   }
-  const hint = "Name the data directory with --data.";
-  throw new UsageError(`${String(data)} is not a directory`, hint);
+  const hint = "Specify the data directory with `--data`.";
+  throw new UsageError(`"${String(data)}" is not a directory`, hint);
 }

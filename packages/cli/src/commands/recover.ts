@@ -25,17 +25,22 @@ type RecoverFlags = NodeFlags & {
 
 export function addRecoverCommand(cli: Cli, adapters: Adapters): void {
   const command = addInitialVoterOptions(cli.program.command("recover")).description(
-    "create a new cluster from the data of one stopped node, if a majority is lost for good",
+    "create a new cluster from one stopped node's data after permanently losing a majority",
   );
   addSettingsOptions(command, {
     data:
-      "directory of the stopped node; a storage other than file and sqlite may " +
-      "rewrite its files, so copy them first",
-    storage: "storage of that node (default: QUORATE_STORAGE, --config, or as in the directory)",
+      "the stopped node's data directory; back it up first unless the storage type is `file` " +
+      "or `sqlite`, because other adapters may rewrite its files",
+    storage:
+      "the stopped node's storage type (default: QUORATE_STORAGE, `--config`, or detected from " +
+      "the directory)",
   })
-    .requiredOption("--into <directory>", "directory to create; it must not exist yet")
-    .option("--into-config <file>", "file with the new node's section storage (default: the old)")
-    .option("--yes", "create the new cluster; otherwise, only print the consequences")
+    .requiredOption("--into <directory>", "data directory to create; must not already exist")
+    .option(
+      "--into-config <file>",
+      "config file with the new node's `storage` section (default: same as the old node)",
+    )
+    .option("--yes", "create the new cluster; without this flag, only print what would happen")
     .action((flags: RecoverFlags) => recover(cli, adapters, flags));
 }
 
@@ -49,7 +54,7 @@ async function recover(cli: Cli, adapters: Adapters, flags: RecoverFlags): Promi
   cli.io.stderr(cli.forPeople(describeRisks(origin, initialVoter)));
   noteRandomId(cli, flags);
   if (flags.yes !== true) {
-    cli.io.stderr("Nothing was changed. Add --yes to create the new cluster.\n");
+    cli.io.stderr("Nothing was changed. Add `--yes` to create the new cluster.\n");
     cli.exitCode = exitCodes.usage;
     return;
   }
@@ -74,31 +79,33 @@ async function placesOf(cli: Cli, adapters: Adapters, flags: RecoverFlags) {
 
 function describeRisks(from: StoppedNode, { cluster, id }: InitialVoter): string {
   const lines = [
-    `DANGER: this creates a new cluster ${cluster} with ${id} as its only member, ` +
-      `from the data of ${from.node} of cluster ${from.cluster}.`,
+    `DANGER: this creates a new cluster "${cluster}" with node "${id}" as its only member, ` +
+      `using the data from node "${from.node}" in cluster "${from.cluster}".`,
     `The data ends at index ${from.index}, term ${from.term}.`,
-    `It belongs to the cluster with the id ${from.clusterId}. The new cluster gets another id.`,
-    "Writes that the old cluster acknowledged and this node never received ARE LOST. " +
-      "They cannot be identified.",
-    "Writes that this node received and the old cluster never acknowledged TAKE EFFECT.",
-    `If a majority of ${from.members.join(", ")} can still be started, start it instead: ` +
-      "no data is lost then.",
+    `It belongs to cluster ID ${from.clusterId}. The new cluster will get a different ID.`,
+    "Any writes that the old cluster acknowledged but this node never received WILL BE LOST, " +
+      "and there's no way to tell which they were.",
+    "Any writes that this node received but the old cluster never acknowledged WILL TAKE EFFECT.",
+    `If you can still start a majority of ${from.members.join(", ")}, do that instead, because ` +
+      "it won't lose any data.",
   ];
   if (from.partner !== undefined) {
     lines.push(
-      "If this node is one of a pair, first start it with its witness: it may continue alone.",
-      `In a pair, ${from.partner} may have run alone: ALL WRITES OF THAT TIME ARE LOST. ` +
-        "If quorate archive list ends at a higher index, quorate restore loses fewer.",
+      "If this node is part of a two-node cluster, try starting it with its witness first, as " +
+        "it may be able to continue alone.",
+      `Its partner "${from.partner}" may have been running alone, and ALL WRITES FROM THAT ` +
+        "PERIOD WILL BE LOST. If `quorate archive list` ends at a higher index, `quorate " +
+        "restore` will lose fewer writes.",
     );
   }
   const others = from.members.filter((member) => member !== from.node);
   if (others.length === 0) {
-    lines.push("It has no other members.");
+    lines.push("The old cluster has no other members.");
   } else {
     lines.push(
-      "Use the node with the highest term, then the highest index. " +
-        `Never start ${others.join(", ")} with their old directories again:`,
-      "they belong to the old cluster, and the new cluster rejects them.",
+      "Recover from the node with the highest term, using the highest index to break ties. " +
+        `Never start ${others.join(", ")} with their old data directories again:`,
+      "that data belongs to the old cluster, and the new cluster will reject it.",
     );
   }
   return `${lines.join("\n  ")}\n`;

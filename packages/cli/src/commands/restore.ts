@@ -39,21 +39,29 @@ export function addRestoreCommand(cli: Cli, snapshot: Command, adapters: Adapter
 }
 
 function defineRestore(cli: Cli, command: Command, adapters: Adapters): void {
-  const at = new Option("--at <time>", "time in the archive, such as 2027-01-15T09:41Z");
-  const to = new Option("--to <file>", "write an ordinary SQLite file instead of a new cluster");
+  const at = new Option(
+    "--at <time>",
+    "point in time to restore from the archive, such as 2027-01-15T09:41Z",
+  );
+  const to = new Option("--to <file>", "write a plain SQLite file instead of creating a cluster");
   command
     .argument(
       "[source]",
-      "an archive, or a file of backup, snapshot save or db.backup (default: QUORATE_ARCHIVE)",
+      "an archive, or a file written by `backup`, `snapshot save` or `db.backup` (default: " +
+        "QUORATE_ARCHIVE)",
     )
-    .description("create the first node of a new cluster from an archive or a backup")
+    .description("create the first node of a new cluster from an archive or backup file")
     .addOption(at.argParser(parseTime).conflicts("index"))
-    .option("--index <index>", "last entry to restore (default: the archive's end)", wholeNumber(1))
-    .option("--cluster-id <id>", "the old cluster, if the archive has a fork")
+    .option(
+      "--index <index>",
+      "last entry to restore (default: the end of the archive)",
+      wholeNumber(1),
+    )
+    .option("--cluster-id <id>", "which cluster to restore if the archive has forked")
     .addOption(to.conflicts(flagsOfNode));
   addSettingsOptions(command, {
-    data: "directory to create; it must have no data",
-    storage: "storage of the new node (default: QUORATE_STORAGE, --config, or file)",
+    data: "data directory to create; must not contain any data",
+    storage: "the new node's storage type (default: QUORATE_STORAGE, `--config`, or `file`)",
   });
   addInitialVoterOptions(command).action((source: string | undefined, flags: Flags) => {
     const location = source ?? defaultArchive(cli);
@@ -90,13 +98,16 @@ async function restoreFile(cli: Cli, location: string, flags: Flags & { to: stri
   rejectExisting(file);
   const source = await openSource(cli, location, flags);
   if (source === undefined) {
-    throw new UsageError(`${location} is an ordinary SQLite file already`, "Open it, or copy it.");
+    throw new UsageError(
+      `"${location}" is already a plain SQLite file`,
+      "You can open or copy it directly.",
+    );
   }
   const sizeBytes = await exportDatabase(file, source);
   const from = originOfSource(source);
   const text =
-    `${file} is an ordinary SQLite file of ${bytesText(sizeBytes)}.\n` +
-    `It contains the database of cluster ${from.cluster}, up to ${pointText(from)}.\n`;
+    `Wrote plain SQLite file "${file}" (${bytesText(sizeBytes)}).\nIt contains the database ` +
+    `from cluster "${from.cluster}", up to ${pointText(from)}.\n`;
   cli.report({ file, sizeBytes, from }, text);
 }
 
@@ -110,8 +121,11 @@ async function openSource(cli: Cli, location: string, flags: Flags): Promise<Sou
   const isArchive = found?.isDirectory() ?? (isUrl(location) || hasPoint);
   if (isArchive) return readPoint(cli, location, flags);
   if (hasPoint) {
-    const hint = "Remove --at, --index and --cluster-id, or name an archive.";
-    throw new UsageError(`${location} is a backup, which has only one point`, hint);
+    const hint = "Remove `--at`, `--index` and `--cluster-id`, or restore from an archive instead.";
+    throw new UsageError(
+      `"${location}" is a backup file, which only contains a single point in time`,
+      hint,
+    );
   }
   const { isSqliteFile } = await import("../offline/sqlite-file.ts");
   const { readBackup } = await import("../offline/source.ts");
@@ -131,6 +145,6 @@ async function readPoint(cli: Cli, location: string, flags: Flags): Promise<Sour
     signal,
   });
   const point = pointText({ index: data.last.index, timeMs: data.timeMs });
-  cli.io.stderr(`Reading cluster ${data.cluster} from ${archive.name}, up to ${point}.\n`);
-  return { ...data, signal, onWritten: () => cli.io.stderr("Checking the new directory.\n") };
+  cli.io.stderr(`Reading cluster "${data.cluster}" from ${archive.name}, up to ${point}.\n`);
+  return { ...data, signal, onWritten: () => cli.io.stderr("Verifying the new data directory.\n") };
 }

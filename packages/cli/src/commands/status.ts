@@ -35,7 +35,7 @@ const CLEAR_SCREEN = "\u001b[H\u001b[J";
 const conditionNames: Readonly<Record<string, string>> = {
   QUORATE_UNREACHABLE: "unreachable",
   QUORATE_NO_LEADER: "no leader",
-  "QUORATE_NO_LEADER/partnerRanAlone": "waits for its partner",
+  "QUORATE_NO_LEADER/partnerRanAlone": "waiting for partner",
   QUORATE_NOT_BOOTSTRAPPED: "no cluster",
   QUORATE_ON_ONE_DISK: "on one disk",
   QUORATE_WITNESS_UNUSABLE: "witness unusable",
@@ -43,7 +43,7 @@ const conditionNames: Readonly<Record<string, string>> = {
   QUORATE_STORAGE_LOST: "files lost",
   QUORATE_PLAIN_TEXT: "not encrypted",
   QUORATE_STATE_FULL: "state full",
-  QUORATE_STATE_DIVERGED: "state differs",
+  QUORATE_STATE_DIVERGED: "state diverged",
   "QUORATE_BROKER_FAILED/unavailable": "broker unreachable",
   QUORATE_ARCHIVE_BEHIND: "archive behind",
   QUORATE_ARCHIVE_FAILED: "archive failing",
@@ -53,13 +53,13 @@ const conditionNames: Readonly<Record<string, string>> = {
 
 export function addStatusCommand(cli: Cli): void {
   addClusterOptions(cli.program.command("status"))
-    .description("print the status of every node")
+    .description("show the status of every node")
     .option(
       "--watch",
-      "refresh the table until interrupted; without a terminal, print only changes",
+      "refresh the table until interrupted; if output isn't a terminal, only print changes",
     )
-    .option("--interval-ms <ms>", "time between refreshes of --watch", milliseconds, 1000)
-    .option("--count <number>", "end --watch after this many refreshes", wholeNumber(1))
+    .option("--interval-ms <ms>", "refresh interval for `--watch`", milliseconds, 1000)
+    .option("--count <number>", "stop `--watch` after this many refreshes", wholeNumber(1))
     .action(async (flags: Flags) => {
       if (flags.watch) await watchStatus(cli, flags);
       else printStatus(cli, await checkHealth(cli), "");
@@ -184,7 +184,7 @@ function memberOf({ view }: ClusterHealth, id: string | undefined) {
 /** Returns the role to display for any node other than the confirmed leader. */
 function roleOf({ id, role, members }: NodeStatus): string {
   const self = members.find((member) => member.id === id);
-  if (self === undefined) return "no member";
+  if (self === undefined) return "not a member";
   return self.voter ? role.replace("leader", "unconfirmed") : "learner";
 }
 
@@ -222,7 +222,7 @@ function detailsOf(health: ClusterHealth): readonly string[] {
   const { leader } = health;
   for (const id of health.unlocated) {
     if (leader === undefined) {
-      details.push(`${id}: has no known HTTP address. To do: ${ADDRESS_HINT}`);
+      details.push(`${id}: HTTP address unknown. Hint: ${ADDRESS_HINT}`);
     } else if (id === leader.id) {
       details.push(...leader.conditions.map((each) => `${id}: ${each.code}: ${withRemedy(each)}`));
     }

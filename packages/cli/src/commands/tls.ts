@@ -40,7 +40,7 @@ const POLL_MS = 200;
 export function addTlsCommands(cli: Cli): void {
   const tls = cli.program
     .command("tls")
-    .description("create and replace certificates for nodes and clients");
+    .description("create and rotate node and client certificates");
   addInitCommand(cli, tls);
   addRotateCommand(cli, tls);
 }
@@ -48,20 +48,20 @@ export function addTlsCommands(cli: Cli): void {
 function addInitCommand(cli: Cli, tls: Command): void {
   addOutputOption(tls.command("init"))
     .description(
-      "create a certificate authority and a certificate per node, if missing; for development",
+      "create a certificate authority (CA) and any missing node certificates, for development use",
     )
-    .option("--directory <folder>", "folder of the files", "tls")
-    .option("--config <file>", "configuration file with the names of the cluster and its nodes")
-    .option("--cluster <name>", "name of the cluster")
-    .option("--nodes <id,id>", "ids of the nodes")
+    .option("--directory <folder>", "directory to write the files to", "tls")
+    .option("--config <file>", "config file to read the cluster name and node IDs from")
+    .option("--cluster <name>", "cluster name")
+    .option("--nodes <id,id>", "node IDs")
     .option(
       "--hosts <host,host>",
-      "host names and IP addresses for HTTPS, besides those in the configuration",
+      "host names and IP addresses for HTTPS, in addition to those in the configuration",
     )
     .option("--clients <name,name>", "also create certificates for these clients")
     .option(
       "--days <n>",
-      "days for which the nodes' certificates are valid, 1 to 3650",
+      "how many days the node certificates are valid for, from 1 to 3650",
       parseDays,
       DEFAULT_DAYS,
     )
@@ -77,20 +77,23 @@ function addInitCommand(cli: Cli, tls: Command): void {
 function addRotateCommand(cli: Cli, tls: Command): void {
   addClusterOptions(tls.command("rotate"))
     .description(
-      "replace the authority and all certificates of a running cluster; " +
-        "waits up to 5 minutes at each step",
+      "replace a running cluster's CA and all of its certificates; waits up to 5 minutes at " +
+        "each step",
     )
-    .option("--directory <folder>", "folder of quorate tls init", "tls")
+    .option("--directory <folder>", "directory created by `quorate tls init`", "tls")
     .option(
       "--copy <command>",
       "shell command that copies the files to nodes and clients; runs at each step",
     )
     .addOption(
-      new Option("--until <step>", "stop after this step, to update clients").choices(["1", "2"]),
+      new Option("--until <step>", "stop after this step so that you can update clients").choices([
+        "1",
+        "2",
+      ]),
     )
     .option(
       "--days <n>",
-      "days for which the new certificates are valid, 1 to 3650",
+      "how many days the new certificates are valid for, from 1 to 3650",
       parseDays,
       DEFAULT_DAYS,
     )
@@ -109,7 +112,7 @@ function addRotateCommand(cli: Cli, tls: Command): void {
       }
       const text =
         steps === 3
-          ? "The authority is replaced."
+          ? "The certificate authority has been replaced."
           : "Update the clients, then run this command again.";
       cli.report({ steps }, `${text}\n`);
     });
@@ -127,8 +130,8 @@ function namesOf(flags: InitFlags): Pick<InitOptions, "cluster" | "nodes" | "hos
   const shared = peers === undefined ? undefined : ["server"];
   const nodes = flags.nodes?.split(",") ?? (isObject(members) ? Object.keys(members) : shared);
   if (typeof cluster !== "string" || nodes === undefined) {
-    const hint = "Add --config FILE, or --cluster NAME and --nodes n1,n2,n3.";
-    throw new UsageError("The names of the cluster and its nodes are missing.", hint);
+    const hint = "Pass `--config FILE`, or both `--cluster NAME` and `--nodes n1,n2,n3`.";
+    throw new UsageError("The cluster name and node IDs are required.", hint);
   }
   const hostsOf = (id: string): readonly string[] => {
     const addresses = ["http", "client"].map((port) => valueAt(members, [id, port]));
@@ -142,7 +145,7 @@ function namesOf(flags: InitFlags): Pick<InitOptions, "cluster" | "nodes" | "hos
 
 /** Returns one line per certificate, showing the config or flags needed to use it. */
 function describeFiles({ ca, caKey, isNewAuthority, nodes, clients }: InitResult): string {
-  const warning = `do not copy ${caKey} to any node: it can sign certificates for new members`;
+  const warning = `don't copy "${caKey}" to any node, because it can sign certificates for new members`;
   const rows = [{ id: "ca", isNew: isNewAuthority, usage: `${ca}; ${warning}` }];
   for (const { id, isNew, cert, key } of nodes) {
     const transport = JSON.stringify({ type: "tcp", tls: { ca, cert, key } });
@@ -159,8 +162,8 @@ async function runCopy(command: string): Promise<void> {
   const child = spawn(command, { shell: true, stdio: ["inherit", 2, 2] });
   const [code, signal] = await once(child, "exit");
   if (code === 0) return;
-  const message = `the command of --copy ended with ${signal ?? code}`;
-  const hint = "Correct it, and run this command again.";
+  const message = `the \`--copy\` command exited with ${signal ?? code}`;
+  const hint = "Fix the copy command, then rerun `quorate tls rotate`.";
   throw new QuorateError<string>({
     code: "QUORATE_TLS_FAILED",
     reason: "notCopied",
@@ -185,10 +188,10 @@ async function waitUntilLoaded(cli: Cli, step: RotationStep): Promise<void> {
     if (performance.now() >= deadlineMs) {
       throw new QuorateError({
         code: "QUORATE_MEMBER_BEHIND",
-        message: `Not every node ${step.result} after ${timeoutMs} ms. ${obstacles}`,
+        message: `Timed out after ${timeoutMs} ms waiting until every node ${step.result}. ${obstacles}`,
         hint:
-          "The cluster keeps working. Check that each node runs and gets the files " +
-          "of the folder, then run this command again.",
+          "The cluster will keep working. Check that every node is running and receives the " +
+          "files from the TLS directory, then rerun this command.",
       });
     }
     if (cli.io.isTerminal && obstacles !== printed) cli.io.stderr(`waiting: ${obstacles}\n`);
@@ -209,7 +212,9 @@ async function obstaclesOf(
   try {
     const status = await askNode(cli, { endpoint: http ?? "", path: "/v1/status" });
     const { certificates = {} } = status as NodeStatus;
-    return step.isLoadedBy(Object.values(certificates)) ? [] : [`${id} has not loaded the files.`];
+    return step.isLoadedBy(Object.values(certificates))
+      ? []
+      : [`Node "${id}" hasn't loaded the files yet.`];
   } catch (error) {
     if (error instanceof QuorateError) return [`${id}: ${error.message}`];
     throw error;

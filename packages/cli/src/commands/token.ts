@@ -16,21 +16,24 @@ type CreateFlags = { readonly role: Role; readonly config?: string; readonly sav
 type RevokeFlags = { readonly config: string; readonly keepLatest?: true };
 
 export function addTokenCommands(cli: Cli): void {
-  const group = cli.program.command("token").description("create and revoke the tokens of clients");
-  const role = new Option("--role <role>", "each role includes the roles before it");
+  const group = cli.program.command("token").description("create and revoke client tokens");
+  const role = new Option(
+    "--role <role>",
+    "the token's role; each role includes the ones listed before it",
+  );
 
   addOutputOption(group.command("create <name>"))
-    .description("print a new token; the nodes need only its hash")
+    .description("generate and print a new token; nodes only need its hash")
     .addOption(role.choices(roles).makeOptionMandatory())
-    .option("--config <file>", "add the hash to this configuration file")
-    .option("--save <file>", "write the token to a file that only you can read, not to stdout")
+    .option("--config <file>", "add the hash to this config file")
+    .option("--save <file>", "write the token to a file that only you can read, instead of stdout")
     .action((name: string, flags: CreateFlags) => create(cli, name, flags));
 
   group
     .command("revoke <name>")
-    .description("remove the tokens with this name from a configuration file")
-    .requiredOption("--config <file>", "configuration file")
-    .option("--keep-latest", "keep the token with this name that was created last")
+    .description("remove all tokens with this name from a config file")
+    .requiredOption("--config <file>", "config file to edit")
+    .option("--keep-latest", "keep the newest token with this name")
     .action((name: string, flags: RevokeFlags) => revoke(cli, name, flags));
 }
 
@@ -49,9 +52,9 @@ async function create(cli: Cli, name: string, { role, config, save }: CreateFlag
     cli.report(entry, "");
   }
   if (config === undefined) {
-    cli.io.stderr(`Add to access.tokens of every node: ${JSON.stringify(entry)}\n`);
+    cli.io.stderr(`Add this to \`access.tokens\` on every node: ${JSON.stringify(entry)}\n`);
   } else {
-    cli.io.stderr(`Added ${name} to ${config}; copy the change to every node.\n`);
+    cli.io.stderr(`Added token "${name}" to "${config}". Copy this change to every node.\n`);
   }
 }
 
@@ -60,12 +63,12 @@ function revoke(cli: Cli, name: string, { config, keepLatest }: RevokeFlags): vo
     const named = tokens.filter((token) => token.name === name);
     const revoked = keepLatest === true ? named.slice(0, -1) : named;
     if (revoked.length === 0) {
-      const hint = `Its tokens: ${tokens.map((token) => token.name).join(", ")}.`;
-      throw new UsageError(`${config} has no token of ${name} to revoke`, hint);
+      const hint = `Tokens in this file: ${tokens.map((token) => token.name).join(", ")}.`;
+      throw new UsageError(`"${config}" has no token named "${name}" to revoke`, hint);
     }
     return tokens.filter((token) => !revoked.includes(token));
   });
-  cli.io.stderr(`Revoked in ${config}; copy the change to every node.\n`);
+  cli.io.stderr(`Revoked the token in "${config}". Copy this change to every node.\n`);
 }
 
 /**

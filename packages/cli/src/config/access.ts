@@ -6,7 +6,7 @@ import { accessMistake } from "@quorate/server/internal";
 import type { Problems } from "./problems.ts";
 import type { Config } from "./types.ts";
 
-const createToken = "Create a token with quorate token create NAME --role admin --config FILE";
+const createToken = "Create a token with `quorate token create NAME --role admin --config FILE`";
 
 /**
  * Returns `access` with defaults applied. Reports invalid settings and any ports that are left
@@ -20,33 +20,39 @@ export function checkAccess(config: Config, problems: Problems): Access | undefi
   }
   if (access === "open") {
     problems.warn(
-      "access is open: every client that reaches this node can read and change everything",
+      '`access` is "open", so any client that can reach this node can read and modify everything',
     );
     return access;
   }
   const mistake = accessMistake(access);
   if (mistake !== undefined) {
-    problems.add({ ...mistake, hint: `${createToken}; see the guide "Control access".` });
+    problems.add({ ...mistake, hint: `${createToken}; see the "Control access" guide.` });
     return access;
   }
   const trustsNetwork = transport.type === "tcp" && transport.insecure === true;
   const { certificates = [], insecure = trustsNetwork } = access;
   const hasAuthority = (http.tls?.ca ?? client.tls?.ca) !== undefined;
   if (certificates.length > 0 && !hasAuthority) {
-    const hint = "Set http.tls.ca or client.tls.ca.";
-    problems.add({ path: "access.certificates", message: "needs an authority", hint });
+    const hint = "Set `http.tls.ca` or `client.tls.ca`.";
+    problems.add({
+      path: "access.certificates",
+      message: "requires a certificate authority",
+      hint,
+    });
   }
   for (const port of remotePortsWithoutTls(config)) {
     if (insecure) {
-      problems.warn(`the ${port} port has no TLS: any device in its network can read tokens`);
+      problems.warn(
+        `the ${port} port doesn't use TLS, so any device on the network can read your tokens`,
+      );
       continue;
     }
     problems.add({
       path: `${port}.tls`,
-      message: "is missing: tokens would travel between machines unencrypted",
+      message: "is missing, so tokens would be sent over the network unencrypted",
       hint:
-        "Create certificates with quorate tls init, " +
-        'or add "insecure": true to "access" in a trusted network.',
+        "Create certificates with `quorate tls init`, or set `access.insecure` to true if you " +
+        "trust the network.",
     });
   }
   return { ...access, insecure };
@@ -67,8 +73,8 @@ function requireLoopback({ id, members, listen }: Config, problems: Problems): v
   if (exposed === undefined) return;
   problems.add({
     path: "access",
-    message: `is missing, and other machines can reach ${formatHostPort(exposed)}`,
-    hint: `${createToken}, or set "access": "open" in a trusted network.`,
+    message: `is missing, but ${formatHostPort(exposed)} is reachable from other hosts`,
+    hint: `${createToken}, or set \`access\` to "open" if you trust the network.`,
   });
 }
 

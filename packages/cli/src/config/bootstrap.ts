@@ -5,9 +5,10 @@ import { bootstrapPermission } from "@quorate/raft/internal";
 import type { Config } from "./types.ts";
 
 const descriptions = {
-  granted: "is in force: empty nodes may bootstrap a new cluster until then",
-  later: "is not in force yet: empty nodes may bootstrap a cluster only in the 24 hours before it",
-  expired: "has passed: empty nodes bootstrap no cluster",
+  granted: "is active: empty nodes can bootstrap a new cluster until then",
+  later:
+    "isn't active yet: empty nodes can only bootstrap a cluster in the 24 hours before that time",
+  expired: "has passed: empty nodes won't bootstrap a cluster",
 };
 
 /**
@@ -24,11 +25,13 @@ export function describeBootstrap(
   const { bootstrapUntil } = config;
   if (bootstrapUntil !== undefined) {
     const permission = bootstrapPermission(bootstrapUntil, Date.now());
-    const line = `bootstrapUntil ${bootstrapUntil} ${descriptions[permission]}.\n`;
+    const line = `\`bootstrapUntil\` (${bootstrapUntil}) ${descriptions[permission]}.\n`;
     return { mayBootstrap: permission === "granted", line };
   }
   if (transport.isRemote || isBeyondLoopback(config)) {
-    const line = "bootstrapUntil is not set: beyond loopback, empty nodes bootstrap no cluster.\n";
+    const line =
+      "`bootstrapUntil` isn't set: empty nodes won't bootstrap a cluster unless they're all on " +
+      "loopback.\n";
     return { mayBootstrap: false, line };
   }
   return { mayBootstrap: true, line: "" };

@@ -30,8 +30,8 @@ export async function checkCertificates(config: Config): Promise<readonly string
         throw new QuorateError({
           code: "QUORATE_TLS_FAILED",
           reason: "unusable",
-          message: `${options.name}.cert (${options.files.cert}) does not name ${identity}`,
-          hint: `Use the certificate of ${id}.`,
+          message: `\`${options.name}.cert\` ("${options.files.cert}") wasn't issued for "${identity}"`,
+          hint: `Use the certificate for node "${id}".`,
         });
       },
       onLoaded: () => {},

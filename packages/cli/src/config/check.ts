@@ -93,13 +93,14 @@ function warnOfRisks(
     const tolerated = size / 2 - 1;
     const failures = `${tolerated} failure${tolerated === 1 ? "" : "s"}`;
     problems.warn(
-      `${size} nodes tolerate ${failures}, no more than ${size - 1} nodes would: ` +
-        "prefer an odd number",
+      `a cluster of ${size} nodes tolerates ${failures}, the same as a cluster of ${size - 1}; ` +
+        "consider using an odd number of nodes",
     );
   }
   if (transport.type === "tcp" && transport.insecure === true) {
     problems.warn(
-      "plain TCP between the nodes: any device in that network can read and change the data",
+      "TCP traffic between nodes is unencrypted, so any device on the network can read and " +
+        "modify your data",
     );
   }
 }

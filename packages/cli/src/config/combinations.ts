@@ -24,8 +24,9 @@ type Parsed = {
 };
 
 const OTHER_PROTECTIONS =
-  "Named members may instead set transport.tls (quorate tls init makes certificates), " +
-  "or transport.insecure if any device in that network may read and change your data.";
+  "With named members, you can instead set `transport.tls` (`quorate tls init` creates " +
+  "certificates), or set `transport.insecure` if you trust every device on the network to read " +
+  "and modify your data.";
 
 /**
  * Applies the same option rules as `start`. Returns how the node discovers its peers, or undefined
@@ -39,10 +40,12 @@ export function checkOptionsOfStart(parsed: Parsed, problems: Problems): Placeme
   if (wouldRunAlone(parsed.unchecked, parsed.adapters)) return undefined;
   const options = optionsOfStart(parsed, problems);
   const furtherHints = {
-    id: "Select one of the members with --id ID or QUORATE_ID.",
-    members: "Without both, a service needs peers.",
+    id: "Choose which member to run with `--id ID` or QUORATE_ID.",
+    members: "If you omit both, you must set `peers`.",
     ...(!("secret" in options) && { secret: OTHER_PROTECTIONS }),
-    ...(parsed.settings.secretFile !== undefined && { secret: "The key secretFile sets secret." }),
+    ...(parsed.settings.secretFile !== undefined && {
+      secret: "Setting `secretFile` also sets `secret`.",
+    }),
   };
   return problems.collect(() => checkCombinations(options), furtherHints);
 }
@@ -56,12 +59,12 @@ export function checkOwnCombinations(
   // Unlike `start`, a service doesn't default to a single-node cluster or pick its own data
   // directory.
   if (wouldRunAlone(unchecked, adapters)) {
-    const hint = 'List every node in "members" and set "id", or set "peers" instead.';
-    problems.add({ path: "members", message: "is missing, must be an object", hint });
+    const hint = "List every node in `members` and set `id`, or set `peers` instead.";
+    problems.add({ path: "members", message: "is missing (expected an object)", hint });
   }
   if (unchecked["data"] === undefined) {
-    const hint = "Set it to the directory for this node's files.";
-    problems.add({ path: "data", message: "is missing, must be a string", hint });
+    const hint = "Set it to the directory where this node should store its data.";
+    problems.add({ path: "data", message: "is missing (expected a string)", hint });
   }
   rejectReservedIds(unchecked["members"], problems);
 }
@@ -122,7 +125,7 @@ function rejectReservedIds(members: unknown, problems: Problems): void {
   for (const id of ["__proto__", "constructor", "prototype"]) {
     if (isObject(members) && Object.hasOwn(members, id)) {
       const message = `"${id}" is a reserved name`;
-      problems.add({ path: `members.${id}`, message, hint: "Choose another id." });
+      problems.add({ path: `members.${id}`, message, hint: "Choose a different ID." });
     }
   }
 }

@@ -34,7 +34,7 @@ const namesOfStart: Readonly<Record<string, string>> = {
  */
 export function configOptions(): readonly Option[] {
   return [
-    new Option("--config <file>", "configuration file in JSON (default: QUORATE_CONFIG)"),
+    new Option("--config <file>", "JSON config file (default: QUORATE_CONFIG)"),
     ...configKeys.map(flagOf),
   ];
 }
@@ -111,7 +111,9 @@ export function misspelledVariables(env: Environment): readonly string[] {
     if (!variable.startsWith(VARIABLE_PREFIX) || variable === variableOf("cert-file")) return [];
     const meant = nearest(variable.slice(VARIABLE_PREFIX.length).replaceAll("_", "-"), flagNames);
     if (meant === undefined || variableOf(meant) === variable) return [];
-    return [`the variable ${variable} is ignored; did you mean ${variableOf(meant)}?`];
+    return [
+      `ignoring unknown environment variable ${variable}; did you mean ${variableOf(meant)}?`,
+    ];
   });
 }
 
@@ -187,7 +189,8 @@ function parseMember(text: string, previous: unknown): Unchecked {
   const match = /^([^=,]+)=([^=,]+),([^=,]+)(?:,([^=,]+))?$/.exec(text);
   if (match === null) {
     throw new InvalidArgumentError(
-      "Write it as ID=PEER,HTTP or ID=PEER,HTTP,CLIENT: n1=127.0.0.1:7101,127.0.0.1:8101.",
+      "Use the format ID=PEER,HTTP or ID=PEER,HTTP,CLIENT, for example " +
+        "n1=127.0.0.1:7101,127.0.0.1:8101.",
     );
   }
   const [, id = "", peer, http, client] = match;
@@ -198,6 +201,7 @@ function parseMember(text: string, previous: unknown): Unchecked {
 function parseAccess(text: string): "open" {
   if (text === "open") return text;
   throw new InvalidArgumentError(
-    "It must be open. List tokens in the file, or as JSON in QUORATE_ACCESS.",
+    'The only allowed value is "open". List tokens in the config file, or as JSON in ' +
+      "QUORATE_ACCESS.",
   );
 }

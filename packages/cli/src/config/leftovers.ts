@@ -15,6 +15,11 @@ type Selection = { readonly type: string; readonly by: SourceName };
 
 /** Config sources, from lowest to highest precedence. */
 const order: readonly SourceName[] = ["file", "variables", "flags"];
+const sourceLabels: Readonly<Record<SourceName, string>> = {
+  file: "config file",
+  variables: "environment",
+  flags: "flags",
+};
 const secretKeys = configKeys.filter(({ name }) => name === "secret" || name === "secretFile");
 
 export function withoutLeftovers(
@@ -48,10 +53,10 @@ function* removeOtherSections(sources: Sources, { type, by }: Selection): Iterab
     if (ownType !== undefined) {
       delete sources[name]["transport"];
       if (keys.length === 0) continue;
-      yield `the transport "${type}" ignores the keys of "${ownType}" in the ${name}: ${names}`;
+      yield `the "${type}" transport ignores these "${ownType}" keys set in the ${sourceLabels[name]}: ${names}`;
     } else if (replacesTcp && ("tls" in section || "insecure" in section)) {
-      yield `the transport "${type}" uses ${names} of the ${name}. ` +
-        `Set the type there: to "${type}" if that is right, or to "tcp" if they are keys of TCP`;
+      yield `the "${type}" transport is using ${names} from the ${sourceLabels[name]}. Set \`transport.type\` ` +
+        `there to "${type}" if that's intended, or to "tcp" if those keys are meant for TCP`;
     }
   }
 }
@@ -68,7 +73,8 @@ function* removeInsecure(sources: Sources, { type }: Selection): Iterable<string
     if (!isObject(section) || section["insecure"] !== true) continue;
     const { insecure: _insecure, ...others } = section;
     sources[name]["transport"] = others;
-    yield `transport.insecure in the ${name} has no effect: transport.tls protects the traffic`;
+    yield `\`transport.insecure\` in the ${sourceLabels[name]} has no effect because \`transport.tls\` protects ` +
+      "the traffic";
   }
 }
 
@@ -85,8 +91,9 @@ function* removeSecrets(
     for (const key of secretKeys) {
       if (sources[name][key.name] === undefined) continue;
       delete sources[name][key.name];
-      const subject = name === "variables" ? variablesOf(key)[0] : `${key.name} in the ${name}`;
-      yield `${subject} has no effect: ${exclusion.cause}`;
+      const subject =
+        name === "variables" ? variablesOf(key)[0] : `\`${key.name}\` in the ${sourceLabels[name]}`;
+      yield `${subject} has no effect because ${exclusion.cause}`;
     }
   }
 }
@@ -97,13 +104,13 @@ function* removeSecrets(
  */
 function exclusionOfSecret(sources: Sources, { type, by }: Selection, adapters: Adapters) {
   if (adapters.transports[type]?.usesBroker === true) {
-    return { by, cause: "only the broker's accounts and TLS protect the traffic" };
+    return { by, cause: "traffic is only protected by the broker's accounts and TLS" };
   }
   if (!usesSecret(type, adapters)) {
-    return { by, cause: `the row of the transport "${type}" lacks usesSecret` };
+    return { by, cause: `the "${type}" transport adapter doesn't set \`usesSecret\`` };
   }
   const tlsSource = type === "tcp" ? sourceOfTls(sources) : undefined;
-  return tlsSource && { by: tlsSource, cause: "transport.tls protects the traffic" };
+  return tlsSource && { by: tlsSource, cause: "`transport.tls` protects the traffic" };
 }
 
 function sourceOfTls(sources: Sources): SourceName | undefined {

@@ -74,8 +74,8 @@ export function loadRaw(file: string | undefined): Unchecked {
   } catch (error) {
     throw new QuorateError<string>({
       code: "QUORATE_CONFIG_INVALID",
-      message: `${file}: not JSON: ${describeJsonError(error)}`,
-      hint: "Correct the file; JSON has no comments and no trailing commas.",
+      message: `${file}: invalid JSON: ${describeJsonError(error)}`,
+      hint: "Fix the syntax. JSON doesn't allow comments or trailing commas.",
     });
   }
   if (isObject(value)) return value;
@@ -89,7 +89,7 @@ function merge(file: string | undefined, flags: Unchecked, { env, adapters }: Pr
   const hasVariables = Object.keys(given.variables).length > 0;
   return {
     keys: mergeSources(sources),
-    source: `${file ?? "command line"}${hasVariables ? " and QUORATE_… variables" : ""}`,
+    source: `${file ?? "command line"}${hasVariables ? " and QUORATE_… environment variables" : ""}`,
     warnings: [...warnings, ...misspelledVariables(env)],
   };
 }
@@ -116,8 +116,10 @@ function fillInId(unchecked: Unchecked, source: string, adapters: Adapters): Unc
     if (hasRandomId(unchecked, adapters)) {
       problems.add({
         path: name,
-        message: "contains {id}, but with peers the id is random",
-        hint: "Write the path itself. Nodes on one machine need a flag or a variable each.",
+        message: "can't contain {id}, because node IDs are random when you use `peers`",
+        hint:
+          "Use a literal path. If several nodes share a host, give each its own path with a " +
+          "flag or environment variable.",
       });
     }
     filled = withValue(filled, path, value.replaceAll("{id}", String(unchecked["id"])));
@@ -132,11 +134,11 @@ function readText(file: string): string {
     return readFileSync(file, "utf8").replace(/^\uFEFF/, "");
   } catch (cause) {
     const code = codeOf(cause) ?? String(cause);
-    const reason = code === "ENOENT" ? "there is no such file" : `cannot be read (${code})`;
+    const reason = code === "ENOENT" ? "no such file" : `can't be read (${code})`;
     throw new QuorateError<string>({
       code: "QUORATE_CONFIG_INVALID",
       message: `${file}: ${reason}`,
-      hint: "Set the path of the configuration file with --config FILE.",
+      hint: "Specify the path to the config file with `--config FILE`.",
       cause,
     });
   }

@@ -12,7 +12,7 @@ import type { Settings } from "./schema.ts";
 import type { Config, Member } from "./types.ts";
 import { nameHint, namePattern } from "./values.ts";
 
-const addressHint = "Write addresses as HOST:PORT, IPv6 as [ADDRESS]:PORT.";
+const addressHint = "Use the format HOST:PORT, or [ADDRESS]:PORT for IPv6.";
 
 /** Returns the members whose addresses can be parsed, and reports problems with the rest. */
 export function checkMembers(
@@ -27,8 +27,8 @@ export function checkMembers(
     const isHttp = path.endsWith(".http");
     const address: HttpAddress | undefined = isHttp ? parseHttpAddress(text) : parseHostPort(text);
     if (address === undefined) {
-      const hint = isHttp ? `${addressHint} For HTTPS, write https://HOST:PORT.` : addressHint;
-      problems.add({ path, message: `"${text}" is not an address`, hint });
+      const hint = isHttp ? `${addressHint} For HTTPS, use https://HOST:PORT.` : addressHint;
+      problems.add({ path, message: `"${text}" is not a valid address`, hint });
       return undefined;
     }
     // Include the path when checking for duplicates, because members behind a proxy may share a
@@ -40,8 +40,8 @@ export function checkMembers(
     } else if (otherKey === undefined) {
       keyByAddress.set(normalized, path);
     } else {
-      const hint = "Use a different address for every node and purpose.";
-      problems.add({ path, message: `"${text}" is also the address of ${otherKey}`, hint });
+      const hint = "Use a different address for each node and for each of its ports.";
+      problems.add({ path, message: `"${text}" is already used by \`${otherKey}\``, hint });
     }
     return address;
   };
@@ -77,8 +77,8 @@ export function checkOwnMember(
       path: "id",
       message: `"${id}" is not a member${didYouMean(id, ids)}`,
       hint:
-        `The members are ${ids.join(", ")}. ` +
-        "To add this node to their running cluster, list it with its addresses too.",
+        `The members are ${ids.join(", ")}. To add this node to their running cluster, list it ` +
+        "in `members` too, along with its addresses.",
     });
   }
   return Object.hasOwn(members, id) ? members[id] : undefined;
@@ -140,23 +140,23 @@ function checkOwnHttpAddress(settings: Settings, address: HttpAddress, problems:
   if (listensOnAddress && address.path !== undefined) {
     problems.add({
       path: "listen.http",
-      message: "is missing, but the address of this member has a path",
-      hint: "Set the address to which the proxy forwards, such as 127.0.0.1:8101.",
+      message: "is required because this member's HTTP address includes a path",
+      hint: "Set it to the address that your proxy forwards to, such as 127.0.0.1:8101.",
     });
   } else if (listensOnAddress && address.isTls === true && !hasCertificate) {
     problems.add({
       path: "http.tls",
-      message: "is missing, but the address of this member begins with https://",
+      message: "is missing, but this member's HTTP address starts with https://",
       hint:
-        "Set the certificate. " +
-        "Behind a proxy that terminates TLS, set listen.http instead, such as 127.0.0.1:8101.",
+        "Configure a certificate. If the node is behind a proxy that terminates TLS, set " +
+        "`listen.http` instead, for example to 127.0.0.1:8101.",
     });
   }
   if (hasCertificate && address.isTls !== true) {
     problems.add({
       path: `members.${settings.id}.http`,
-      message: "must begin with https://, because http.tls is set",
-      hint: `Write https://${formatHostPort(address)}.`,
+      message: "must start with https:// because `http.tls` is set",
+      hint: `Use https://${formatHostPort(address)}.`,
     });
   }
 }
@@ -167,15 +167,15 @@ function unreachable(
   hosts: readonly string[],
 ): Problem {
   const candidates = hosts.map((host) => formatHostPort({ host, port })).join(", ");
-  const suggestion = candidates === "" ? "" : ` This machine's addresses: ${candidates}.`;
+  const suggestion = candidates === "" ? "" : ` This host's addresses are ${candidates}.`;
   return {
     code: "QUORATE_CONFIG_INVALID",
     reason: "advertise",
     path,
-    message: `"${text}" cannot be reached by the other nodes`,
+    message: `"${text}" is a wildcard address, which other nodes can't connect to`,
     hint:
-      "Advertise an address of the node itself; " +
-      `to listen on all interfaces, set "listen" instead.${suggestion}`,
+      "Advertise one of the node's own addresses. To listen on all interfaces, set `listen` " +
+      `instead.${suggestion}`,
   };
 }
 
@@ -186,7 +186,7 @@ function unreachable(
 export function requirePeerAddresses(members: Config["members"], problems: Problems): void {
   for (const [id, { peer }] of Object.entries(members)) {
     if (peer !== undefined) continue;
-    const message = "is missing, must be a string";
+    const message = "is missing (expected a string)";
     problems.add({ path: `members.${id}.peer`, message, hint: seeExample });
   }
 }

@@ -69,7 +69,7 @@ function unknownKeys(pathOfFirst: Path): readonly Problem[] {
   const path = formatPath(objectPath);
   const known = knownKeysAt(objectPath.map(({ key }) => key));
   const owner = path === "" ? "a configuration" : `"${path}"`;
-  const hint = `Keys of ${owner}: ${known.join(", ")}.`;
+  const hint = `Valid keys in ${owner}: ${known.join(", ")}.`;
   return Object.keys(pathOfFirst.at(-1)?.input ?? {})
     .filter((key) => !known.includes(key))
     .map((key) => ({ path, message: `unknown key "${key}"${didYouMean(key, known)}`, hint }));
@@ -85,14 +85,14 @@ function wrongValue(issue: Issue, items: Path): Problem {
     return { path, message: issue.message, hint: hint ?? removalHint };
   }
   if (choices !== undefined) {
-    const available = `Available: ${choices.map(quote).join(", ")}.`;
-    return { path, message: `${quote(issue.input)} is unknown`, hint: available };
+    const available = `Valid values: ${choices.map(quote).join(", ")}.`;
+    return { path, message: `${quote(issue.input)} is not a valid value`, hint: available };
   }
   if (issue.type === "strict_object") {
     // Every required key in the schema is a string, so the expected type can be hard-coded.
-    return { path, message: "is missing, must be a string", hint: hint ?? seeExample };
+    return { path, message: "is missing (expected a string)", hint: hint ?? seeExample };
   }
-  const found = isSecret === true ? "" : `, found ${quote(issue.input)}`;
+  const found = isSecret === true ? "" : `, but got ${quote(issue.input)}`;
   return { path, message: issue.message + found, hint: hint ?? seeExample };
 }
 

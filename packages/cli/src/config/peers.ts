@@ -26,17 +26,22 @@ export function checkPeers(
   const { voters } = placement;
   const names = placement.type === "peers" ? placement.peers : undefined;
   if (Array.isArray(names) && names.length < voters) {
-    problems.warn(`peers lists fewer than ${voters} nodes, so they bootstrap no cluster`);
+    problems.warn(
+      `\`peers\` lists fewer than ${voters} nodes, which isn't enough to bootstrap a cluster`,
+    );
   }
   if (settings.transport.type === "tcp" && settings.transport.tls !== undefined) {
     problems.add({
       path: "transport.tls",
-      message: "cannot be combined with peers",
-      hint: 'A certificate names its node, but with peers ids are random. Set "secret" instead.',
+      message: "can't be combined with `peers`",
+      hint:
+        "Certificates are tied to node IDs, which are random when you use `peers`. Set " +
+        "`secret` instead.",
     });
   }
   if (settings.listen.http === undefined) {
-    const hint = 'With peers, set the address for HTTP, such as "0.0.0.0:8101".';
+    const hint =
+      'When you use `peers`, you must set an HTTP listen address, such as "0.0.0.0:8101".';
     problems.add({ path: "listen.http", message: "is missing", hint });
   }
   // The advertised addresses are derived from `listen`, so checking them would only report the same
@@ -88,13 +93,13 @@ function checkHttpsTemplate(template: string, problems: Problems): void {
   if (!template.startsWith("https://")) {
     problems.add({
       path: "advertise.http",
-      message: "must begin with https://, because http.tls is set",
-      hint: "Write https://HOST:PORT.",
+      message: "must start with https:// because `http.tls` is set",
+      hint: "Use the format https://HOST:PORT.",
     });
   } else if (template.includes("{host}")) {
     problems.warn(
-      "clients are redirected to the leader's address among peers, which its certificate " +
-        "must name; otherwise set advertise.http",
+      "clients are redirected to the host that the leader's peers use to reach it, so its " +
+        "certificate must include that host; otherwise set `advertise.http`",
     );
   }
 }
@@ -118,10 +123,10 @@ function checkAdvertised(purpose: keyof Member, template: string, problems: Prob
       code: "QUORATE_CONFIG_INVALID",
       reason: "advertise",
       path: `advertise.${purpose}`,
-      message: `"${template}" cannot be reached by others`,
+      message: `"${template}" isn't an address that other hosts can connect to`,
       hint:
-        `Set advertise.${purpose} to the HOST:PORT at which others reach this node. ` +
-        `By default, it has the port of listen.${purpose}, which must not be 0.`,
+        `Set \`advertise.${purpose}\` to the HOST:PORT that others use to reach this node. It ` +
+        `defaults to the port in \`listen.${purpose}\`, which must not be 0.`,
     });
     return template;
   }

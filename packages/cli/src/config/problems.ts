@@ -24,8 +24,10 @@ export type Problem = {
   readonly reason?: string;
 };
 
-export const seeExample = 'See the example in the guide "Configure nodes" of Quorate.';
-const whereToCorrect = "Set the keys in the file of --config FILE, with flags, or with variables.";
+export const seeExample = 'For an example, see Quorate\'s "Configure nodes" guide.';
+const whereToCorrect =
+  "You can set these keys in a config file (`--config FILE`), with flags, or with environment " +
+  "variables.";
 
 export class Problems {
   /** Risky settings that don't prevent the node from starting. */
@@ -120,7 +122,7 @@ function describeProblem({ path, message, isComplete }: Problem): string {
 }
 
 function listProblems(problems: readonly Problem[]): string {
-  const lines = [`${problems.length} mistakes`];
+  const lines = [`${problems.length} errors`];
   for (const [at, problem] of problems.entries()) {
     lines.push(`  ${describeProblem(problem)}`);
     // Print a hint only once when consecutive problems share it. Skip `seeExample` too, because the

@@ -46,11 +46,11 @@ const member = section({
 const members = v.pipe(
   jsonObject,
   v.record(v.string(), member),
-  v.minEntries(1, "is empty"),
+  v.minEntries(1, "must not be empty"),
   v.description("a cluster member, such as n1=127.0.0.1:7101,127.0.0.1:8101 (repeatable)"),
   v.metadata({
     argument: "id=peer,http[,client]",
-    hint: "List every node of the cluster with its addresses, including this node.",
+    hint: "List every node in the cluster, including this one, along with its addresses.",
   }),
 );
 
@@ -112,14 +112,14 @@ const codec = adapterSection({
 });
 
 const rateLimits = section({
-  requestsPerSecond: limit("requests of one client to one node"),
-  bytesPerSecond: limit("bytes of one client's requests and responses"),
-  maxWatches: limit("open watches and event streams of one client"),
+  requestsPerSecond: limit("maximum request rate per client on each node"),
+  bytesPerSecond: limit("maximum combined request and response bandwidth per client"),
+  maxWatches: limit("maximum number of open watches and event streams per client"),
 });
 
 const grant = {
-  name: described(v.string(), "name of the client; for a certificate, its common name"),
-  role: described(v.picklist(roles), "each role includes the roles before it"),
+  name: described(v.string(), "client name; for a certificate, its common name"),
+  role: described(v.picklist(roles), "client role; each role includes the ones listed before it"),
   limits: v.exactOptional(rateLimits),
 };
 
@@ -130,7 +130,7 @@ const accessRules = section({
   certificates: v.exactOptional(v.array(section(grant))),
   limits: v.exactOptional(rateLimits),
   insecure: v.exactOptional(
-    described(v.boolean(), "allow tokens without TLS beyond loopback addresses"),
+    described(v.boolean(), "allow tokens without TLS on non-loopback addresses"),
   ),
 });
 
@@ -138,7 +138,7 @@ const access = v.pipe(
   v.union([v.literal("open"), accessRules], 'must be "open" or an object'),
   v.description("client tokens and certificates, or open; required on non-loopback addresses"),
   // Keep invalid values out of error messages, in case someone has pasted a token here by mistake.
-  v.metadata({ argument: "open", hint: 'See the guide "Control access".', isSecret: true }),
+  v.metadata({ argument: "open", hint: 'See the "Control access" guide.', isSecret: true }),
 );
 
 const client = section({

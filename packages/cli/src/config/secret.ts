@@ -17,8 +17,10 @@ export function checkSecret(
   if ((secret ?? secretFile) !== undefined && !usesSecret(transport.type, adapters)) {
     problems.add({
       path: secret === undefined ? "secretFile" : "secret",
-      message: `would have no effect: the transport "${transport.type}" takes no secret`,
-      hint: "Remove it. If the transport protects its traffic with it, set usesSecret in its row.",
+      message: `would have no effect because the "${transport.type}" transport doesn't use a secret`,
+      hint:
+        "Remove this key. If the transport does use the secret to protect its traffic, set " +
+        "`usesSecret` on its entry in `adapters`.",
     });
     return undefined;
   }
@@ -27,7 +29,7 @@ export function checkSecret(
     return problems.collect(() => readSecrets(secret));
   }
   if (secret !== undefined) {
-    const message = "cannot be combined with secret";
+    const message = "can't be combined with `secret`";
     problems.add({ path: "secretFile", message, hint: "Remove one of them." });
   }
   try {
@@ -36,7 +38,7 @@ export function checkSecret(
   } catch (error) {
     problems.add({
       path: "secretFile",
-      message: `cannot be read (${codeOf(error)})`,
+      message: `can't be read (${codeOf(error)})`,
       hint: "Set it to the path of a file that contains the secret.",
     });
     return undefined;

@@ -32,8 +32,8 @@ export function selectRows(
   function select<Row>(section: keyof Rows, rows: Readonly<Record<string, Row>>): Row | undefined {
     const { type } = settings[section];
     if (Object.hasOwn(rows, type)) return rows[type];
-    const hint = `Available: ${Object.keys(rows).map(quote).join(", ")}.`;
-    problems.add({ path: `${section}.type`, message: `${quote(type)} is unknown`, hint });
+    const hint = `Available types: ${Object.keys(rows).map(quote).join(", ")}.`;
+    problems.add({ path: `${section}.type`, message: `unknown type ${quote(type)}`, hint });
     return undefined;
   }
   const storage = select("storage", adapters.storages);
@@ -46,7 +46,7 @@ export function selectRows(
 export function checkSections(settings: Settings, problems: Problems): void {
   for (const { section, option, key } of suppliedOptions) {
     if (!(option in settings[section])) continue;
-    const hint = `Set ${key} instead, outside this section.`;
+    const hint = `Set \`${key}\` outside this section instead.`;
     problems.add({ path: section, message: `unknown key "${option}"`, hint });
   }
 }

@@ -23,7 +23,7 @@ export type Metadata = {
  */
 export const namePattern = /^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/;
 export const nameHint =
-  "Use 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or digit.";
+  "Use 1 to 64 letters, digits, '.', '_' or '-', starting with a letter or digit.";
 
 /** Attaches the description that appears in the help text and the key reference. */
 export function described<Schema extends v.GenericSchema>(schema: Schema, description: string) {
@@ -66,19 +66,19 @@ export const hostNames = v.pipe(
   v.array(
     v.pipe(
       v.string(),
-      v.regex(/^[^\s:/[\]]+$/, ({ received }) => `${received} is not a host name`),
+      v.regex(/^[^\s:/[\]]+$/, ({ received }) => `${received} is not a valid host name`),
     ),
   ),
   v.metadata({
     argument: "name,name",
-    hint: "Write names without scheme and port: quorate.example.",
+    hint: 'Use host names without a scheme or port, such as "quorate.example".',
   }),
 );
 
 /** Builds a schema for integers greater than or equal to `min`. */
 export function wholeNumber(min: number) {
   const max = Number.MAX_SAFE_INTEGER;
-  const expected = mustBe(`a whole number from ${min}`);
+  const expected = mustBe(`an integer of at least ${min}`);
   return v.pipe(
     v.number(),
     v.integer(expected),
@@ -89,5 +89,5 @@ export function wholeNumber(min: number) {
 }
 
 function mustBe(expected: string) {
-  return ({ received }: v.BaseIssue<unknown>) => `must be ${expected}, found ${received}`;
+  return ({ received }: v.BaseIssue<unknown>) => `must be ${expected}, but got ${received}`;
 }

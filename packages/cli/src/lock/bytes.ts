@@ -15,15 +15,17 @@ export function checkBytes(words: readonly string[], env: CliIo["env"]): void {
   const word = words.find((each) => each.includes(REPLACEMENT));
   if (word !== undefined && !wasUtf8("cmdline")) {
     throw new UsageError(
-      `the argument "${word}" is not UTF-8, and Node cannot pass it on unchanged`,
-      "Let the program read it from a file or from its input, or let a shell expand it with -c.",
+      `argument "${word}" isn't valid UTF-8, so Node.js can't pass it on unchanged`,
+      "Have the program read it from a file or stdin, or use `-c` and let the shell expand it.",
     );
   }
   const variable = Object.entries(env).find((entry) => entry.join().includes(REPLACEMENT));
   if (variable !== undefined && !wasUtf8("environ")) {
     throw new UsageError(
-      `the variable ${variable[0]} is not UTF-8, and Node cannot pass it on unchanged`,
-      `Remove it with env -u ${variable[0]}, or set it in the command line of -c.`,
+      `environment variable "${variable[0]}" isn't valid UTF-8, so Node.js can't pass it on ` +
+        "unchanged",
+      `Unset it with \`env -u ${variable[0]}\`, or set it inside the command line you pass to ` +
+        "`-c`.",
     );
   }
 }

@@ -20,20 +20,35 @@ const MAX_WAIT_SECONDS = 2_000_000;
 
 /** Maps each unsupported flock(1) option to the hint shown when it's used. */
 const rejected: Readonly<Record<string, string>> = {
-  "-s, --shared": "Every lock is exclusive. Remove the option, and readers take turns.",
-  "-u, --unlock": "The lock ends with its program. quorate locks release NAME revokes a lock.",
-  "-F, --no-fork": "This process must keep running, because it renews the lock.",
+  "-s, --shared": "All locks are exclusive. If you remove this option, readers will take turns.",
+  "-u, --unlock":
+    "The lock is released when the program exits. To revoke a lock, run `quorate locks release " +
+    "NAME`.",
+  "-F, --no-fork": "This process has to keep running so that it can renew the lock.",
 };
 
 export function addLockOptions(command: Command): Command {
   const exitCode = wholeNumber(0, { to: 255, expected: "an exit code from 0 to 255" });
   addClusterOptions(command)
-    .option("-w, --wait <seconds>", "give up after this time (default: never)", parseSeconds)
-    .option("-n, --no-wait", "give up at once if the lock is held")
-    .option("-E, --conflict-exit-code <code>", "exit code after giving up (default: 5)", exitCode)
+    .option(
+      "-w, --wait <seconds>",
+      "how long to wait for the lock (default: forever)",
+      parseSeconds,
+    )
+    .option("-n, --no-wait", "give up immediately if the lock is held")
+    .option(
+      "-E, --conflict-exit-code <code>",
+      "exit code to use when giving up (default: 5)",
+      exitCode,
+    )
     .option("-c, --command <line>", "run a command line with $SHELL")
-    .option("--ttl-ms <ms>", "how long the lock outlives this process", wholeNumber(100), 10_000)
-    .option("--owner <name>", "name that others see (default: host and process id)");
+    .option(
+      "--ttl-ms <ms>",
+      "how long the lock stays held if this process dies",
+      wholeNumber(100),
+      10_000,
+    )
+    .option("--owner <name>", "owner name shown to others (default: host name and process ID)");
   const addHidden = (flags: string) => command.addOption(new Option(flags).hideHelp());
   // Accept flock's aliases for --no-wait and --wait.
   addHidden("--nb, --nonblock");
@@ -45,7 +60,7 @@ export function addLockOptions(command: Command): Command {
   for (const flags of ["-x, --exclusive", "-e", "--close"]) addHidden(flags);
   for (const [flags, hint] of Object.entries(rejected)) {
     addHidden(flags).on(`option:${new Option(flags).name()}`, () => {
-      throw new UsageError(`the option ${flags} of flock is not supported`, hint);
+      throw new UsageError(`flock's \`${flags}\` option isn't supported`, hint);
     });
   }
   return command;
@@ -94,5 +109,7 @@ function operandPositions(argv: readonly string[]): readonly number[] {
 function parseSeconds(text: string): number {
   const seconds = Number(text);
   if (/^[\d.]+$/.test(text) && seconds <= MAX_WAIT_SECONDS) return Math.ceil(seconds * 1000);
-  throw new InvalidArgumentError(`It must be seconds from 0 to ${MAX_WAIT_SECONDS}, such as 2.5.`);
+  throw new InvalidArgumentError(
+    `It must be a number of seconds from 0 to ${MAX_WAIT_SECONDS}, such as 2.5.`,
+  );
 }

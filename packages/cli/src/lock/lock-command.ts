@@ -48,10 +48,10 @@ function programOf(cli: Cli, words: readonly string[], { command }: LockFlags): 
     return [cli.io.env["SHELL"] || "/bin/sh", "-c", command];
   }
   throw new UsageError(
-    command === undefined ? "the program is missing" : "-c takes exactly one argument",
-    "Write quorate lock NAME -- COMMAND…, or quorate lock NAME -c 'COMMAND LINE'. " +
-      "A descriptor cannot be locked, because a process must renew the lock. " +
-      "`quorate locks list` prints the locks that are held.",
+    command === undefined ? "no program was specified" : "`-c` takes exactly one argument",
+    "Use `quorate lock NAME -- COMMAND…` or `quorate lock NAME -c 'COMMAND LINE'`. You can't " +
+      "lock a file descriptor, because a running process has to renew the lock. To see which " +
+      "locks are held, run `quorate locks list`.",
   );
 }
 
@@ -101,7 +101,7 @@ async function acquire(cli: Cli, locks: Locks, options: AcquireOptions): Promise
   const lock = await locks.tryAcquire(name, { ttlMs, signal });
   const leftMs = Math.ceil(deadlineMs - performance.now());
   if (lock !== undefined || leftMs <= 0) return lock;
-  cli.io.stderr(`waiting for the lock "${name}"\n`);
+  cli.io.stderr(`waiting for lock "${name}"\n`);
   try {
     return await locks.acquire(name, { ttlMs, signal, waitMs: leftMs });
   } catch (error) {
@@ -118,8 +118,10 @@ async function rejectionOf(signal: AbortSignal): Promise<never> {
 function heldError(name: string, waitMs: number): QuorateError {
   return new QuorateError({
     code: "QUORATE_PRECONDITION",
-    message: `the lock "${name}" is ${waitMs === 0 ? "held" : `still held after ${waitMs} ms`}`,
-    hint: "`quorate locks show NAME` prints its owner. Without -n and -w, the command waits.",
+    message: `lock "${name}" is ${waitMs === 0 ? "already held" : `still held after ${waitMs} ms`}`,
+    hint:
+      "Run `quorate locks show NAME` to see who holds it, or omit `-n` and `-w` to wait until " +
+      "it's free.",
     outcome: "none",
   });
 }

@@ -35,8 +35,8 @@ export async function runLocked(
   if (!wasSuspendedTooLong) return running;
   throw new QuorateError({
     code: "QUORATE_LOCK_LOST",
-    message: `lock "${lock.name}": the program was killed, because it was suspended for too long`,
-    hint: "A suspended command cannot renew its lock. Resume it within half of --ttl-ms.",
+    message: `lock "${lock.name}": the program was killed because it was suspended for too long`,
+    hint: "A suspended command can't renew its lock, so it must be resumed within half of `--ttl-ms`.",
   });
 }
 
@@ -94,8 +94,8 @@ function stdioOf(io: CliIo): (number | "ignore")[] {
 function cannotRun(io: CliIo, file: string, error: unknown): number {
   const code = file === "" ? "ENOENT" : codeOf(error);
   const hint =
-    "Check its name, its permissions and PATH. " +
-    "Write quorate lock NAME -- PROGRAM…, or for a shell quorate lock NAME -c 'COMMAND LINE'.";
+    "Check the program's name and permissions, and your PATH. Use `quorate lock NAME -- " +
+    "PROGRAM…`, or `quorate lock NAME -c 'COMMAND LINE'` to run a shell command.";
   io.stderr(`error: cannot run "${file}": ${code}\n  ${hint}\n`);
   return code === "ENOENT" ? 127 : 126;
 }

@@ -29,7 +29,7 @@ family() {
   for child in $(cat /proc/"$1"/task/*/children || pgrep -P "$1"); do family "$child"; done
 }
 group_of() { read -r stat < "/proc/$1/stat" && set -- ${"$"}{stat##*) } && echo "$3"; }
-# A process whose parent has ended is recognized by its group and its token.
+# Find orphaned descendants by their process group and the lock token in their environment.
 orphans() {
   for pid in $(grep -lzx "QUORATE_LOCK_TOKEN=$token" /proc/[0-9]*/environ | cut -d/ -f3); do
     [ "$(group_of "$pid")" = "$(group_of $$)" ] && echo "$pid"
@@ -86,8 +86,10 @@ export async function terminalGuard(lock: { token: number; ttlMs: number }): Pro
   if (output === "") {
     throw new QuorateError({
       code: "QUORATE_RUNTIME_UNSUPPORTED",
-      message: "the program was not started, because the shell that guards it has ended",
-      hint: "Check that /bin/sh works, and run the command again.",
+      message:
+        "the program wasn't started because the helper shell that supervises it exited " +
+        "unexpectedly",
+      hint: "Check that /bin/sh works, then run the command again.",
     });
   }
   const send = (line: string): void => {

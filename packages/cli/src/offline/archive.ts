@@ -17,27 +17,27 @@ export async function openArchive(text: string): Promise<Archive> {
 function checkDirectory(path: string): void {
   if (!existsSync(path)) {
     const hint =
-      "Mount its share, or name the directory or URL in the option archive of the nodes.";
-    throw new UsageError(`the archive ${path} does not exist`, hint);
+      "Mount the share it's on, or pass the directory or URL from the nodes' `archive` option.";
+    throw new UsageError(`archive "${path}" doesn't exist`, hint);
   }
   if (!statSync(path).isDirectory()) {
-    const hint = `To verify a backup, run quorate snapshot inspect ${path}`;
-    throw new UsageError(`${path} is a file, not an archive`, hint);
+    const hint = `To verify a backup file, run \`quorate snapshot inspect ${path}\``;
+    throw new UsageError(`"${path}" is a file, not an archive`, hint);
   }
   const names = readdirSync(path).toSorted();
   if (markedKind(names) !== undefined) {
-    const hint = `To use its data, run quorate recover --data ${path} --into NEW_DIRECTORY`;
-    throw new UsageError(`${path} is the data directory of a node, not an archive`, hint);
+    const hint = `To use its data, run \`quorate recover --data ${path} --into NEW_DIRECTORY\``;
+    throw new UsageError(`"${path}" is a node's data directory, not an archive`, hint);
   }
   if (names.some((name) => isFolderOfCluster(join(path, name)))) return;
   const backup = names.findLast((name) => /\.(snapshot|db|sqlite3?)$/.test(name));
   if (backup !== undefined) {
-    const hint = `Name one of its files, as in quorate restore ${join(path, backup)}`;
-    throw new UsageError(`${path} is a directory of backups, not an archive`, hint);
+    const hint = `Specify one of the files in it, for example \`quorate restore ${join(path, backup)}\``;
+    throw new UsageError(`"${path}" is a directory of backup files, not an archive`, hint);
   }
   if (isFolderOfCluster(path)) {
-    const hint = `Use ${dirname(path)}, and choose the cluster with --cluster-id.`;
-    throw new UsageError(`${path} is only one folder of an archive`, hint);
+    const hint = `Use "${dirname(path)}" instead, and select the cluster with \`--cluster-id\`.`;
+    throw new UsageError(`"${path}" is a subdirectory of an archive, not its root`, hint);
   }
 }
 

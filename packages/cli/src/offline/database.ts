@@ -94,7 +94,9 @@ function checkIntact({ corruption }: DatabaseReport): void {
   if (corruption === undefined) return;
   throw new QuorateError({
     code: corruption.code,
-    message: `${corruption.file} is corrupted: expected ${corruption.expected}, found ${corruption.found}`,
+    message:
+      `"${corruption.file}" is corrupted: expected ${corruption.expected}, found ` +
+      `${corruption.found}`,
     hint: corruption.remedy,
   });
 }

@@ -34,8 +34,10 @@ async function writePages(path: string, source: Source): Promise<number> {
   throw new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
     reason: "noDatabase",
-    message: `the cluster ${source.cluster} has no SQLite database at index ${source.last.index}`,
-    hint: "If it uses openDatabase, choose a later point. Otherwise use --data instead of --to.",
+    message: `cluster "${source.cluster}" doesn't have a SQLite database at index ${source.last.index}`,
+    hint:
+      "If the cluster uses `openDatabase`, choose a later restore point. Otherwise, use " +
+      "`--data` instead of `--to`.",
   });
 }
 
@@ -48,8 +50,8 @@ export function rejectExisting(file: string): void {
     if (lstatSync(path, { throwIfNoEntry: false }) === undefined) continue;
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
-      message: `${path} exists`,
-      hint: "Move it aside, or name another file with --to: existing files are never overwritten.",
+      message: `"${path}" already exists`,
+      hint: "Move it aside, or pass a different path to `--to`. Existing files are never overwritten.",
     });
   }
 }

@@ -90,8 +90,8 @@ async function identityAt({ directory, storage }: Place): Promise<StoreIdentity>
   if (identity !== undefined) return identity;
   throw new QuorateError({
     code: "QUORATE_STORAGE_FAILED",
-    message: `the storage "${storage.type}" has not kept the data that was written to it`,
-    hint: "Test the storage with logStorageConformance.",
+    message: `the "${storage.type}" storage didn't persist the data that was written to it`,
+    hint: "Test the storage adapter with `logStorageConformance`.",
   });
 }
 
@@ -126,19 +126,20 @@ async function rejectMountPoint(directory: string): Promise<void> {
   if (target.dev === parent.dev) return;
   throw new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
-    message: `${directory} is the root of a volume, which cannot be replaced in one step`,
-    hint: `Use ${join(directory, "node")} instead, here and as the data directory of the node.`,
+    message: `"${directory}" is a mount point, so it can't be replaced atomically`,
+    hint:
+      `Use "${join(directory, "node")}" instead, both in this command and as the node's data ` +
+      "directory.",
   });
 }
 
 function notEmpty(directory: string, cause?: unknown): QuorateError {
   return new QuorateError<string>({
     code: "QUORATE_CONFIG_INVALID",
-    message: `${directory} is not empty, or not a directory`,
+    message: `"${directory}" already exists and isn't an empty directory`,
     hint:
-      "If it has the current data, start its node. " +
-      "Otherwise move it aside, or use a directory that does not exist yet: " +
-      "existing files are never overwritten.",
+      "If it contains up-to-date data, start the node that it belongs to. Otherwise, move it " +
+      "aside or use a directory that doesn't exist yet. Existing files are never overwritten.",
     cause,
   });
 }
@@ -147,11 +148,12 @@ function occupied({ directory, storage }: Place, cause: unknown): QuorateError {
   return new QuorateError({
     code: "QUORATE_CONFIG_INVALID",
     message:
-      `the storage "${storage.type}" keeps the data for ${directory} in another place, ` +
-      "which is in use or not empty",
+      `the "${storage.type}" storage keeps the data for "${directory}" in another location, ` +
+      "which is in use or isn't empty",
     hint:
-      "That data is never overwritten. Use another directory, or a configuration whose section " +
-      "storage names an empty place: with --into-config for recover, and --config for restore.",
+      "Existing data is never overwritten. Use a different directory, or a config file whose " +
+      "`storage` section points to an empty location (pass it with `--into-config` for " +
+      "`recover`, or `--config` for `restore`).",
     cause,
   });
 }

@@ -77,8 +77,8 @@ async function storeFilesIn(data: string, type: StorageType): Promise<readonly s
   const found = storageTypeOf(data, names);
   if (!names.some((name) => storeFiles.identities.includes(name))) throw noStore(data, type);
   if (found === type) return names.filter(storeFiles.isOne);
-  const message = `${data} contains the storage "${found}", not "${type}"`;
-  throw new UsageError(message, `Add --storage ${found}.`);
+  const message = `"${data}" was written by the "${found}" storage, not "${type}"`;
+  throw new UsageError(message, `Add \`--storage ${found}\`.`);
 }
 
 async function withOriginal<Result>(
@@ -104,9 +104,10 @@ async function withOriginal<Result>(
 }
 
 function noStore(data: string, type: string, cause?: unknown): QuorateError {
-  const message = `${data} contains no data of a node that the storage "${type}" can read`;
+  const message = `"${data}" doesn't contain any node data that the "${type}" storage can read`;
   const hint =
-    "Keep the directory. Use the data directory and the storage of a node: " +
-    "name its configuration with --config, or set --data and --storage.";
+    "Don't delete the directory. Make sure you're using the node's data directory and storage " +
+    "type, either by passing its config file with `--config` or by setting `--data` and " +
+    "`--storage`.";
   return new QuorateError({ code: "QUORATE_CONFIG_INVALID", message, hint, cause });
 }

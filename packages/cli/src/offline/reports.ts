@@ -21,7 +21,7 @@ export type Log = Omit<LogReport, "metadata"> & {
 /** How many bytes of each entry's data to print. */
 const PREVIEW_BYTES = 40;
 
-const verifiedLine = field("verified", "every byte is intact");
+const verifiedLine = field("verified", "all data is intact");
 
 export function jsonOfLog({ configurations, ...report }: Log): object {
   return { ...report, configurations: configurations.map(({ index, term }) => ({ index, term })) };
@@ -35,15 +35,15 @@ export function describeLog(log: Log): string {
   const { hardState, last, configurations, corruption } = log;
   let text = field("directory", log.directory) + field("belongs to", describeOwner(log));
   if (last.index > 0) {
-    text += field("cluster id", log.clusterId ?? "unknown");
+    text += field("cluster ID", log.clusterId ?? "unknown");
   }
   const { term, votedFor } = hardState;
-  const vote = votedFor === undefined ? "no vote in it" : `vote for ${votedFor}`;
+  const vote = votedFor === undefined ? "no vote cast" : `voted for "${votedFor}"`;
   text += field("term", `${term}, ${vote}`);
   text += describeRange(log);
   if (configurations.length > 0) {
     const indexes = configurations.map(({ index }) => index);
-    text += field("membership", `changed by entry ${indexes.join(", ")}`);
+    text += field("membership", `changed at index ${indexes.join(", ")}`);
   }
   for (const segment of log.segments) {
     text += field("segment", `${basename(segment.file)}  ${describeSegment(segment)}`);
@@ -69,10 +69,10 @@ export function describeIntact(log: Log, snapshotIndex: number | undefined): str
   const { directory, base, last, hardState } = log;
   const snapshot = snapshotIndex === undefined ? "" : `snapshot ${snapshotIndex}, then `;
   const entries =
-    last.index === base.index ? "no entry" : `entries ${base.index + 1} to ${last.index}`;
+    last.index === base.index ? "no entries" : `entries ${base.index + 1} to ${last.index}`;
   const verdict = `${directory}: intact (${snapshot}${entries}, term ${hardState.term})\n`;
   const hasData = last.index > 0 || snapshotIndex !== undefined;
-  const cluster = hasData ? field("cluster id", log.clusterId ?? "unknown") : "";
+  const cluster = hasData ? field("cluster ID", log.clusterId ?? "unknown") : "";
   return verdict + cluster + describeTornWrite(log);
 }
 
@@ -100,7 +100,7 @@ export function describeSavedSnapshot(
   saved: ChecksummedSnapshot & { readonly node: string; readonly cluster: string },
   database: DatabaseReport | undefined,
 ): string {
-  const origin = `saved from node ${saved.node} of cluster ${saved.cluster}`;
+  const origin = `saved from node "${saved.node}" in cluster "${saved.cluster}"`;
   const title = field("snapshot", `${basename(file)}  ${origin}`);
   const pages = database === undefined ? "" : describePages(database);
   return title + describeContent(saved) + pages + verifiedLine;
@@ -112,36 +112,36 @@ export function describeSavedSnapshot(
  */
 export function describeSqliteFile(file: string, sizeBytes: number): string {
   return (
-    field("database", `${basename(file)}  a SQLite file of ${bytesText(sizeBytes)}`) +
-    field("verified", "SQLite has found no corruption")
+    field("database", `${basename(file)}  SQLite file, ${bytesText(sizeBytes)}`) +
+    field("verified", "SQLite found no corruption")
   );
 }
 
 function describeOwner({ identity }: Log): string {
   if (identity === undefined) return "no node yet";
   const { nodeId, clusterName, incarnation } = identity;
-  return `node ${nodeId} of cluster ${clusterName}, incarnation ${incarnation}`;
+  return `node "${nodeId}" in cluster "${clusterName}", incarnation ${incarnation}`;
 }
 
 function describeRange({ base, last, corruption }: Log): string {
   const isEmpty = last.index === base.index;
   const range = isEmpty
     ? "none"
-    : `${base.index + 1} to ${last.index}, the last of term ${last.term}`;
+    : `${base.index + 1} to ${last.index}, ending in term ${last.term}`;
   if (corruption !== undefined) return field("readable", range);
   if (base.index === 0) return field("entries", range);
-  const compacted = `entry ${base.index} of term ${base.term} and all before were compacted`;
+  const compacted = `compacted through entry ${base.index} (term ${base.term})`;
   return field("entries", `${range}; ${compacted}`);
 }
 
 function describeSegment({ sizeBytes, usedBytes, state, entries }: SegmentReport): string {
   if (state === "unread") {
-    return "not read: it is corrupted, or follows something that is corrupted";
+    return "not read because of corruption in or before this segment";
   }
-  if (state === "spare") return "made ahead, not used yet";
+  if (state === "spare") return "preallocated, not used yet";
   const content =
     entries === undefined
-      ? "no entry of the log"
+      ? "no log entries"
       : `entries ${entries.firstIndex} to ${entries.lastIndex}`;
   return `${content}, ${bytesText(usedBytes)} of ${bytesText(sizeBytes)} used`;
 }
@@ -149,7 +149,10 @@ function describeSegment({ sizeBytes, usedBytes, state, entries }: SegmentReport
 function describeTornWrite({ torn }: Log): string {
   if (torn === undefined) return "";
   const place = `${torn.bytes} bytes at offset ${torn.offset} of ${basename(torn.file)}`;
-  return field("torn write", `${place}: never acknowledged, the next start removes them`);
+  return field(
+    "torn write",
+    `${place}: never acknowledged, and will be removed at the next startup`,
+  );
 }
 
 function describeContent(snapshot: ChecksummedSnapshot): string {
@@ -160,11 +163,11 @@ function describeContent(snapshot: ChecksummedSnapshot): string {
     membership.push(`learners ${learners.join(", ")}`);
   }
   if (outgoing !== undefined) {
-    membership.push(`leaving joint consensus with ${outgoing.join(", ")}`);
+    membership.push(`in joint consensus with outgoing voters ${outgoing.join(", ")}`);
   }
   return [
-    field("cluster id", clusterId),
-    field("holds", `the state after entry ${index} of term ${term}, ${bytesText(sizeBytes)}`),
+    field("cluster ID", clusterId),
+    field("contains", `the state as of entry ${index} (term ${term}), ${bytesText(sizeBytes)}`),
     field("membership", membership.join("; ")),
     field("checksum", checksum.toString(16).padStart(8, "0")),
   ].join("");
@@ -172,7 +175,7 @@ function describeContent(snapshot: ChecksummedSnapshot): string {
 
 function describeProblem(problem: Corruption | Inconsistency): string {
   const title = `${problem.code} in ${problem.file}`;
-  const advice = field("means", problem.means) + field("remedy", problem.remedy);
+  const advice = field("meaning", problem.means) + field("hint", problem.remedy);
   if (!("offset" in problem)) return `${title}\n${advice}`;
   const comparison = field("expected", problem.expected) + field("found", problem.found);
   return `${title}, offset ${problem.offset}\n${comparison}${advice}`;

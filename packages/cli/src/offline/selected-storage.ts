@@ -48,9 +48,9 @@ export function selectStorage(
   const row = rows.get(type);
   if (row === undefined) {
     const hint =
-      `Available: ${[...rows.keys()].map(quote).join(", ")}. ` +
-      "For another storage, use the command of the service that has it.";
-    throw new UsageError(`the storage ${quote(type)} is unknown`, hint);
+      `Available types: ${[...rows.keys()].map(quote).join(", ")}. For any other storage type, ` +
+      "use the CLI of the service that provides it.";
+    throw new UsageError(`unknown storage type ${quote(type)}`, hint);
   }
   return {
     type,
@@ -58,8 +58,11 @@ export function selectStorage(
       const context = { directory, options, onEvent: () => {} };
       const stores = await createAdapter({ section: "storage", type }, () => row(context));
       if (!stores.storage.supports.durable) {
-        const hint = "Select a durable storage with --storage.";
-        throw new UsageError(`the storage ${quote(type)} keeps no data after its process`, hint);
+        const hint = "Select a durable storage type with `--storage`.";
+        throw new UsageError(
+          `the ${quote(type)} storage loses its data when the process exits`,
+          hint,
+        );
       }
       const ownType = ownTypeOf(stores, directory);
       return { ...storesOf(stores.storage, stores.snapshots.store), ownType };

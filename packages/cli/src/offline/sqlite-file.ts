@@ -37,8 +37,8 @@ export function verifySqliteFile(file: string): { readonly sizeBytes: number } {
   if (problem === undefined) return { sizeBytes };
   throw new QuorateError({
     code: "QUORATE_SNAPSHOT_CORRUPT",
-    message: `the SQLite file ${file} is corrupted: ${problem.replaceAll("\n", " ")}`,
-    hint: "Copy the file again, or use another backup.",
+    message: `SQLite file "${file}" is corrupted: ${problem.replaceAll("\n", " ")}`,
+    hint: "Copy the file again, or use a different backup.",
   });
 }
 
@@ -60,8 +60,12 @@ function rejectFileOfNode(file: string): void {
   if (basename(folder) !== basename(database.path) || !database.isMarked()) return;
   throw new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
-    message: `${file} is not a backup: it belongs to a node, and may lack the latest writes`,
-    hint: `Use the whole directory: quorate recover --data ${data} --into NEW_DIRECTORY`,
+    message:
+      `"${file}" is a node's working database rather than a backup, so it may be missing the ` +
+      "latest writes",
+    hint:
+      `Recover from the whole data directory instead: \`quorate recover --data ${data} --into ` +
+      "NEW_DIRECTORY`",
   });
 }
 
@@ -74,8 +78,8 @@ function rejectJournal(file: string): void {
     if (!statSync(journal, { throwIfNoEntry: false })?.size) continue;
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
-      message: `${file} is not a complete SQLite backup, because ${journal} belongs to it`,
-      hint: `Make a complete copy, and use that: sqlite3 ${file} ".backup copy.db"`,
+      message: `"${file}" isn't a complete SQLite backup because it depends on "${journal}"`,
+      hint: `Make a self-contained copy and use that instead: \`sqlite3 ${file} ".backup copy.db"\``,
     });
   }
 }
@@ -93,13 +97,14 @@ function findProblem(file: string, sizeBytes: number): string | undefined {
     database = new sqlite.DatabaseSync(immutable, { readOnly: true });
     // Check for truncation ourselves. SQLite pads a partial page with zeros, and its integrity
     // checks won't notice if the zeros fall inside a value.
-    if (sizeBytes % Number(pragma(database, "page_size")) !== 0) return "it is cut short";
+    if (sizeBytes % Number(pragma(database, "page_size")) !== 0) return "it has been truncated";
     const result = checkIntegrity(database);
     return result === "ok" ? undefined : result;
   } catch (error) {
     if (codeOf(error) !== "ERR_INVALID_ARG_TYPE") return messageOf(error);
-    const message = "this version of Node cannot check a SQLite file without writing beside it";
-    const hint = "Use Node ^24.16 or >=26.1, as openDatabase requires.";
+    const message =
+      "this version of Node.js can't check a SQLite file without writing to its directory";
+    const hint = "Use Node.js ^24.16 or >=26.1, which `openDatabase` also requires.";
     throw new QuorateError({ code: "QUORATE_RUNTIME_UNSUPPORTED", message, hint, cause: error });
   } finally {
     database?.close();

@@ -10,8 +10,10 @@ export async function importSqlite() {
   } catch (cause) {
     throw new QuorateError({
       code: "QUORATE_RUNTIME_UNSUPPORTED",
-      message: `a SQLite database needs the package @quorate/sqlite: ${messageOf(cause)}`,
-      hint: "Run npx quorate in your application, or install @quorate/sqlite beside @quorate/cli.",
+      message: `the @quorate/sqlite package is required to read a SQLite database: ${messageOf(cause)}`,
+      hint:
+        "Run `npx quorate` from your application's directory, or install @quorate/sqlite " +
+        "alongside @quorate/cli.",
       cause,
     });
   }

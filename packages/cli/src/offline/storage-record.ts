@@ -29,8 +29,8 @@ const recordSchema = v.object({
 export type StorageRecord = Readonly<v.InferOutput<typeof recordSchema>>;
 
 const REJOIN_HINT =
-  "If the data of this node is lost, move the directory aside while a majority runs, and start " +
-  "the node with an empty directory and an empty store.";
+  "If this node's data is lost, make sure a majority of the cluster is running, then move the " +
+  "directory aside and start the node with an empty directory and an empty store.";
 
 /**
  * Reads a directory's storage record. Returns undefined if the directory or the record doesn't
@@ -43,7 +43,7 @@ export function readRecord(directory: string): StorageRecord | undefined {
   } catch (cause) {
     if (codeOf(cause) === "ENOENT" || codeOf(cause) === "ENOTDIR") return undefined;
     if (codeOf(cause) !== undefined) throw cause;
-    throw mismatch(`${file} is corrupted`, `Replace it with a copy. ${REJOIN_HINT}`);
+    throw mismatch(`"${file}" is corrupted`, `Replace it with an intact copy. ${REJOIN_HINT}`);
   }
 }
 
@@ -60,16 +60,17 @@ export async function writeRecord(directory: string, record: StorageRecord): Pro
 export function checkRow(directory: string, { storage, state }: StorageRecord, type: string): void {
   if (state === "unfinished") {
     throw mismatch(
-      `a restore or a recovery into ${directory} has not finished`,
-      `Delete this directory, and any data that the storage "${storage}" keeps for it in ` +
-        "another place. Then repeat that command.",
+      `a restore or recovery into "${directory}" hasn't finished`,
+      `Delete this directory, along with any data that the "${storage}" storage keeps for it ` +
+        "elsewhere. Then run the restore or recovery again.",
     );
   }
   if (storage === type) return;
   throw mismatch(
-    `${directory} contains the storage "${storage}", not "${type}"`,
-    `Use --storage ${storage}. To change the storage of a node, move the directory aside while ` +
-      "a majority runs, or restore a backup with --storage, which loses all later writes.",
+    `"${directory}" was written by the "${storage}" storage, not "${type}"`,
+    `Use \`--storage ${storage}\`. To change a node's storage type, either move the directory ` +
+      "aside while a majority of the cluster is running, or restore a backup with `--storage`, " +
+      "which loses all writes made since the backup.",
   );
 }
 
@@ -82,26 +83,27 @@ export function checkStore(
   if (found === undefined) {
     if (state === "new") return;
     throw mismatch(
-      `${directory} belongs to a node with data, but the storage "${storage}" finds none`,
-      "Check the section storage of the configuration, that its volume is mounted, and that " +
-        `the directory was not moved without its data. ${REJOIN_HINT}`,
+      `"${directory}" belongs to a node that has data, but the "${storage}" storage is empty`,
+      "Check that the `storage` config section is correct, that the storage volume is mounted, " +
+        `and that the directory wasn't moved without its data. ${REJOIN_HINT}`,
     );
   }
   if (found.incarnation === incarnation) return;
-  const data = `the data of node ${found.nodeId} of cluster ${found.clusterName}`;
+  const data = `data for node "${found.nodeId}" in cluster "${found.clusterName}"`;
   if (incarnation !== undefined) {
     throw mismatch(
-      `the storage "${storage}" finds ${data}, which is not the data of ${directory}`,
-      "Use the section storage that this directory was created with, such as that of " +
-        `--into-config. ${REJOIN_HINT}`,
+      `the "${storage}" storage contains ${data}, but that data doesn't belong to "${directory}"`,
+      "Use the `storage` config section that this directory was created with, such as the one " +
+        `passed to \`--into-config\`. ${REJOIN_HINT}`,
     );
   }
   const adopted: StorageRecord = { storage, state: "used", incarnation: found.incarnation };
   throw mismatch(
-    `${directory} is a new directory, but the storage "${storage}" already has ${data}`,
-    "To start an empty node, as after a restore, move that data away or name an empty place in " +
-      "the section storage. Otherwise use the directory of that data. If only the directory is " +
-      `lost, write ${JSON.stringify(adopted)} to ${join(directory, RECORD_NAME)}.`,
+    `"${directory}" is a new directory, but the "${storage}" storage already contains ${data}`,
+    "To start an empty node (after a restore, for example), move that data aside or point the " +
+      "`storage` config section at an empty location. Otherwise, use the directory that the data " +
+      `belongs to. If only the directory was lost, write ${JSON.stringify(adopted)} to ` +
+      `"${join(directory, RECORD_NAME)}".`,
   );
 }
 

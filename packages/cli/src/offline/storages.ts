@@ -72,12 +72,15 @@ export function storageTypeOf(directory: string, names: readonly string[]): Stor
   // If the directory is empty or the marker file is missing, let the file storage report the
   // problem.
   if (kind === undefined && (names.length === 0 || names.some(storeFiles.isOne))) return "file";
-  const found = kind === undefined ? "files of no known storage" : `the storage "${kind}"`;
+  const found =
+    kind === undefined
+      ? "files that don't belong to any known storage type"
+      : `data from the "${kind}" storage`;
   throw new UsageError(
-    `${directory} contains ${found}; this command cannot read that data`,
-    "Check that this is the data directory of a node, and keep it. " +
-      "For another storage, run recover with the command of its service, and with --storage or " +
-      "--config. The commands log show and log verify read only the storage file.",
+    `"${directory}" contains ${found}, which this command can't read`,
+    "Check that this is a node's data directory, and don't delete it. For other storage types, " +
+      "run `recover` from the CLI of the service that provides the storage, passing `--storage` " +
+      'or `--config`. The `log show` and `log verify` commands only support the "file" storage.',
   );
 }
 

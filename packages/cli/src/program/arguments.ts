@@ -44,34 +44,37 @@ export function parseJsonOrString(
  * command. Passing incompatible options makes the command exit with code 2.
  */
 export function addReadOptions(command: Command): Command {
-  checkArgument(schema.port("command of commander", "addOption", "hook"), "command", command);
+  checkArgument(schema.port("a Commander command", "addOption", "hook"), "command", command);
   const consistency = new Option(
     "--consistency <level>",
-    "consistency of the read (default: linearizable)",
+    "read consistency (default: linearizable)",
   );
   return command
     .addOption(consistency.choices(consistencies))
     .option(
       "--max-age-ms <ms>",
-      "maximum age of the value; only with --consistency stale",
+      "maximum age of the value; requires --consistency stale",
       milliseconds,
     )
     .option(
       "--min-index <index>",
-      "minimum log index of the state, such as the index of your last write",
+      "minimum log index to read at, such as the index of your last write",
       wholeNumber(0),
     )
-    .option("--forward", "let a follower respond; not with --consistency stale")
+    .option("--forward", "let a follower serve the read; can't be used with --consistency stale")
     .hook("preAction", () => checkReadFlags(command.opts()));
 }
 
 function checkReadFlags(flags: ReadFlags): void {
   const { consistency = "linearizable", maxAgeMs, forward } = flags;
   if (maxAgeMs !== undefined && needsLeader[consistency]) {
-    throw new UsageError("--max-age-ms is only for stale reads", "Add --consistency stale.");
+    throw new UsageError(
+      "`--max-age-ms` only applies to stale reads",
+      "Add `--consistency stale`.",
+    );
   }
   if (forward && !needsLeader[consistency]) {
-    const hint = "Remove it: any node serves stale reads.";
-    throw new UsageError("--forward is not for stale reads", hint);
+    const hint = "Remove the flag, since any node can already serve stale reads.";
+    throw new UsageError("`--forward` doesn't apply to stale reads", hint);
   }
 }

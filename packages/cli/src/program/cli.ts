@@ -134,8 +134,9 @@ export class Cli {
       .filter((address) => address !== "");
     if (addresses.length === 0) {
       const hint =
-        "Add the addresses of the nodes: --endpoints http://127.0.0.1:8101,http://127.0.0.1:8102";
-      throw new UsageError("no endpoints", hint);
+        "Pass the nodes' addresses, for example `--endpoints " +
+        "http://127.0.0.1:8101,http://127.0.0.1:8102`";
+      throw new UsageError("no endpoints specified", hint);
     }
     return addresses.map((address) =>
       baseOf(address.includes("://") ? address : `http://${address}`),
@@ -236,8 +237,8 @@ export class Cli {
 export function baseOf(endpoint: string): string {
   const url = URL.parse(endpoint);
   if (url === null || !/^https?:$/.test(url.protocol)) {
-    const hint = "This command uses HTTP: write the endpoints as http://HOST:PORT.";
-    throw new UsageError(`${endpoint} is not an HTTP address`, hint);
+    const hint = "This command uses HTTP, so endpoints must be in the form http://HOST:PORT.";
+    throw new UsageError(`"${endpoint}" is not an HTTP address`, hint);
   }
   return url.origin + url.pathname.replace(/\/+$/, "");
 }
@@ -245,8 +246,8 @@ export function baseOf(endpoint: string): string {
 function tooLate(): QuorateError {
   return new QuorateError({
     code: "QUORATE_ABORTED",
-    message: "the write was not started, because its command has already ended",
-    hint: "Await every write before the action ends.",
+    message: "the write wasn't sent because its command had already finished",
+    hint: "Await every write before the command's action returns.",
     outcome: "none",
   });
 }

@@ -102,7 +102,7 @@ export function createCommandContext<S extends State>(
       return writing;
     },
     addIdempotencyKey(command) {
-      const help = "key for safe retries: the write takes effect once per key";
+      const help = "key for safe retries; the write is applied only once per key";
       return command.option("--idempotency-key <key>", help, parseKey).hook("preAction", () => {
         keyFlags = command.opts();
       });
@@ -118,10 +118,10 @@ export function createCommandContext<S extends State>(
 function secondWrite(): QuorateError {
   return new QuorateError({
     code: "QUORATE_ARGUMENT_INVALID",
-    message: "a command with the option --idempotency-key has called write a second time",
+    message: "a command that supports `--idempotency-key` called `write` more than once",
     hint:
-      "A key identifies one call. Make all changes in one command of the state, " +
-      "or remove addIdempotencyKey.",
+      "An idempotency key identifies a single call. Make all the changes in one state command, " +
+      "or remove `addIdempotencyKey`.",
   });
 }
 

@@ -17,10 +17,11 @@ const optionPattern = /^(?:-h$|--[a-z][\w-]*(?:=|$))/i;
  * command's options must take at most one value.
  */
 export function allowDashedValues(command: Command): Command {
-  checkArgument(schema.port("command of commander", "showHelpAfterError"), "command", command);
+  checkArgument(schema.port("a Commander command", "showHelpAfterError"), "command", command);
   withDashedValues.add(command);
   return command.showHelpAfterError(
-    "(--help lists commands and options; put -- before a value that looks like an option)",
+    "(run with --help to list commands and options; put -- before any value that looks like an " +
+      "option)",
   );
 }
 

@@ -26,39 +26,36 @@ function entry(exitCode: number, title: string, hint: string): Description {
 
 // Errors that are specific to the CLI.
 const ownErrors: Readonly<Record<string, Description>> = {
-  QUORATE_CONFIG_INVALID: entry(
-    usage,
-    "The configuration is not valid",
-    "Correct the configuration.",
-  ),
+  QUORATE_CONFIG_INVALID: entry(usage, "The configuration is invalid", "Fix the configuration."),
   "QUORATE_CONFIG_INVALID/advertise": entry(
     usage,
-    "Other nodes cannot connect to an advertised address",
-    "Advertise an address of this machine.",
+    "Other nodes can't connect to an advertised address",
+    "Advertise an address that belongs to this host.",
   ),
   "QUORATE_TLS_FAILED/notCopied": entry(
     failure,
-    "The certificates were not copied",
-    "Correct the command of --copy, and run this command again.",
+    "The certificates couldn't be copied",
+    "Fix the command passed to `--copy`, then run this command again.",
   ),
 };
 
 const systemError = entry(
   failure,
-  "The operating system reports an error",
-  "Check the path, its permissions and the free space of its disk.",
+  "The operating system reported an error",
+  "Check the path, its permissions and the available disk space.",
 );
 
-const permissionHint = "Run the command as a user with access to this path, or use another path.";
+const permissionHint =
+  "Run the command as a user who has access to this path, or use a different path.";
 
 /** Hints for common operating system errors. */
 const systemHints: Readonly<Record<string, string>> = {
   EACCES: permissionHint,
-  EEXIST: "Use another path, or move the existing file away.",
-  EISDIR: "This path is a directory. Name a file.",
-  ENOENT: "Check the path, and create its directory if that is missing.",
-  ENOSPC: "Free some space on this disk, or use a path on another disk.",
-  ENOTDIR: "A part of this path is a file, but must be a directory. Check the path.",
+  EEXIST: "Use a different path, or move the existing file aside.",
+  EISDIR: "This path is a directory. Specify a file instead.",
+  ENOENT: "Check the path, and create its parent directory if necessary.",
+  ENOSPC: "Free up some space on this disk, or use a path on another disk.",
+  ENOTDIR: "Part of this path is a file where a directory was expected. Check the path.",
   EPERM: permissionHint,
   EROFS: "This file system is read-only. Use a path on another file system.",
 };
@@ -69,30 +66,38 @@ const systemHints: Readonly<Record<string, string>> = {
  */
 const hints: Readonly<Record<string, string>> = {
   QUORATE_STATE_DIVERGED:
-    "Start all voters. The node that differs from the majority, which may be the leader, " +
-    "then stops. Move its data directory aside, and start it again. If none stops, transfer " +
-    "the leadership to the node whose records are right, and do that with each node that differs.",
+    "Start all the voters. The node that disagrees with the majority, which may be the leader, " +
+    "will then stop. Move its data directory aside and restart it. If no node stops, transfer " +
+    "leadership to the node that has the correct data, then move aside the data directory of " +
+    "each node that differs and restart it.",
   QUORATE_STATE_CORRUPT:
-    "Check the memory of the machine. Then start the node again: it reads its state from disk.",
+    "Check the host for faulty memory, then restart the node so that it reloads its state from " +
+    "disk.",
   QUORATE_STATE_FULL:
-    "Delete data from the state, or raise stateLimits.maxStateBytes on every node.",
+    "Delete some data from the state, or raise `stateLimits.maxStateBytes` on every node.",
   "QUORATE_NOT_RESTORABLE/empty":
-    "Use the archive of the nodes, with its whole prefix. For --cluster-id, use a listed id.",
+    "Use the same archive location as the nodes, including the full prefix. If you pass " +
+    "`--cluster-id`, use one of the listed IDs.",
   "QUORATE_NOT_RESTORABLE/severalClusters":
-    "Choose one with --cluster-id ID, or move the folder with the wrong id out of the archive.",
+    "Choose one with `--cluster-id ID`, or move the unwanted cluster's directory out of the " +
+    "archive.",
   "QUORATE_NOT_RESTORABLE/outside":
-    "Choose a point of a listed period with --at or --index, or omit both to restore the end.",
-  "QUORATE_NOT_RESTORABLE/ambiguousTime": "Replace --at by --index with a listed index.",
+    "Use `--at` or `--index` to choose a point within one of the listed ranges, or omit both " +
+    "to restore to the latest point.",
+  "QUORATE_NOT_RESTORABLE/ambiguousTime":
+    "Use `--index` with one of the listed indexes instead of `--at`.",
   "QUORATE_NOT_RESTORABLE/damaged":
-    "Put an intact copy back. Otherwise move any corrupted object away, and choose a listed " +
-    "point with --at or --index.",
+    "Put an intact copy back in the archive. If you don't have one, move any corrupted objects " +
+    "aside and choose one of the listed points with `--at` or `--index`.",
   "QUORATE_NOT_RESTORABLE/diverged":
-    "Choose a listed point with --index, or move the objects of the wrong history away.",
+    "Choose one of the listed points with `--index`, or move the objects from the unwanted " +
+    "history out of the archive.",
   QUORATE_UNAUTHENTICATED:
-    "Set QUORATE_TOKEN or --token-file to a token that the nodes list in access.",
+    "Use `QUORATE_TOKEN` or `--token-file` to supply a token that's listed in the nodes' " +
+    "`access` configuration.",
   "QUORATE_TLS_FAILED/required": "Give every member an https:// address.",
   "QUORATE_TLS_FAILED/certificateMismatch":
-    "Use a separate certificate for each node, as quorate tls init creates them.",
+    "Use a separate certificate for each node, such as the ones that `quorate tls init` creates.",
 };
 
 /**

@@ -10,7 +10,7 @@ import { type Cli, UsageError } from "./cli.ts";
 import { describeCode, exitCodes } from "./exit-codes.ts";
 
 const EARLIER_STEP_WARNING =
-  "An earlier step of this command may have taken effect. Check that before you retry it.";
+  "An earlier step of this command may have taken effect. Check whether it did before retrying.";
 
 /** Prints the error and its hint, then resolves with the exit code. */
 export async function reportFailure(cli: Cli, error: unknown): Promise<number> {

@@ -28,22 +28,29 @@ export function addClusterOptions(command: Command): Command {
   return addOutputOption(command)
     .option(
       "--endpoints <urls>",
-      "HTTP addresses of nodes, separated by commas (default: QUORATE_ENDPOINTS, or QUORATE_ADMIN)",
+      "comma-separated HTTP addresses of the nodes (default: QUORATE_ENDPOINTS or QUORATE_ADMIN)",
     )
-    .option("--timeout-ms <ms>", "time limit (default: 10000)", milliseconds)
+    .option("--timeout-ms <ms>", "timeout (default: 10000)", milliseconds)
     .option(
       "--token-file <file>",
-      "file with the token (default: QUORATE_TOKEN, or QUORATE_TOKEN_FILE)",
+      "file containing the access token (default: QUORATE_TOKEN or QUORATE_TOKEN_FILE)",
     )
-    .option("--ca-file <file>", "authorities of the nodes' certificates (default: QUORATE_CA_FILE)")
+    .option(
+      "--ca-file <file>",
+      "CA certificates for verifying the nodes (default: QUORATE_CA_FILE)",
+    )
     .option(
       "--cert-file <file>",
-      "client certificate, instead of a token (default: QUORATE_CERT_FILE)",
+      "client certificate to use instead of a token (default: QUORATE_CERT_FILE)",
     )
-    .option("--key-file <file>", "private key of that certificate (default: QUORATE_KEY_FILE)")
+    .option(
+      "--key-file <file>",
+      "private key for the client certificate (default: QUORATE_KEY_FILE)",
+    )
     .option(
       "--insecure",
-      "send the token without TLS beyond loopback addresses (or QUORATE_INSECURE=true)",
+      "allow sending the token to non-loopback addresses without TLS (or set " +
+        "QUORATE_INSECURE=true)",
     );
 }
 
@@ -56,9 +63,9 @@ export function addOutputOption(command: Command): Command {
 /** Adds the options that specify a member's addresses. */
 export function addAddresses(command: Command): Command {
   return command
-    .option("--peer <address>", "the node's address for other nodes, HOST:PORT")
-    .option("--http <address>", "the node's HTTP address, HOST:PORT")
-    .option("--client <address>", "the node's address for the binary protocol, HOST:PORT");
+    .option("--peer <address>", "the node's peer address (HOST:PORT)")
+    .option("--http <address>", "the node's HTTP address (HOST:PORT)")
+    .option("--client <address>", "the node's binary protocol address (HOST:PORT)");
 }
 
 /**

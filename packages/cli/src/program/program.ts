@@ -52,7 +52,7 @@ export async function runCommand<S extends State>(
   addClusterOptions(cli.program)
     .description(options.description ?? "")
     .version(options.version, "-V, --version", "print the version")
-    .showHelpAfterError("(--help lists commands and options)");
+    .showHelpAfterError("(run with --help to list commands and options)");
   await addCommands(cli, options);
   try {
     const words = hasLocks(options.state) ? separateProgram(argv) : argv;

@@ -20,6 +20,6 @@ export function progressPrinter({ io }: Output): (progress: Progress) => void {
     if (!isDue || percent === printedPercent) return;
     printedAtMs = performance.now();
     printedPercent = percent;
-    io.stderr(`  read ${bytesText(doneBytes)} of ${bytesText(totalBytes)} (${percent} %)\n`);
+    io.stderr(`  read ${bytesText(doneBytes)} of ${bytesText(totalBytes)} (${percent}%)\n`);
   };
 }

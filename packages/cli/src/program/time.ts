@@ -12,13 +12,14 @@ export function parseTime(text: string): Date {
   const [, day, clock, zone] = TIME.exec(text) ?? [];
   if (day === undefined) {
     throw new InvalidArgumentError(
-      "It must be a time with its zone, such as 2027-01-15T09:41Z or 2027-01-15T10:41:30+01:00.",
+      "It must be a timestamp with a time zone, such as 2027-01-15T09:41Z or " +
+        "2027-01-15T10:41:30+01:00.",
     );
   }
   const time = new Date(`${day}T${clock}${zone}`);
   // JavaScript rolls dates like 30 February over into March, so check that the date round-trips.
   if (Number.isNaN(time.getTime()) || !timeText(Date.parse(day)).startsWith(day)) {
-    throw new InvalidArgumentError("The calendar has no such time.");
+    throw new InvalidArgumentError("That date or time doesn't exist.");
   }
   return time;
 }

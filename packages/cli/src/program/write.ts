@@ -49,8 +49,10 @@ export function planCall<S extends State>(
   if (call !== undefined && planned.length === 1 && returned === call && !hasOptions) return call;
   throw new QuorateError({
     code: "QUORATE_ARGUMENT_INVALID",
-    message: "write requires a function that returns exactly one call, without options",
-    hint: "Use write((call) => call.sales.add(input)), without async. write sets the options.",
+    message: "`write` requires a function that returns exactly one call, with no options",
+    hint:
+      "Use `write((call) => call.sales.add(input))`, and don't make the function async. " +
+      "`write` sets the call's options itself.",
   });
 }
 
@@ -98,7 +100,7 @@ function explainRejection(
     // We only have hints for Quorate's own error codes, not for application-defined ones.
     hint: isQuorateError(error)
       ? describeCode(fullCodeOf({ code, details })).hint
-      : "The rejected call has changed nothing.",
+      : "The rejected call didn't change anything.",
     details: typeof details === "object" ? { ...details } : { details },
     cause: error,
     outcome: "none",
@@ -113,11 +115,11 @@ function withRemedy(
   // Don't suggest retrying with the key if the cluster has changed, because the new cluster might
   // contain the write but not its idempotency key.
   if (!hasKeyOption || cause.code === "QUORATE_CLUSTER_CHANGED") {
-    const hint = "Read back before you retry it: the write may have taken effect.";
+    const hint = "The write may have taken effect, so read the data back before retrying.";
     return copyError(cause, { outcome: "unknown", cause, hint });
   }
   const hint =
-    `Read back, or retry it with --idempotency-key ${idempotencyKey}. The nodes forget the key ` +
-    "when stateLimits.keyWindowMs has passed since the first attempt, by default after one minute.";
+    `Read the data back to check, or retry with \`--idempotency-key ${idempotencyKey}\`. The ` +
+    "key expires `stateLimits.keyWindowMs` after the first attempt (one minute by default).";
   return copyError(cause, { outcome: "unknown", cause, hint, details: { idempotencyKey } });
 }

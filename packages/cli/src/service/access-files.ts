@@ -56,7 +56,7 @@ export class AccessFiles {
             this.#applyTls();
             keptConditions.end(port);
             const expiry = new Date(loaded.validUntilMs).toJSON();
-            const text = `the ${port} certificate expires ${expiry}`;
+            const text = `the ${port} certificate expires at ${expiry}`;
             this.#logger.info({ ...loaded, text }, `${port}CertificateLoaded`);
           },
           onCondition: (condition) => {
@@ -108,7 +108,7 @@ export class AccessFiles {
       this.#version = version;
       this.#problem = undefined;
     } catch (error) {
-      const detail = `the previous rules stay in force: ${messageOf(error)}`;
+      const detail = `keeping the previous access rules: ${messageOf(error)}`;
       if (detail !== this.#problem) this.#logger.warn({ detail }, "accessNotReloaded");
       this.#problem = detail;
     }

@@ -73,7 +73,7 @@ export async function createAdapter<Adapter>(
 ): Promise<Adapter> {
   try {
     const adapter = await callRow();
-    const hint = "Correct this row in the option adapters of runCli.";
+    const hint = "Fix this entry in the `adapters` option passed to `runCli`.";
     check(results[section], { name: "result", value: adapter, hint });
     return adapter;
   } catch (cause) {
@@ -81,7 +81,9 @@ export async function createAdapter<Adapter>(
     throw new QuorateError<string>({
       code: "QUORATE_CONFIG_INVALID",
       message: `${prefix}${section} "${type}": ${messageOf(cause)}`,
-      hint: isQuorateError(cause) ? cause.hint : `Correct the section "${section}".`,
+      hint: isQuorateError(cause)
+        ? cause.hint
+        : `Fix the \`${section}\` section of the configuration.`,
       cause,
     });
   }

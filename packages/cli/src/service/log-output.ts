@@ -15,7 +15,7 @@ const RETRY_MS = 1000;
 export class LogOutput {
   readonly metrics: MetricTable = {
     quorate_log_lines_dropped_total: [
-      "Log lines that were dropped because their reader was too slow",
+      "Log lines dropped because the log reader was too slow",
       () => this.#droppedTotal,
     ],
   };

@@ -18,5 +18,5 @@ export function nodeVersionProblem(
   const [foundMajor = 0, foundMinor = 0] = found.split(".").map(Number);
   const [major = 0, minor = 0] = wanted.replace(/^\D+/, "").split(".").map(Number);
   if (foundMajor > major || (foundMajor === major && foundMinor >= minor)) return undefined;
-  return `a cluster node requires Node ${wanted}, but this is Node ${found}`;
+  return `running a node requires Node.js ${wanted}, but this is Node.js ${found}`;
 }

@@ -49,7 +49,7 @@ export async function startService<S extends State>(
   const { onDefect = console.error } = options;
   const limits = { maxCommandBytes: MAX_COMMAND_BYTES, ...options.limits };
   const onCommandFailed = ({ path, error }: CommandFailure): void =>
-    onDefect(new Error(`the command ${path} has thrown`, { cause: error }));
+    onDefect(new Error(`command "${path}" threw an exception`, { cause: error }));
   const ofNode = { onCommandFailed, version, ...optionsOfNode(options), limits, state };
   // Call `checkOptions` and `launch` directly, because `start` would reread environment variables
   // that the configuration has already applied.
@@ -89,7 +89,7 @@ async function loadRoutes(
   check(schema.optional(schema.port("a Hono app", "fetch", "route")), {
     name: "the result of routes()",
     value: app,
-    hint: 'return the app, not its module: async () => (await import("./routes.js")).routes',
+    hint: 'return the app rather than its module: `async () => (await import("./routes.js")).routes`',
   });
   return app;
 }

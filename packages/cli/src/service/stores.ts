@@ -125,10 +125,12 @@ async function otherStorage({ directory, type }: Claim): Promise<QuorateError> {
   const kind = markedKind(await readdir(directory));
   return new QuorateError({
     code: "QUORATE_STORAGE_MISMATCH",
-    message: `${directory} contains the storage "${kind}", and no data of the row "${type}"`,
+    message:
+      `"${directory}" was written by the "${kind}" storage and has no data for the "${type}" ` +
+      "storage",
     hint:
-      "Start the node with the storage that has written the directory. To change the storage, " +
-      "move the directory aside while a majority runs, or restore a backup with --storage, " +
-      "which loses all later writes.",
+      "Start the node with the storage type that wrote this directory. To change the storage " +
+      "type, either move the directory aside while a majority of the cluster is running, or " +
+      "restore a backup with `--storage`, which loses all writes made since the backup.",
   });
 }

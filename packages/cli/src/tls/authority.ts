@@ -101,10 +101,10 @@ export function readAuthority(files: Pair): Pair | undefined {
   throw new QuorateError({
     code: "QUORATE_TLS_FAILED",
     reason: "unusable",
-    message: `${files.cert} and ${files.key} do not belong together, or one of them is missing.`,
+    message: `"${files.cert}" and "${files.key}" don't match, or one of them is missing.`,
     hint:
-      "Restore the missing file, or choose another folder: " +
-      "with a new authority, all nodes need new certificates.",
+      "Restore the missing file, or choose a different directory. If you create a new CA, " +
+      "every node will need a new certificate.",
   });
 }
 

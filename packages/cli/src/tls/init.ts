@@ -116,7 +116,7 @@ function rejectSharedFiles(directory: string, names: readonly string[]): void {
     if (seen.has(file.toLowerCase())) {
       throw new QuorateError<string>({
         code: "QUORATE_CONFIG_INVALID",
-        message: `${file} would be the file of two certificates or keys.`,
+        message: `"${file}" would be used for two different certificates or keys.`,
         hint: "Rename the node or client.",
       });
     }

@@ -78,7 +78,7 @@ export async function* rotationSteps(
     writeOutputFile(ca.cert, [...authorities, ...unrelated].map(String), 0o644);
 
   yield {
-    result: "trusts the new authority",
+    result: "trusts the new CA",
     write: () => trust([...oldIfTrusted, next.cert]),
     isLoadedBy: (loaded) => {
       // Don't count a node that uses neither CA, since it may belong to a different cluster.
@@ -90,7 +90,7 @@ export async function* rotationSteps(
     },
   };
   yield {
-    result: "presents a certificate of the new authority",
+    result: "presents a certificate signed by the new CA",
     write: async () => {
       const rotation = { directory, next, old, validDays };
       await Promise.all(readdirSync(directory).map((name) => reissue(rotation, name)));
@@ -98,7 +98,7 @@ export async function* rotationSteps(
     isLoadedBy: (loaded) => loaded.every(({ issuer }) => issuer !== oldName),
   };
   yield {
-    result: "rejects the old authority",
+    result: "rejects the old CA",
     write: async () => {
       await trust([next.cert]);
       await writeOutputFile(ca.key, [next.key], 0o600);
@@ -163,7 +163,7 @@ function subjectOf(certificate: X509Certificate): string {
 }
 
 function noAuthority(file: string): QuorateError {
-  const message = `The authority to replace is not in ${file}.`;
-  const hint = "Name the folder of quorate tls init with --directory.";
+  const message = `Couldn't find the CA to replace in "${file}".`;
+  const hint = "Set `--directory` to the directory created by `quorate tls init`.";
   return new QuorateError({ code: "QUORATE_TLS_FAILED", reason: "unusable", message, hint });
 }

@@ -35,8 +35,8 @@ test("doctor names the failure of the archive before its lag, but after a dead n
 
   const { exitCode, stdout } = await cluster.cli(["doctor"]);
   expect(exitCode).toBe(1);
-  expect(stdout).toMatch(/^Cause: n2: .*s3:\/\/shop.* To do: Check its address/);
-  expect(stdout).toMatch(/n1 {2}the archive s3:\/\/shop lacks the last 3\d s of writes/);
+  expect(stdout).toMatch(/^Cause: n2: .*s3:\/\/shop.* Hint: Check the archive's address/);
+  expect(stdout).toMatch(/n1 {2}archive "s3:\/\/shop" is missing the last 3\d s of writes/);
   await cluster.kill("n3");
   expect((await cluster.cli(["doctor"])).stdout).toMatch(/^Cause: n3: /);
 });
@@ -80,10 +80,10 @@ test("doctor says what to do if empty nodes have found the archive of their clus
   await cluster.clock.run(5000);
 
   const { stdout } = await cluster.cli(["doctor"]);
-  expect(stdout).toMatch(/^Cause: .*archive[^]*To do: .*restore/);
+  expect(stdout).toMatch(/^Cause: .*archive[^]*Hint: .*restore/);
   expect(await cluster.get("n1", "/readyz")).toMatchObject({ status: 503 });
   await cluster.kill("n3");
-  expect((await cluster.cli(["doctor"])).stdout).toMatch(/^Cause: n1 .*already has a cluster/);
+  expect((await cluster.cli(["doctor"])).stdout).toMatch(/^Cause: n1: .*already contains a cluster/);
 });
 
 test("doctor names a node without the option, even before it leads", async () => {
@@ -91,7 +91,7 @@ test("doctor names a node without the option, even before it leads", async () =>
   await cluster.startEmpty("n3");
   await cluster.clock.run(3000);
 
-  const stdout = expect.stringMatching(/^Cause: n3: lacks the option archive[^]*\narchive s3:/);
+  const stdout = expect.stringMatching(/^Cause: n3: the `archive` option isn't set[^]*\narchive s3:/);
   expect(await cluster.cli(["doctor"])).toMatchObject({ exitCode: 1, stdout });
   await cluster.lead("n3");
   expect(await cluster.cli(["doctor"])).toMatchObject({ exitCode: 1, stdout });

@@ -65,7 +65,7 @@ test.each([
     const ended = await run([command], nodes);
     expect(ended.exitCode).toBe(1);
     expect(ended.stdout).toContain(`id ${fakeClusterId}`);
-    expect(ended[stream]).toContain(`http://127.0.0.1:9101 belongs to the cluster ${otherId}`);
+    expect(ended[stream]).toContain(`http://127.0.0.1:9101 belongs to cluster ${otherId}`);
   },
 );
 
@@ -96,9 +96,10 @@ test.each(["status", "doctor"])("%s blames no node if no id has a majority", asy
     "127.0.0.1:8103": leaderless("n3", fakeClusterId),
   });
   const output = stdout + stderr;
-  expect(output).toContain("cannot tell which cluster is the right one");
-  expect(output).toContain(`n2 has the id ${otherId}, n3 has the id ${fakeClusterId}`);
-  expect(output).not.toMatch(/not to |other cluster$|own data directory|an empty|rebuild/m);
+  expect(output).toContain("no leader or majority to show which cluster");
+  expect(output).toContain(`"n2" has cluster ID ${otherId}`);
+  expect(output).toContain(`"n3" has cluster ID ${fakeClusterId}`);
+  expect(output).not.toMatch(/, not cluster |other cluster$|correct data directory|an empty|rebuild/m);
   expect(exitCode).toBe(3);
 });
 
@@ -108,5 +109,5 @@ test("doctor names the node whose id differs from that of a majority", async () 
     "127.0.0.1:8102": leaderless("n2", fakeClusterId),
     "127.0.0.1:8103": leaderless("n3", fakeClusterId),
   });
-  expect(stdout).toContain(`8101 belongs to the cluster ${otherId}, not to ${fakeClusterId}`);
+  expect(stdout).toContain(`8101 belongs to cluster ${otherId}, not cluster ${fakeClusterId}`);
 });

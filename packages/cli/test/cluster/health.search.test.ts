@@ -94,22 +94,22 @@ test.each<Fault>([
   [
     "two nodes are down",
     (c) => Promise.all([c.kill("n1"), c.kill("n2")]),
-    "n1, n2 cannot be reached. Start 1 of them.",
+    "n1, n2 can't be reached. Start at least 1 of them.",
   ],
   [
     "the broker is down",
     (c) => ids.map((id) => c.report(id, brokerDown)),
-    "n1: cannot reach the broker",
+    "n1: no connection to broker",
   ],
   [
     "all links are broken",
     (c) => ids.map((id, i) => c.report(id, unreachable(ids[i + 1] ?? "n1"))),
-    "too few reach",
+    "too few of them can reach",
   ],
   [
     "two disks are empty",
     (c) => Promise.all([c.startEmpty("n1"), c.startEmpty("n2")]),
-    "disk of n1, n2 is empty",
+    "data directory is empty on n1, n2",
   ],
   [
     "an initial voter is missing",
@@ -121,14 +121,14 @@ test.each<Fault>([
     async (c) => {
       for (let count = 0; count < 3; count += 1) await c.clock.jump(1000);
     },
-    "the event loop of n1 is slow",
+    'event loop on node "n1" is slow',
   ],
   [
     "two nodes have stopped, but still serve HTTP",
     (c) => Promise.all(["n1", "n2"].map((id) => c.service(id).node.close({ timeoutMs: 0 }))),
-    "n1 has stopped; it was closed. To do: restart it",
+    '"n1" has stopped; it was closed. Hint: restart',
   ],
-  ["messages vanish", () => {}, "votes do not arrive"],
+  ["messages vanish", () => {}, "votes aren't arriving"],
 ])("doctor names the cause when %s", async (_name, inject, cause) => {
   await using cluster = await OperatedCluster.start();
   cluster.loses = () => true;
@@ -139,9 +139,9 @@ test.each<Fault>([
 });
 
 test.each<Fault>([
-  ["a stopped node", (c) => c.kill("n3"), "n3: http://n3.test did not respond"],
-  ["a full disk", (c) => c.fullDisks.add("n3"), "n3: the disk of n3 is full"],
-  ["a lost broker", (c) => c.report("n3", brokerDown), "n3: cannot reach the broker"],
+  ["a stopped node", (c) => c.kill("n3"), "n3: http://n3.test didn't respond"],
+  ["a full disk", (c) => c.fullDisks.add("n3"), 'n3: node "n3" is out of disk space'],
+  ["a lost broker", (c) => c.report("n3", brokerDown), "n3: no connection to broker"],
 ])(
   "doctor begins with %s, and not with its symptom on the leader",
   async (_name, inject, cause) => {
@@ -149,7 +149,7 @@ test.each<Fault>([
     cluster.loses = ({ from }) => from === "n3";
     await inject(cluster);
     await cluster.clock.run(1500);
-    expect((await cluster.cli(["doctor"])).stdout).toMatch(new RegExp(`^Cause: ${cause}.*To do`));
+    expect((await cluster.cli(["doctor"])).stdout).toMatch(new RegExp(`^Cause: ${cause}.*Hint: `));
   },
 );
 
@@ -161,7 +161,7 @@ test("doctor names the lost disks of a majority that has no HTTP addresses", asy
   await Promise.all(["n2", "n3"].map((id) => cluster.startEmpty(id, { members })));
   await cluster.clock.run(7000);
   const { stdout } = await cluster.cli(["doctor", "--endpoints", "n1.test"]);
-  expect(stdout).toMatch(/^Cause: .*with other disks run in the place of n2, n3.*quorate recover/);
+  expect(stdout).toMatch(/^Cause: .*different data directories .* in place of n2, n3.*quorate recover/);
 });
 
 test("doctor counts no voters while no node has data", async () => {
@@ -169,7 +169,7 @@ test("doctor counts no voters while no node has data", async () => {
   await Promise.all(["n1", "n2", "n3"].map((id) => cluster.kill(id)));
   await cluster.startEmpty("n1");
   const { stdout } = await cluster.cli(["doctor", "--endpoints", "n1.test"]);
-  expect(stdout).toContain("cluster test  NO LEADER  no responding node has data\n");
+  expect(stdout).toContain("cluster test  NO LEADER  all responding nodes are empty\n");
 });
 
 test("doctor advises no recovery for a node that is cut off from a working cluster", async () => {
@@ -177,7 +177,7 @@ test("doctor advises no recovery for a node that is cut off from a working clust
   cluster.loses = ({ from, to }) => from === "n3" || to === "n3";
   await cluster.clock.run(7000);
   const { stdout } = await cluster.cli(["doctor"]);
-  expect(stdout).toMatch(/^Cause: n3 has no leader.*check that it can reach/);
+  expect(stdout).toMatch(/^Cause: n3: .*has no leader.*check that this node can reach/);
   expect(stdout).not.toContain("recover");
   expect(await adviceOf(cluster)).not.toContain("recover");
 });
@@ -205,7 +205,7 @@ test("no command advises a recovery while the missing voters reject connections"
   const rejection = { peer: "n2", code: "QUORATE_TLS_FAILED", detail: "another secret" };
   cluster.report("n1", { type: "peerUnreachable", ...rejection });
   const advice = await adviceOf(cluster);
-  expect(advice).toContain("the connections to n2 are rejected");
+  expect(advice).toContain("connections to n2 are being rejected");
   expect(advice).not.toContain("recover");
 });
 
@@ -249,10 +249,10 @@ test("a state that differs from the leader's is reported while no majority can d
   expect((await cluster.status("n3")).conditions).toMatchObject([
     { code: "QUORATE_STATE_DIVERGED" },
   ]);
-  expect((await cluster.cli(["status"])).stdout).toMatch(/^n3 .*state differs$/m);
+  expect((await cluster.cli(["status"])).stdout).toMatch(/^n3 .*state diverged$/m);
   expect(await cluster.cli(["doctor"])).toMatchObject({
     exitCode: 1,
-    stdout: expect.stringMatching(/n3 differs from that of the leader.*directory aside/s),
+    stdout: expect.stringMatching(/"n3" has diverged from the leader.*directory aside/s),
   });
   await cluster.write("corrupted");
   await cluster.clock.run(200);
@@ -272,7 +272,7 @@ test("doctor and /readyz name the step that ends a fork", async () => {
   cluster.loses = () => false;
   await cluster.clock.run(3000);
 
-  const step = "choose the cluster whose data you keep";
+  const step = "choose which cluster's data to keep";
   const probe = await cluster.get("n1", "/readyz?writes=optional");
   expect.soft(probe).toMatchObject({ status: 503, text: expect.stringContaining(step) });
   const { stdout } = await cluster.cli(["doctor"]);

@@ -52,7 +52,7 @@ test.each([
   "members remove n2",
 ])("%s skips the endpoint, and names it", async (line) => {
   const ended = await runLine(line, { hung, "127.0.0.1:8101": healthy() });
-  const stderr = "Warning: http://hung does not respond, and is skipped.\n";
+  const stderr = "Warning: skipping http://hung because it isn't responding.\n";
   expect(ended).toMatchObject({ exitCode: 0, stderr });
 });
 
@@ -67,7 +67,7 @@ test.each(["backup PATH", "snapshot take", "members remove n2"])(
 
 test("snapshot take continues with the other nodes, and then fails", async () => {
   const ended = await runLine("snapshot take", { hung, "127.0.0.1:8101": healthy() });
-  expect(ended).toMatchObject({ exitCode: 6, stdout: expect.stringMatching(/^n1: the state/) });
+  expect(ended).toMatchObject({ exitCode: 6, stdout: expect.stringMatching(/^n1: took a snapshot/) });
 });
 
 test("a node behind a slow link is not skipped", async () => {
@@ -81,7 +81,7 @@ test("a snapshot that takes minutes is awaited, with a notice", async () => {
   const service = healthy();
   const slow = withSnapshots((request) => pause(300_000).then(() => service.handle(request)));
   const ended = await runLine("backup PATH", { slow });
-  const stderr = "waiting up to 600000 ms for the snapshot of http://slow\n";
+  const stderr = "waiting up to 600000 ms for a snapshot from http://slow\n";
   expect(ended).toMatchObject({ exitCode: 0, stderr });
 });
 
@@ -95,5 +95,5 @@ test("a download that stalls starts again at the next node", async () => {
 test("a device receives no second snapshot after a download has stalled", async () => {
   const ended = await runLine("snapshot save /dev/null", { stalling, next: healthy() });
   expect(ended.exitCode).not.toBe(0);
-  expect(ended.stderr).toContain("nothing arrived for 20000 ms");
+  expect(ended.stderr).toContain("no data received for 20000 ms");
 });

@@ -18,11 +18,11 @@ test("doctor names recover, and not itself, if the other voters stay silent", as
     return shown.stdout;
   };
 
-  await expect.poll(doctor, { timeout: 20_000 }).toMatch(/^Cause: n1 has no leader/);
+  await expect.poll(doctor, { timeout: 20_000 }).toMatch(/^Cause: node "n1" has no leader/);
 
   const advice = await doctor();
   expect(advice).toMatch(
-    /^Cause: .*Only if their data is lost, use quorate recover, which loses /m,
+    /^Cause: .*if their data is gone for good, run `quorate recover`, which loses /m,
   );
   expect(advice).not.toContain("quorate doctor");
 });

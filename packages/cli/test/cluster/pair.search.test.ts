@@ -33,7 +33,7 @@ test("a whole pair tolerates one failure, and needs no attention", async () => {
   expect((await cluster.status("n1")).witness).toEqual({ isReady: true, isOnOneDisk: false });
   expect(await metricsOf("n1")).toEqual(["on_one_disk 0", "witness_ready 1"]);
   expect(await metricsOf("n2")).toEqual([]);
-  expect(await logOf("n2")).toContain("learners none; the witness has the ticket ");
+  expect(await logOf("n2")).toContain("learners none; the witness holds failover ticket ");
 });
 
 test.each([
@@ -46,12 +46,12 @@ test.each([
 
   expect((await cluster.status("n2")).members).toHaveLength(members);
   expect((await ask("n2", "status")).stdout).toMatch(/on one disk[^]*ONE DISK {2}tolerates 0/);
-  const stdout = expect.stringMatching(/is on one disk.*\s+To do: Start or reconnect/);
+  const stdout = expect.stringMatching(/only stored on one disk.*\s+Hint: Start or reconnect/);
   expect(await ask("n2", "doctor")).toMatchObject({ exitCode: 1, stdout });
   expect(await ask("n2", "members", "list")).toMatchObject({ stdout });
   expect(await metricsOf("n2")).toEqual(["on_one_disk 1", "witness_ready 0"]);
-  expect(await logOf("n2")).toContain("it asked n1; the witness let it continue alone");
-  expect(await logOf("n2")).toMatch(/ticket \S+ has ended[^]*QUORATE_ON_ONE_DISK: /);
+  expect(await logOf("n2")).toMatch(/votes from n1; the witness .* continue alone/);
+  expect(await logOf("n2")).toMatch(/ticket \S+ was dropped[^]*QUORATE_ON_ONE_DISK: /);
 });
 
 test("a pair without its witness tolerates no failure, and names both ways out of one", async () => {
@@ -66,7 +66,7 @@ test("a pair without its witness tolerates no failure, and names both ways out o
   await cluster.kill("n1");
   await cluster.clock.run(12_000);
   const advice = (await ask("n2", "doctor")).stdout;
-  expect(advice).toMatch(/^Cause: .*repair the access to the archive, or start n1/);
+  expect(advice).toMatch(/^Cause: .*restore access to the archive, or start node "n1"/);
   expect(advice).not.toContain("recover");
 });
 
@@ -75,12 +75,12 @@ test("a restore is advised only when the node that ran alone is gone, and with i
   cluster.loses = () => true;
   await cluster.clock.run(12_000);
   const { stdout, stderr } = await ask("n2", "status");
-  expect(stdout).toContain("waits for its partner");
+  expect(stdout).toContain("waiting for partner");
   expect(stderr + (await ask("n2", "doctor")).stdout).not.toMatch(/recover|restore/);
 
   await cluster.kill("n1");
   expect((await ask("n2", "doctor")).stdout).toMatch(
-    /^Cause: .*n1, which may have run alone.*start n1 with its data.*restore.*Both lose/,
+    /^Cause: .*"n1", which may have been running alone.*start node "n1".*restore.*lose any writes/,
   );
   expect(await logOf("n2")).toContain("QUORATE_NO_LEADER/partnerRanAlone");
 });
@@ -92,6 +92,6 @@ test("the log reports when writes are on two disks again", async () => {
   cluster.loses = () => false;
   await cluster.clock.run(5000);
 
-  expect(await logOf("n1")).toContain("QUORATE_ON_ONE_DISK has ended");
+  expect(await logOf("n1")).toContain("QUORATE_ON_ONE_DISK resolved");
   expect(await ask("n1", "doctor")).toMatchObject({ exitCode: 0 });
 });

@@ -40,7 +40,7 @@ test.each([
     what: "that the response has no JSON",
     body: "<html>",
     exitCode: 4,
-    stderr: `${noNode} and without JSON.\n  Check that the endpoint is a Quorate node.\n`,
+    stderr: `${noNode}, but the body wasn't JSON.\n  Check that the endpoint is a Quorate node.\n`,
   },
 ])(
   "members remove reports $what, with the exit code for its outcome",

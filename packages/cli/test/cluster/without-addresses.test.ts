@@ -30,7 +30,7 @@ test("status and doctor confirm the leader through the endpoints", async () => {
 
   expect(status.exitCode).toBe(0);
   expect(status.stdout).toMatch(/\.test +LEADER/);
-  expect(doctor.stdout).toContain("leads and responds");
+  expect(doctor.stdout).toContain("is the leader and is responding");
   expect(status.stderr + doctor.stdout).not.toContain("HTTP address");
 });
 
@@ -46,8 +46,8 @@ test("one endpoint confirms the leader, and the leader reports on the others", a
     expect(status.stdout).toMatch(/^n\d .* LEADER/m);
     expect(status.stdout.match(/^n\d/gm)?.toSorted()).toEqual(cluster.ids);
     expect((await ask(["members", "list"], [id])).stdout).toContain("3 voters");
-    expect(doctor.stdout).not.toContain("has no known HTTP address");
-    expect(doctor.stdout).toMatch(/n\d leads and responds/);
+    expect(doctor.stdout).not.toMatch(/HTTP address (unknown|is known)/);
+    expect(doctor.stdout).toMatch(/"n\d" is the leader and is responding/);
   }
 });
 
@@ -58,7 +58,7 @@ test("through a follower alone, doctor finds the other follower dead", async () 
 
   await expect
     .poll(async () => (await running.ask(["doctor"], [viewer])).stdout)
-    .toContain(`Cause: ${dead}: does not respond to the leader`);
+    .toContain(`Cause: ${dead}: isn't responding to the leader`);
 });
 
 test("without a leader, doctor does not call voters without an address down", async () => {
@@ -81,6 +81,6 @@ test("members list and the leader commands find the leader among the endpoints",
   const transfer = await ask(["leader", "transfer"], [...followers, leader]);
 
   expect(list).toMatchObject({ exitCode: 0, stdout: expect.stringContaining("3 voters") });
-  expect(show.stdout).toContain(`at http://${leader}.test`);
-  expect(transfer).toMatchObject({ exitCode: 0, stdout: expect.stringMatching(/^n\d leads/) });
+  expect(show.stdout).toContain(`(http://${leader}.test)`);
+  expect(transfer).toMatchObject({ exitCode: 0, stdout: expect.stringMatching(/^n\d is the leader/) });
 });

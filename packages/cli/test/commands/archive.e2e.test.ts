@@ -110,7 +110,7 @@ test("verify passes an intact archive, and a corrupted object fails it and the r
   const [name = ""] = readdirSync(at("archive", clusterId, "log"));
   writeFileSync(at("archive", clusterId, "log", name), "rot", { flag: "r+" });
   const corrupted = await quorate("archive", "verify", at("archive"), "-o", "json");
-  expect(intact).toMatchObject({ exitCode: 0, stdout: expect.stringContaining("restore reaches") });
+  expect(intact).toMatchObject({ exitCode: 0, stdout: expect.stringContaining("can restore up to") });
   expect(corrupted).toMatchObject({ exitCode: 1, stdout: expect.stringContaining(name) });
   expect(await restore("new")).toMatchObject({
     exitCode: 1,
@@ -121,7 +121,7 @@ test("verify passes an intact archive, and a corrupted object fails it and the r
 
 test("a restore without --id names that flag before it writes the data", async () => {
   await write("old", "a");
-  expect((await restore("new")).stderr).toMatch(/--id.*Checking the new directory/s);
+  expect((await restore("new")).stderr).toMatch(/--id.*Verifying the new data directory/s);
   expect((await restore("named", "--id", "n1")).stderr).not.toContain("--id");
 });
 
@@ -133,15 +133,15 @@ test("an empty archive has an empty list, and fails the verification", async () 
 test.each([
   ["/archive --data /old", "never overwritten"],
   ["/archive --to /a.snapshot", "never overwritten"],
-  ["/archive --to /new.db", "no SQLite database"],
+  ["/archive --to /new.db", "doesn't have a SQLite database"],
   ["/archive --to /new.db --data /new", "cannot be used with"],
   ["/archive --to /new.db --id n1", "cannot be used with"],
   ["/archive --data /new --index 1 --at 2027-01-15T09:41Z", "cannot be used with"],
-  ["/archive --data /new --index 999", "The choices are:.*--at or --index"],
-  ["/archive --data /new --at 2001-01-15T09:41Z", "The choices are:.*--at or --index"],
-  ["/a.snapshot --data /new --index 1", "only one point"],
+  ["/archive --data /new --index 999", "You can restore to:.*`--at` or `--index`"],
+  ["/archive --data /new --at 2001-01-15T09:41Z", "You can restore to:.*`--at` or `--index`"],
+  ["/a.snapshot --data /new --index 1", "single point in time"],
   ["/old --data /new", "quorate recover --data"],
-  ["/ --data /new", "directory of backups.*a.snapshot"],
+  ["/ --data /new", "directory of backup files.*a.snapshot"],
   ["gs://shop --data /new", "s3://BUCKET/PREFIX"],
 ])("restore %s is a mistake, and creates nothing", async (line, message) => {
   await write("old", "a");
@@ -164,7 +164,7 @@ test.each(["--data", "--to"])("an interrupted restore with %s leaves no file", a
 
 test.each(["2027-01-15", "2027-01-15T09:41", "2027-02-30T09:41Z", "2027-01-15T25:00Z", "1800000"])(
   "%s is not a time",
-  (text) => expect(() => parseTime(text)).toThrow(/with its zone|no such time/),
+  (text) => expect(() => parseTime(text)).toThrow(/with a time zone|time doesn't exist/),
 );
 
 test("a time may have an offset", () => {
@@ -179,5 +179,5 @@ test("progress is a line every two seconds, and a line at the end", () => {
     now.mockReturnValue(10 * doneBytes);
     onProgress({ doneBytes, totalBytes: 500 });
   }
-  expect(lines.join("").match(/\d+ %/g)).toEqual(["40 %", "80 %", "100 %"]);
+  expect(lines.join("").match(/\d+%/g)).toEqual(["40%", "80%", "100%"]);
 });

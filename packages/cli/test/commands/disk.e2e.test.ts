@@ -67,10 +67,10 @@ describe("log show", () => {
   test("prints the node of the log, its range and its last entries", async () => {
     const { exitCode, stdout } = await run(["log", "show", directory], {});
     expect(exitCode).toBe(0);
-    expect(stdout).toContain("node n1 of cluster demo, incarnation 0a1b");
-    expect(stdout).toContain("cluster id  c1");
+    expect(stdout).toContain('node "n1" in cluster "demo", incarnation 0a1b');
+    expect(stdout).toContain("cluster ID  c1");
     expect(stdout).toContain(
-      "6 to 20, the last of term 1; entry 5 of term 1 and all before were compacted",
+      "6 to 20, ending in term 1; compacted through entry 5 (term 1)",
     );
     expect(
       stdout.split("\n").filter((line) => line.includes("segment-0000000001.log+")),
@@ -121,7 +121,7 @@ describe("log verify", () => {
     const before = readdirSync(directory);
     await expect(run(["log", "verify", directory], {})).resolves.toMatchObject({
       exitCode: 0,
-      stdout: `${directory}: intact (snapshot 5, then entries 6 to 20, term 1)\n  cluster id  c1\n`,
+      stdout: `${directory}: intact (snapshot 5, then entries 6 to 20, term 1)\n  cluster ID  c1\n`,
     });
     expect(readdirSync(directory)).toEqual(before);
   });
@@ -131,7 +131,7 @@ describe("log verify", () => {
     const { exitCode, stdout } = await run(["log", "verify", directory], {});
     expect(exitCode).toBe(1);
     expect(stdout).toContain(`QUORATE_LOG_CORRUPT in ${file}, offset `);
-    expect(stdout).toMatch(/expected +batch \d+\n {2}found .*\n {2}means .*\n {2}remedy /);
+    expect(stdout).toMatch(/expected +batch \d+\n {2}found .*\n {2}meaning .*\n {2}hint /);
     const json = await run(["log", "verify", directory, "-o", "json"], {});
     expect(JSON.parse(json.stdout)).toMatchObject({
       intact: false,
@@ -143,9 +143,7 @@ describe("log verify", () => {
     rmSync(join(directory, "snapshot-0000000000000005.bin"));
     const { exitCode, stdout } = await run(["log", "verify", directory], {});
     expect(exitCode).toBe(1);
-    expect(stdout).toContain(
-      "The log begins after entry 5, so a snapshot up to there is needed, but there is none.",
-    );
+    expect(stdout).toMatch(/log starts after entry 5 .* there are no snapshots/);
   });
 
   test("reports a snapshot and a log of different clusters", async () => {
@@ -222,13 +220,13 @@ describe("snapshot inspect", () => {
     service.snapshot = { snapshot: { ...details, checksum: crc32("state!") }, chunks };
     const file = join(directory, "backup.quorate");
     const saved = await run(["snapshot", "save", file], { "127.0.0.1:8101": service });
-    expect(saved.stdout).toContain("after entry 8 of cluster 5f0c2a9e41d7b386");
+    expect(saved.stdout).toContain("cluster 5f0c2a9e41d7b386 at index 8");
     const { exitCode, stdout } = await run(["snapshot", "inspect", file], {});
     expect(exitCode).toBe(0);
-    expect(stdout).toContain("backup.quorate  saved from node n1 of cluster demo");
-    expect(stdout).toContain("the state after entry 8 of term 2, 6 bytes");
+    expect(stdout).toContain('backup.quorate  saved from node "n1" in cluster "demo"');
+    expect(stdout).toContain("entry 8 (term 2), 6 bytes");
     expect(stdout).toContain("voters n1; learners n4");
-    expect(stdout).toContain("cluster id  c1");
+    expect(stdout).toContain("cluster ID  c1");
     const json = await run(["snapshot", "inspect", file, "-o", "json"], {});
     expect(JSON.parse(json.stdout)).toMatchObject({ schemaVersion: 1, index: 8, cluster: "demo" });
     writeFileSync(file, readFileSync(file, "utf8").replace("state!", "State!"));
@@ -244,11 +242,11 @@ test("recover prints the id of the old cluster in its plan, and both ids at its 
   const into = join(directory, "new");
   const flags = ["--data", directory, "--into", into, "--id", "n1", "--cluster", "other"];
   const { stdout, stderr } = await run(["recover", ...flags, "--yes"], {});
-  expect(stderr).toContain("the cluster with the id c1");
-  const [, clusterId] = /The cluster id was c1, and is now (\w+)\./.exec(stdout) ?? [];
+  expect(stderr).toContain("cluster ID c1");
+  const [, clusterId] = /cluster ID has changed from c1 to (\w+)\./.exec(stdout) ?? [];
   const verified = await run(["log", "verify", into], {});
   expect(verified).toMatchObject({ exitCode: 0 });
-  expect(verified.stdout).toContain(`cluster id  ${clusterId}`);
+  expect(verified.stdout).toContain(`cluster ID  ${clusterId}`);
 });
 
 test("recover calls nodes with random ids by their names", async () => {
@@ -263,7 +261,7 @@ test("recover calls nodes with random ids by their names", async () => {
 
   const flags = ["--data", directory, "--into", join(directory, "new")];
   const { stderr } = await run(["recover", ...flags], {});
-  expect(stderr).toContain("If a majority of n1, web-2 can still be started");
-  expect(stderr).toContain("web-2 may have run alone: ALL WRITES OF THAT TIME ARE LOST");
+  expect(stderr).toContain("can still start a majority of n1, web-2,");
+  expect(stderr).toMatch(/"web-2" may have been running alone.* ALL WRITES .* LOST/);
   expect(stderr).toContain("Never start web-2 with");
 });

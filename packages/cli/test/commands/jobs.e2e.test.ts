@@ -57,7 +57,7 @@ test("list, show and doctor report a failed run until a run succeeds", async () 
   await expect(failing).rejects.toThrow("no bucket");
   expect(await quorate("jobs list")).toMatch(/^backup +idle +failed/m);
   expect(await quorate("jobs show backup")).toMatch(/^failed +\S+Z/m);
-  expect(await quorate("doctor")).toContain('the job "backup" is failing');
+  expect(await quorate("doctor")).toContain('job "backup" is failing');
   await runAhead("backup", 1000);
   expect(await quorate("doctor")).not.toContain("backup");
 });

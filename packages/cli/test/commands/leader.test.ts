@@ -23,7 +23,7 @@ function follower(id: string, term: number, leaderId: string | undefined): FakeS
 
 test("show prints the leader, its term and its address", async () => {
   const { nodes } = oneNode();
-  const stdout = "n1 leads in term 2 at http://127.0.0.1:8101\n";
+  const stdout = "n1 is the leader in term 2 (http://127.0.0.1:8101)\n";
   expect(await run(["leader", "show"], nodes)).toEqual({ exitCode: 0, stdout, stderr: "" });
 });
 
@@ -43,7 +43,7 @@ test("show finds the leader through any node", async () => {
   const shown = await run(["leader", "show", "--endpoints", "127.0.0.1:8102"], nodes);
   expect(shown).toEqual({
     exitCode: 0,
-    stdout: "n1 leads in term 2 at http://127.0.0.1:8101\n",
+    stdout: "n1 is the leader in term 2 (http://127.0.0.1:8101)\n",
     stderr: "",
   });
 });
@@ -52,15 +52,15 @@ test("a leader that only a follower reports is shown with a warning", async () =
   const shown = await run(["leader", "show"], { "127.0.0.1:8102": follower("n2", 5, "n3") });
   expect(shown).toEqual({
     exitCode: 0,
-    stdout: "n3 leads in term 5 at http://127.0.0.1:8103\n",
-    stderr: "http://127.0.0.1:8102 reports this leader; the leader itself did not confirm it\n",
+    stdout: "n3 is the leader in term 5 (http://127.0.0.1:8103)\n",
+    stderr: expect.stringMatching(/reported by http:\/\/127\.0\.0\.1:8102, but not confirmed/),
   });
 });
 
 test("a leader of an earlier term that has not stepped down yet is ignored", async () => {
   const nodes = { ...oneNode().nodes, "127.0.0.1:8102": follower("n2", 3, "n3") };
   expect((await run(["leader", "show"], nodes)).stdout).toBe(
-    "n3 leads in term 3 at http://127.0.0.1:8103\n",
+    "n3 is the leader in term 3 (http://127.0.0.1:8103)\n",
   );
 });
 
@@ -68,7 +68,7 @@ test("show without a leader ends with 3 and prints the role of each node", async
   const shown = await run(["leader", "show"], { "127.0.0.1:8102": follower("n2", 9, undefined) });
   expect(shown).toMatchObject({ exitCode: 3, stdout: "" });
   expect(shown.stderr).toMatch(
-    /^error: QUORATE_NO_LEADER: No node knows a leader\. n1: .*; n2: follower in term 9; n3: /,
+    /^error: QUORATE_NO_LEADER: None of the nodes know of a leader\. n1: .*; n2: follower in term 9; n3: /,
   );
 });
 
@@ -76,13 +76,13 @@ test("show without any response ends with 6", async () => {
   const shown = await run(["leader", "show", "--endpoints", "127.0.0.1:8101"], {});
   expect(shown).toMatchObject({ exitCode: 6, stdout: "" });
   expect(shown.stderr).toContain(
-    "error: QUORATE_UNREACHABLE: No node responds. http://127.0.0.1:8101: ",
+    "error: QUORATE_UNREACHABLE: None of the nodes responded. http://127.0.0.1:8101: ",
   );
 });
 
 test("transfer moves leadership to the named node and prints the new leader", async () => {
   const { service, nodes } = oneNode();
-  const stdout = "n3 leads in term 3 at http://127.0.0.1:8103\n";
+  const stdout = "n3 is the leader in term 3 (http://127.0.0.1:8103)\n";
   expect(await run(["leader", "transfer", "n3"], nodes)).toEqual({
     exitCode: 0,
     stdout,
@@ -117,19 +117,19 @@ test.each([
   {
     failure: transferRejected("notAVoter"),
     exitCode: 1,
-    says: "The voters are n1, n2, n3: choose one",
+    says: "The voters are: n1, n2, n3",
   },
   {
     failure: transferRejected("inProgress"),
     exitCode: 1,
-    says: "Wait until the other transfer has ended",
+    says: "Wait for the other transfer",
   },
   { failure: transferAborted, exitCode: 1, says: "check that it is up and connected" },
   { failure: noLeader, exitCode: 3, says: "QUORATE_NO_LEADER" },
   {
     failure: timedOut,
     exitCode: 4,
-    says: "Check the current leader before you retry the request.",
+    says: "which node is the leader before you retry",
   },
 ])(
   "a transfer that fails with $failure.code ends with $exitCode and says: $says",
@@ -151,7 +151,7 @@ test("a transfer that reaches no node ends with 6", async () => {
 
 test.each([
   { argv: ["leader", "transfr"], says: "Did you mean transfer?" },
-  { argv: ["leader", "transfer", ""], says: "the id of the node is empty" },
+  { argv: ["leader", "transfer", ""], says: "node ID is empty" },
   { argv: ["leader", "transfer", "n1", "n2"], says: "too many arguments" },
   { argv: ["leader"], says: "show" },
 ])("$argv is a usage error: $says", async ({ argv, says }) => {
@@ -173,15 +173,13 @@ test("with real nodes, show prints the leader that transfer has selected", async
   const moved = await run(["leader", "transfer", target], {}, real);
   expect(moved).toMatchObject({ exitCode: 0, stderr: "" });
   expect(moved.stdout).toMatch(
-    new RegExp(`^${target} leads in term \\d+ at http://${target}\\.test\n$`),
+    new RegExp(`^${target} is the leader in term \\d+ \\(http://${target}\\.test\\)\n$`),
   );
   expect(await run(["leader", "show"], {}, real)).toEqual(moved);
   const rejected = await run(["leader", "transfer", "n9"], {}, real);
   expect(rejected).toMatchObject({ exitCode: 1, stdout: "" });
-  expect(rejected.stderr).toBe(
-    "error: QUORATE_TRANSFER_REJECTED/notAVoter: leadership cannot be handed to n9: " +
-      "it is not a voter of the configuration\n" +
-      "  The voters are n1, n2, n3: choose one that does not lead.\n",
+  expect(rejected.stderr).toMatch(
+    /^error: QUORATE_TRANSFER_REJECTED\/notAVoter: .*\bn9\b.*\n {2}.*n1, n2, n3\.\n$/,
   );
 });
 

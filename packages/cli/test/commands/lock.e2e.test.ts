@@ -110,12 +110,12 @@ test("options end at the first word of the program", async () => {
 });
 
 test.each([
-  ["lock -s x true", "--shared of flock is not supported"],
-  ["lock -u x true", "--unlock of flock is not supported"],
-  ["lock -F x true", "--no-fork of flock is not supported"],
-  ["lock 9", "A descriptor cannot be locked"],
-  ["lock x -c echo word", "-c takes exactly one argument"],
-  ["lock -w soon x true", "It must be seconds"],
+  ["lock -s x true", "--shared` option isn't supported"],
+  ["lock -u x true", "--unlock` option isn't supported"],
+  ["lock -F x true", "--no-fork` option isn't supported"],
+  ["lock 9", "can't lock a file descriptor"],
+  ["lock x -c echo word", "`-c` takes exactly one argument"],
+  ["lock -w soon x true", "must be a number of seconds"],
   ["lock -E 256 x true", "an exit code from 0 to 255"],
 ])("quorate %s is rejected", async (line, message) => {
   const stderr = expect.stringContaining(message);

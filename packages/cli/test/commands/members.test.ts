@@ -38,7 +38,7 @@ test("list prints every member with its role, addresses and lag", async () => {
       "n1    LEADER, voter             127.0.0.1:7101  127.0.0.1:8101  " +
         "5      0    0 ms          ok",
       "n2    voter                     127.0.0.1:7102  127.0.0.1:8102  " +
-        "1      4    12 ms         replaced, waits for readmission",
+        "1      4    12 ms         replaced, awaiting readmission",
       "n3    learner (to be promoted)  127.0.0.1:7103  127.0.0.1:8103  " +
         "1      4    480 ms        ok",
       "2 voters and 1 learner, configuration at index 0",
@@ -87,7 +87,7 @@ test("a change is not sent to an http:// address by a node with an https:// addr
   });
   expect({ exitCode, changes: leader.changes }).toEqual({ exitCode: 2, changes: [] });
   expect(stderr).toMatch(
-    /QUORATE_TLS_FAILED\/required: https:\/\/127\.0\.0\.1:8102 redirects to the leader at http:/,
+    /QUORATE_TLS_FAILED\/required: https:\/\/127\.0\.0\.1:8102 redirected to the leader at http:/,
   );
 });
 
@@ -158,7 +158,7 @@ test.each([
     says: "CHANGE_REJECTED/changeInProgress",
   },
   { failure: noLeader, exitCode: 3, says: "QUORATE_NO_LEADER" },
-  { failure: timedOut, exitCode: 4, says: "List the members before you retry the request" },
+  { failure: timedOut, exitCode: 4, says: "list the members before you retry" },
 ])(
   "a removal that fails with $failure.code ends with $exitCode",
   async ({ failure, exitCode, says }) => {
@@ -225,14 +225,16 @@ test("replace adds a real node, waits for its vote and removes the old one", asy
   );
   expect(replaced).toMatchObject({
     exitCode: 0,
-    stderr: `n4 was added; waiting until it has caught up\nn4 is a voter; removing ${old}\n`,
+    stderr: 
+      'added node "n4"; waiting for it to catch up\n' +
+      `node "n4" is now a voter; removing node "${old}"\n`,
   });
   const listed = JSON.parse((await run(["members", "list", "-o", "json"], {}, real)).stdout);
   const ids = cluster.ids.filter((id) => id !== old);
   expect(listed.members.map(({ id }: { readonly id: string }) => id)).toEqual(ids);
   const status = await run(["status"], {}, real);
-  expect(status.stdout).toMatch(new RegExp(`${old} .*no member`));
-  expect(status.stderr).toContain(`${old}: ${old} was removed from the cluster`);
+  expect(status.stdout).toMatch(new RegExp(`${old} .*not a member`));
+  expect(status.stderr).toContain(`${old}: node "${old}" was removed from the cluster`);
 });
 
 test("replace needs no force to replace one of two nodes that are left of three", async () => {
@@ -261,7 +263,7 @@ test("replace reports its progress if the removal is rejected, and a second run 
   expect(ended).toMatchObject({ exitCode: 1, stdout: "" });
   expect(ended.stderr).toMatch(
     new RegExp(
-      "^n4 was added; waiting until it has caught up\nn4 is a voter; removing n2\n" +
+      '^added node "n4".*\nnode "n4" is now a voter; removing node "n2"\n' +
         "error: QUORATE_CHANGE_REJECTED/wouldLoseQuorum",
     ),
   );
@@ -279,7 +281,7 @@ test("wait names the obstacle until a node with an empty disk is a voter again",
   await eventually("the obstacle", async () => {
     const early = await run(["members", "wait", "n3", "--timeout-ms", "400"], {}, real);
     expect(early.exitCode).not.toBe(0);
-    return early.stderr.includes("n3 waits for its readmission") || undefined;
+    return early.stderr.includes('"n3" is waiting to be readmitted') || undefined;
   });
   const { stdout } = await eventually("the readmission", async () => {
     // If the leader changes, the outcome of the readmission is unknown.
@@ -310,7 +312,7 @@ test("--wait fails if the member is not promoted in time, and an unknown member 
   const argv = ["members", "prioritize", "n2", "1", "--timeout-ms", "150"];
   expect((await inVirtualTime(() => run(argv, nodes))).exitCode).toBe(0);
   expect((await inVirtualTime(() => run([...argv, "--wait"], nodes))).stderr).toContain(
-    "QUORATE_MEMBER_BEHIND: After 150 ms, n2 ",
+    'QUORATE_MEMBER_BEHIND: Timed out after 150 ms: node "n2" ',
   );
   expect((await run(["members", "wait", "n9"], nodes)).exitCode).toBe(2);
 });

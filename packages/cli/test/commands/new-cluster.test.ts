@@ -14,7 +14,7 @@ test.each([
   ["--client", "10.0.0.1:82010"],
 ])("%s %s is a usage error that names the flag", async (flag, address) => {
   const { exitCode, stderr } = await run([...restore, flag, address], {});
-  expect(stderr).toContain(`${flag} "${address}" is not an address`);
+  expect(stderr).toContain(`"${address}" is not a valid address for \`${flag}\``);
   expect(exitCode).toBe(2);
 });
 

@@ -129,7 +129,7 @@ describe.each([
 
   test("is recovered, and keeps its old data", async () => {
     const { stdout } = await quorate(`${recover} --config ~/old.json${flags}`);
-    expect(stdout.includes("Do not move the directory")).toBe(old !== inDirectory);
+    expect(stdout.includes("Don't move the directory")).toBe(old !== inDirectory);
     expect(stdout).toContain("keeps outside those directories");
     expect(await countOf("new")).toBe(2);
     expect(await countOf("old")).toBe(2);
@@ -151,8 +151,8 @@ describe.each([
   test("does not look empty to the file storage", async () => {
     configure("old", { type: "file" });
     await expect(start("old")).rejects.toMatchObject({ code: "QUORATE_STORAGE_MISMATCH" });
-    expect((await quorate("log verify ~/old")).stderr).toContain("contains the storage");
-    expect((await quorate("archive list ~/old")).stderr).toContain("data directory of a node");
+    expect((await quorate("log verify ~/old")).stderr).toContain(`the "${old.type}" storage`);
+    expect((await quorate("archive list ~/old")).stderr).toContain("a node's data directory");
   });
 });
 
@@ -174,7 +174,7 @@ test.each(["missing", "empty", "unrelated"])(
     if (kind === "unrelated") writeFileSync(join(root, "other", "notes"), "");
     const before = loads;
     const { stderr } = await quorate(`${recover} --config ~/old.json --data ~/other`);
-    expect(stderr).toContain("no data of a node");
+    expect(stderr).toContain("doesn't contain any node data");
     expect(loads).toBe(before);
   },
 );
@@ -195,7 +195,7 @@ test.each([{ ...elsewhere, place: "second" }, { type: "file" }])(
 test("a node whose store is gone starts only with a new directory", async () => {
   await createOld(elsewhere);
   renameSync(join(root, "first"), join(root, "unmounted"));
-  await expect(start("old")).rejects.toThrow("finds none");
+  await expect(start("old")).rejects.toThrow("storage is empty");
   renameSync(join(root, "old"), join(root, "aside"));
   await using server = await start("old");
   expect((await quorate(`counter add hits --endpoints ${server.url}`)).stdout).toBe("1\n");
@@ -206,7 +206,7 @@ test("a new directory rejects a used store, until the operator writes its record
   configure("new", elsewhere);
   await expect(start("new")).rejects.toThrow("is a new directory");
   const hint: string = await start("new").then(String, (error) => error.hint);
-  const [, record = "", file = ""] = /write (\S+) to (.+)\.$/.exec(hint) ?? [];
+  const [, record = "", file = ""] = /write (\S+) to "(.+)"\.$/.exec(hint) ?? [];
   writeFileSync(file, record);
   expect(await countOf("new")).toBe(2);
 });
@@ -238,14 +238,14 @@ test.each([inDirectory, { type: "file" }])("%j rejects a killed restore", async 
   copyAtStep("new", 2);
   await quorate("restore ~/backup --data ~/new --storage in-directory --id n1");
   configure("killed", storage);
-  await expect(start("killed")).rejects.toThrow("has not finished");
+  await expect(start("killed")).rejects.toThrow("hasn't finished");
 });
 
 test.each([`${recover} --config ~/old.json`, "restore ~/backup --config ~/old.json --data ~/new"])(
   "%s overwrites no data outside the directory",
   async (line) => {
     await createOld(elsewhere);
-    expect((await quorate(line)).stderr).toContain("in use or not empty");
+    expect((await quorate(line)).stderr).toContain("in use or isn't empty");
     expect(existsSync(join(root, "new"))).toBe(false);
     expect(await countOf("old")).toBe(2);
   },
@@ -256,14 +256,14 @@ test("a storage that ignores markers takes no other directory for empty", async 
   configure("old", inDirectory);
   await expect(start("old")).rejects.toMatchObject({ code: "QUORATE_STORAGE_MISMATCH" });
   const { stderr } = await quorate(`${recover} --config ~/old.json`);
-  expect(stderr).toContain('no data of a node that the storage "in-directory" can read');
+  expect(stderr).toContain('any node data that the "in-directory" storage can read');
 });
 
 test.each([
-  [`${recover} --data ~/missing --storage in-directory`, "no data of a node"],
-  [`${recover} --data ~/old --storage sqlite`, "Add --storage file"],
-  ["restore ~/backup --data ~/new --storage memory", "keeps no data"],
-  ["restore ~/backup --data ~/new --storage journal", 'the storage "journal" is unknown'],
+  [`${recover} --data ~/missing --storage in-directory`, "doesn't contain any node data"],
+  [`${recover} --data ~/old --storage sqlite`, "Add `--storage file`"],
+  ["restore ~/backup --data ~/new --storage memory", "loses its data"],
+  ["restore ~/backup --data ~/new --storage journal", 'unknown storage type "journal"'],
 ])("%s is rejected, and creates nothing", async (line, message) => {
   await createOld({ type: "file" });
   const before = readdirSync(root);

@@ -84,7 +84,7 @@ test("no leader ends with 3, no response with 6", async () => {
   expect(await run(["status"], nodes)).toMatchObject({ exitCode: 3 });
   const silent = await run(["status", "--endpoints", "127.0.0.1:8101"], {});
   expect(silent.exitCode).toBe(6);
-  expect(silent.stdout).toContain("no node responds");
+  expect(silent.stdout).toContain("no nodes responded");
 });
 
 test.each([
@@ -128,5 +128,5 @@ test("a condition that the diagnosis repeats is printed once", async () => {
     return Response.json({ ...((await response.json()) as object), ...fields });
   };
   const { stderr } = await run(["status"], nodes, { fetch });
-  expect(stderr).toBe("n1: QUORATE_NOT_BOOTSTRAPPED: n1 has no data. To do: wait\n");
+  expect(stderr).toBe("n1: QUORATE_NOT_BOOTSTRAPPED: n1 has no data. Hint: wait\n");
 });

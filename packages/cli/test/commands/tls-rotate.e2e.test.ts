@@ -122,17 +122,15 @@ test("each step waits for every member, and a repeated command continues with th
     (await rotate(["tls", "tls", folder], "--timeout-ms", "300")).stderr;
   const keep = (folder: string) =>
     cpSync(join(directory, "tls"), join(directory, folder), { recursive: true });
-  expect(await stuckAt("old")).toContain(
-    "trusts the new authority after 300 ms. n3 has not loaded the files.",
-  );
+  expect(await stuckAt("old")).toMatch(/300 ms .* trusts the new CA\. Node "n3" hasn't loaded/);
   expect(read("tls/n1.pem")).toBe(read("old/n1.pem"));
   keep("first");
   expect(await stuckAt("first")).toContain(
-    "Not every node presents a certificate of the new authority",
+    "until every node presents a certificate signed by the new CA",
   );
   expect(read("tls/ca.pem")).toBe(read("first/ca.pem"));
   keep("second");
-  expect(await stuckAt("second")).toContain("Not every node rejects the old authority");
+  expect(await stuckAt("second")).toContain("until every node rejects the old CA");
   expect((await rotate(everywhere("tls"), "--until", "1")).stdout).toContain(
     "run this command again",
   );
@@ -146,7 +144,7 @@ test("no certificate is replaced if the endpoints belong to a cluster of another
   expect(await rotate(everywhere("other"), "--timeout-ms", "300")).toMatchObject({ exitCode: 1 });
   expect(await rotate(everywhere("tls"), "--copy", "exit 7")).toMatchObject({
     exitCode: 1,
-    stderr: expect.stringContaining("--copy ended with 7"),
+    stderr: expect.stringContaining("`--copy` command exited with 7"),
   });
   expect(read("tls/n1.pem")).toBe(read("old/n1.pem"));
 });

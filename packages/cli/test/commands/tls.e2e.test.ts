@@ -103,7 +103,7 @@ describe("quorate tls init", () => {
   });
 
   test.each<[string, readonly string[], RegExp]>([
-    ["without names", [], /Add --config FILE, or --cluster NAME/],
+    ["without names", [], /`--config FILE`, or .*`--cluster NAME`/],
     [
       "with a name that leads out of the folder",
       ["--cluster", "demo", "--nodes", "../n1"],

@@ -7,8 +7,8 @@ import { describe, expect, test } from "vitest";
 import { run } from "../support/run.ts";
 
 describe.each([
-  ["raft-log.journal", 'contains the storage "journal"'],
-  ["000001.ldb", "contains files of no known storage"],
+  ["raft-log.journal", 'data from the "journal" storage'],
+  ["000001.ldb", "don't belong to any known storage"],
 ])("a directory with %s", (file, message) => {
   test.each([
     "log verify ROOT/data",

@@ -17,17 +17,17 @@ async function check(sections: object, rows: Partial<Adapters> = {}) {
 }
 
 test.each([
-  [{ transport: { type: "nats" } }, /^transport "nats": servers is empty/],
-  [{ transport: { ...nats, servers: ["http://n1:hunter2@h"] } }, /servers\[0\] is not an address/],
-  [{ transport: { ...nats, servers: { url: "hunter2" } } }, /servers must be a string or an array/],
-  [{ transport: { ...nats, subjectPrefix: "raft.>" } }, /subjectPrefix must be letters/],
+  [{ transport: { type: "nats" } }, /^transport "nats": `servers` must not be empty/],
+  [{ transport: { ...nats, servers: ["http://n1:hunter2@h"] } }, /`servers\[0\]` must be a URL/],
+  [{ transport: { ...nats, servers: { url: "hunter2" } } }, /`servers` must be a string or an array/],
+  [{ transport: { ...nats, subjectPrefix: "raft.>" } }, /subjectPrefix must .*letters/],
   [{ transport: { ...nats, insecure: true } }, /not "insecure"/],
   [{ transport: { ...nats, password: "hunter2" } }, /not "password"/],
   [{ transport: { ...nats, tls: { cafile: "ca.pem" } } }, /not "cafile"/],
-  [{ transport: { type: "nats://n1:hunter2@h" } }, /transport.type: .* is unknown/],
+  [{ transport: { type: "nats://n1:hunter2@h" } }, /transport.type: unknown type/],
   [{ transport: { subjectPrefix: "raft" } }, /^transport "tcp": .* not "subjectPrefix"/],
   [{ transport: { insecure: "yes" } }, /insecure must be true or false/],
-  [{ transport: { insecure: true, tls } }, /insecure has no meaning together with tls/],
+  [{ transport: { insecure: true, tls } }, /`insecure` can't be combined with `tls`/],
   [{ transport: { tls: { ...tls, key: undefined } } }, /tls.key must be/],
   [{ transport: { tls: { ...tls, ca: undefined } } }, /tls.ca must be/],
   [{ transport: { tls: { ...tls, cert: 1 } } }, /tls.cert must be/],
@@ -39,9 +39,9 @@ test.each([
   [{ storage: { onCoruption: "halt" } }, /not "onCoruption"/],
   [{ storage: { type: "sqlite", segmentBytes: 1 } }, /not "segmentBytes"/],
   [{ storage: { directory: "elsewhere" } }, /storage: unknown key "directory"/],
-  [{ codec: { type: "toString" } }, /codec.type: "toString" is unknown/],
-  [{ codec: { maxBytes: 65_536 } }, /codec.maxBytes is 65536, but the transport/],
-  [{ codec: { maxBytes: 65_536 }, transport: nats }, /codec.maxBytes is 65536, but the transport/],
+  [{ codec: { type: "toString" } }, /codec.type: unknown type "toString"/],
+  [{ codec: { maxBytes: 65_536 } }, /`codec.maxBytes` is 65536, but the transport/],
+  [{ codec: { maxBytes: 65_536 }, transport: nats }, /`codec.maxBytes` is 65536, but the transport/],
   [{ transport: { type: "nats", authenticator: "hunter2" } }, /authenticator must be a function/],
   [{ codec: { maxByte: 1 } }, /^codec "msgpack": .* not "maxByte"/],
 ])("%j is rejected, and no password is printed", async (sections, message) => {
@@ -69,7 +69,7 @@ test("a row that returns only a log is rejected with its name", async () => {
 
 test("NATS beyond loopback causes a warning, unless it has TLS", async () => {
   const transport = { type: "nats", servers: ["nats://10.0.0.9"], subjectPrefix: "prod.raft" };
-  const warnings = [expect.stringContaining("NATS without tls:// beyond this machine")];
+  const warnings = [expect.stringContaining("remote broker isn't using tls://")];
   expect(await check({ transport })).toEqual({ isRemote: true, warnings });
   expect(await check({ transport: { ...transport, tls } })).toMatchObject({ warnings: [] });
 });

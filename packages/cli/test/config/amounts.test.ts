@@ -25,14 +25,14 @@ test("given values are kept, including 0, and missing values are left to the nod
 test.each([0.5, 3_600_001])("a time of %d ms is reported with the bounds", (diskStallMs) => {
   expect(() => check({ raft: { diskStallMs } })).toThrow(
     expect.objectContaining({
-      message: `n1.json: raft.diskStallMs is ${diskStallMs}, which is invalid`,
-      hint: "use milliseconds from 1 to 3600000",
+      message: `n1.json: invalid value for \`raft.diskStallMs\`: ${diskStallMs}`,
+      hint: expect.stringContaining("between 1 and 3600000"),
     }),
   );
 });
 
 test.each([
-  [{ raft: { readmission: "never" } }, 'raft.readmission is "never", which is invalid'],
+  [{ raft: { readmission: "never" } }, 'invalid value for `raft.readmission`: "never"'],
   [
     { snapshots: { everyEntries: 0 } },
     "snapshots.everyEntries must be a whole number of at least 1, not 0.",
@@ -41,7 +41,7 @@ test.each([
     { snapshots: { retainBytes: -1 } },
     "snapshots.retainBytes must be a whole number of at least 0, not -1.",
   ],
-  [{ limits: { maxPendingReads: "9" } }, 'limits.maxPendingReads is "9", which is invalid'],
+  [{ limits: { maxPendingReads: "9" } }, 'invalid value for `limits.maxPendingReads`: "9"'],
   [
     { limits: { maxCommandByte: 9 } },
     'limits: unknown key "maxCommandByte"; did you mean "maxCommandBytes"?',

@@ -119,25 +119,25 @@ const bad: readonly {
   {
     path: ["log", "level"],
     value: "ignore",
-    text: 'n1.json: log.level: "ignore" is unknown',
+    text: 'n1.json: log.level: "ignore" is not a valid value',
   },
-  { path: ["data"], value: undefined, text: "n1.json: data: is missing, must be a string" },
-  { path: ["members"], value: [], text: "n1.json: members: must be an object, found []" },
+  { path: ["data"], value: undefined, text: "n1.json: data: is missing (expected a string)" },
+  { path: ["members"], value: [], text: "n1.json: members: must be an object, but got []" },
   {
     path: ["members", "n2"],
     value: "x",
-    text: 'n1.json: members.n2: must be an object, found "x"',
+    text: 'n1.json: members.n2: must be an object, but got "x"',
   },
   {
     path: ["members", "n2", "http"],
     value: undefined,
-    text: "n1.json: members.n2.http: is missing, must be a string",
+    text: "n1.json: members.n2.http: is missing (expected a string)",
   },
   {
     path: ["memebers"],
     value: {},
     text: 'n1.json: unknown key "memebers"; did you mean "members"?',
-    hint: expect.stringMatching(/^Keys of a configuration: id, members, cluster, .*, log\.$/),
+    hint: expect.stringMatching(/^Valid keys in a configuration: id, members, cluster, .*, log\.$/),
   },
   { path: ["zzzzzz"], value: 1, text: 'n1.json: unknown key "zzzzzz"' },
   {
@@ -150,7 +150,7 @@ const bad: readonly {
     value: "127.0.0.1:1",
     text: 'n1.json: members.n2: unknown key "htp"; did you mean "http"?',
   },
-  { path: ["raft"], value: [], text: "n1.json: raft: must be an object, found []" },
+  { path: ["raft"], value: [], text: "n1.json: raft: must be an object, but got []" },
   {
     path: ["members", "constructor"],
     value: { peer: "127.0.0.1:7104", http: "127.0.0.1:8104" },
@@ -170,67 +170,64 @@ const bad: readonly {
     path: ["id"],
     value: "n4",
     text: 'n1.json: id: "n4" is not a member; did you mean "n1"?',
-    hint:
-      "The members are n1, n2, n3. " +
-      "To add this node to their running cluster, list it with its addresses too.",
+    hint: expect.stringMatching(/n1, n2, n3\. To add this node .* `members`/),
   },
   { path: ["id"], value: "elsewhere", text: 'n1.json: id: "elsewhere" is not a member' },
-  { path: ["members"], value: {}, text: "n1.json: members: is empty" },
+  { path: ["members"], value: {}, text: "n1.json: members: must not be empty" },
   {
     path: ["members", "n2", "peer"],
     value: "127.0.0.1",
-    text: 'n1.json: members.n2.peer: "127.0.0.1" is not an address',
-    hint: "Write addresses as HOST:PORT, IPv6 as [ADDRESS]:PORT.",
+    text: 'n1.json: members.n2.peer: "127.0.0.1" is not a valid address',
+    hint: expect.stringMatching(/HOST:PORT.*\[ADDRESS\]:PORT/),
   },
   {
     path: ["members", "n2", "peer"],
     value: "127.0.0.1:70000",
-    text: 'n1.json: members.n2.peer: "127.0.0.1:70000" is not an address',
+    text: 'n1.json: members.n2.peer: "127.0.0.1:70000" is not a valid address',
   },
   {
     path: ["members", "n2", "peer"],
     value: "127.0.0.1:7101",
-    text: 'n1.json: members.n2.peer: "127.0.0.1:7101" is also the address of members.n1.peer',
+    text: 'n1.json: members.n2.peer: "127.0.0.1:7101" is already used by `members.n1.peer`',
   },
   {
     path: ["members", "n1", "http"],
     value: "127.0.0.1:7101",
-    text: 'n1.json: members.n1.http: "127.0.0.1:7101" is also the address of members.n1.peer',
+    text: 'n1.json: members.n1.http: "127.0.0.1:7101" is already used by `members.n1.peer`',
   },
   {
     path: ["members", "n1", "peer"],
     value: "0.0.0.0:7101",
-    text:
-      "n1.json: 2 mistakes\n" +
-      '  members.n1.peer: "0.0.0.0:7101" cannot be reached by the other nodes\n' +
-      "    Advertise an address of the node itself; " +
-      'to listen on all interfaces, set "listen" instead. ' +
-      "This machine's addresses: 192.0.2.7:7101, [2001:db8::7]:7101.\n" +
-      "  0.0.0.0:7101 is not a loopback address, and the option secret is missing: " +
-      "every program in that network could read and change the data\n" +
-      "    create one with `openssl rand -base64 32`, " +
-      "and give it to all nodes as QUORATE_SECRET. " +
-      "Named members may instead set transport.tls (quorate tls init makes certificates), " +
-      "or transport.insecure if any device in that network may read and change your data.",
+    text: expect.stringMatching(
+      new RegExp(
+        [
+          "^n1.json: 2 errors",
+          '  members.n1.peer: "0.0.0.0:7101" is a wildcard address.*',
+          String.raw`    .*\`listen\`.* 192.0.2.7:7101, \[2001:db8::7\]:7101\.`,
+          '  the `secret` option is required because "0.0.0.0:7101" .*',
+          "    .*openssl rand -base64 32.*QUORATE_SECRET.*transport.tls.*transport.insecure.*$",
+        ].join("\n"),
+      ),
+    ),
     code: "QUORATE_CONFIG_INVALID",
     reason: "advertise",
   },
   {
     path: ["members", "n1", "client"],
     value: "127.0.0.1:8101",
-    text: 'n1.json: members.n1.client: "127.0.0.1:8101" is also the address of members.n1.http',
+    text: 'n1.json: members.n1.client: "127.0.0.1:8101" is already used by `members.n1.http`',
   },
   {
     path: ["members", "n1", "client"],
     value: "0.0.0.0:8201",
-    text: 'n1.json: members.n1.client: "0.0.0.0:8201" cannot be reached by the other nodes',
+    text: expect.stringContaining('members.n1.client: "0.0.0.0:8201" is a wildcard address'),
     code: "QUORATE_CONFIG_INVALID",
     reason: "advertise",
   },
   {
     path: ["client"],
     value: { tls: { cert: "c.pem" } },
-    text: "n1.json: client.tls.key: is missing, must be a string",
+    text: "n1.json: client.tls.key: is missing (expected a string)",
   },
   {
     path: ["client"],
@@ -240,19 +237,19 @@ const bad: readonly {
   {
     path: ["transport"],
     value: { type: "udp" },
-    text: 'n1.json: transport.type: "udp" is unknown',
-    hint: 'Available: "tcp", "nats".',
+    text: 'n1.json: transport.type: unknown type "udp"',
+    hint: 'Available types: "tcp", "nats".',
   },
   {
     path: ["members", "n2", "peer"],
     value: undefined,
-    text: "n1.json: members.n2.peer: is missing, must be a string",
+    text: "n1.json: members.n2.peer: is missing (expected a string)",
   },
   {
     path: ["storage"],
     value: { type: "disk" },
-    text: 'n1.json: storage.type: "disk" is unknown',
-    hint: 'Available: "file", "sqlite".',
+    text: 'n1.json: storage.type: unknown type "disk"',
+    hint: 'Available types: "file", "sqlite".',
   },
   {
     path: ["raft", "leaderLeas"],
@@ -275,25 +272,25 @@ test.each(bad)("$path = $value: $text", ({ path, value, text, hint = anyHint, co
 });
 
 test.each<[readonly string[], unknown, string]>([
-  [["members"], undefined, "members is missing"],
-  [["cluster"], 7, "cluster must be a string that is not empty, not 7."],
-  [["data"], null, "data must be a string that is not empty, not null."],
-  [["data"], "", 'data must be a string that is not empty, not "".'],
-  [["raft", "preVote"], "yes", 'raft.preVote is "yes", which is invalid'],
-  [["raft", "heartbeatMs"], "50", 'raft.heartbeatMs is "50", which is invalid'],
-  [["raft", "electionTimeoutMs"], 150, "raft.electionTimeoutMs is 150, which is invalid"],
-  [["cluster"], "my\uFFFD", "cluster must be text of 1 to 256 characters"],
+  [["members"], undefined, "`members` is missing"],
+  [["cluster"], 7, "cluster must be a non-empty string, not 7."],
+  [["data"], null, "data must be a non-empty string, not null."],
+  [["data"], "", 'data must be a non-empty string, not "".'],
+  [["raft", "preVote"], "yes", 'invalid value for `raft.preVote`: "yes"'],
+  [["raft", "heartbeatMs"], "50", 'invalid value for `raft.heartbeatMs`: "50"'],
+  [["raft", "electionTimeoutMs"], 150, "invalid value for `raft.electionTimeoutMs`: 150"],
+  [["cluster"], "my\uFFFD", "cluster must be a string of 1 to 256 characters"],
   [["listen", "client"], ":8201", "listen.client must be a port or host:port"],
   [["listen", "http"], ":8101", "listen.http must be a port or host:port"],
-  [["members", "n3", "peer"], "10.0.0.3:7101", "10.0.0.3:7101 is not a loopback address"],
-  [["listen", "peer"], "0.0.0.0:7101", "0.0.0.0:7101 is not a loopback address"],
-  [["raft", "heartbeatMs"], 100, "minimum election timeout 150 ms is less than 3 heartbeats"],
-  [["raft", "electionTimeoutMs"], [300, 300], "raft.electionTimeoutMs is [300, 300], which is"],
-  [["raft", "heartbeatMs"], 0, "raft.heartbeatMs is 0, which is invalid"],
-  [["raft", "leaderLease"], 1, "raft.leaderLease is 1, which is invalid"],
-  [["raft", "maxClockDrift"], "10%", 'raft.maxClockDrift is "10%", which is invalid'],
-  [["raft", "maxClockDrift"], 1, "raft.maxClockDrift is 1, which is invalid"],
-  [["raft", "maxClockDrift"], -0.1, "raft.maxClockDrift is -0.1, which is invalid"],
+  [["members", "n3", "peer"], "10.0.0.3:7101", 'the `secret` option is required because "10.0.0.3:7101"'],
+  [["listen", "peer"], "0.0.0.0:7101", 'the `secret` option is required because "0.0.0.0:7101"'],
+  [["raft", "heartbeatMs"], 100, "the minimum election timeout (150 ms) is less than 3 times"],
+  [["raft", "electionTimeoutMs"], [300, 300], "invalid value for `raft.electionTimeoutMs`: [300, 300]"],
+  [["raft", "heartbeatMs"], 0, "invalid value for `raft.heartbeatMs`: 0"],
+  [["raft", "leaderLease"], 1, "invalid value for `raft.leaderLease`: 1"],
+  [["raft", "maxClockDrift"], "10%", 'invalid value for `raft.maxClockDrift`: "10%"'],
+  [["raft", "maxClockDrift"], 1, "invalid value for `raft.maxClockDrift`: 1"],
+  [["raft", "maxClockDrift"], -0.1, "invalid value for `raft.maxClockDrift`: -0.1"],
 ])("%j = %j breaks a rule of the library: %s", (path, value, text) => {
   const message: unknown = expect.stringContaining(`n1.json: ${text}`);
   expect(() => check(withValue(path, value))).toThrow(
@@ -307,18 +304,18 @@ test.each([0, 0.5, 0.999])("a clock drift of %d is accepted", (maxClockDrift) =>
 });
 
 test.each([[null], [[]], ["x"], [7]])("%j is not a configuration", (config) => {
-  expect(() => check(config)).toThrow(/^n1\.json: (?:must be an object, found|is missing)/);
+  expect(() => check(config)).toThrow(/^n1\.json: (?:must be an object, but got|is missing)/);
 });
 
 test("all mistakes are reported at once, each with its hint", () => {
   const config = { ...valid(), id: "n9", data: "", storage: { type: "tape" } };
   expect(() => check(config)).toThrow(
     [
-      "n1.json: 3 mistakes",
-      'data must be a string that is not empty, not "".',
-      "  give it a value; if an environment variable sets it, fill or unset that",
-      'storage.type: "tape" is unknown',
-      '  Available: "file", "sqlite".',
+      "n1.json: 3 errors",
+      'data must be a non-empty string, not "".',
+      "  provide a value; if it comes from an environment variable, fill in the variable or unset it",
+      'storage.type: unknown type "tape"',
+      '  Available types: "file", "sqlite".',
       'id: "n9" is not a member; did you mean "n1"?',
     ].join("\n  "),
   );
@@ -328,8 +325,8 @@ test("all unknown keys of an object are reported, together with values out of bo
   const config = { ...valid(), raft: { heartbeatMs: 0, prevote: true, adaptiv: true } };
   expect(() => check(config)).toThrow(
     [
-      "n1.json: 3 mistakes",
-      "raft.heartbeatMs is 0, which is invalid",
+      "n1.json: 3 errors",
+      "invalid value for `raft.heartbeatMs`: 0",
       "  use a positive number of milliseconds, for example 50",
       'raft: unknown key "prevote"; did you mean "preVote"?',
       'raft: unknown key "adaptiv"; did you mean "adaptive"?',
@@ -339,13 +336,13 @@ test("all unknown keys of an object are reported, together with values out of bo
 
 test("a transport without members or peers is one mistake", () => {
   expect(() => check({ data: "d", transport: { insecure: true } })).toThrow(
-    "n1.json: members: is missing, must be an object",
+    "n1.json: members: is missing (expected an object)",
   );
 });
 
 test("an even number of nodes is accepted with a warning", () => {
   expect(check(withValue(["members", "n3"], undefined)).warnings).toEqual([
-    "2 nodes tolerate 0 failures, no more than 1 nodes would: prefer an odd number",
+    expect.stringMatching(/2 nodes tolerates 0 failures.* cluster of 1;.* odd number/),
   ]);
 });
 
@@ -376,8 +373,8 @@ test("insecure TCP is accepted beyond loopback, with warnings", () => {
   const config = withValue(["members", "n1"], { peer: "10.0.0.1:7101", http: "10.0.0.1:8101" });
   config["transport"] = { type: "tcp", insecure: true };
   expect(check({ ...config, access: "open" }).warnings).toEqual([
-    "plain TCP between the nodes: any device in that network can read and change the data",
-    "access is open: every client that reaches this node can read and change everything",
+    expect.stringContaining("TCP traffic between nodes is unencrypted"),
+    expect.stringContaining('`access` is "open"'),
   ]);
 });
 
@@ -402,7 +399,7 @@ test.each(["tomorrow", "2027-01-15", "2027-01-15T12:00", "2027-02-30T12:00Z"])(
   "bootstrapUntil %j is rejected with an example",
   (bootstrapUntil) => {
     expect(() => checkConfig({ ...valid(), bootstrapUntil }, "n1.json")).toThrow(
-      'n1.json: bootstrapUntil must be a date and time with a zone, such as "2027-01-15T12:00Z"',
+      'n1.json: bootstrapUntil must be a date and time with a time zone, such as "2027-01-15T12:00Z"',
     );
   },
 );

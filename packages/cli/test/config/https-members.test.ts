@@ -25,20 +25,20 @@ test("an address may have a path, if the node listens behind its proxy", () => {
   const http = "http://shop.example/quorate/";
   const { config } = check(http, { http: "127.0.0.1:8101" });
   expect(config.members["n1"]?.http).toEqual({ host: "shop.example", port: 80, path: "/quorate" });
-  expect(() => check(http)).toThrow(/listen\.http: is missing/);
+  expect(() => check(http)).toThrow(/listen\.http: is required/);
 });
 
 test.each([
-  ["https://n1.example/?a", /members\.n1\.http: "https:\/\/n1\.example\/\?a" is not an address/],
-  ["https://user@n1.example", /is not an address/],
-  ["ftp://n1.example", /is not an address/],
-  ["https://0.0.0.0:1", /cannot be reached by the other nodes/],
+  ["https://n1.example/?a", /members\.n1\.http: "https:\/\/n1\.example\/\?a" is not a valid address/],
+  ["https://user@n1.example", /is not a valid address/],
+  ["ftp://n1.example", /is not a valid address/],
+  ["https://0.0.0.0:1", /is a wildcard address/],
 ])("%s is not an address of a member", (http, message) => {
   expect(() => check(http, { http: "127.0.0.1:8101" })).toThrow(message);
 });
 
 test("a node needs a certificate or, behind a proxy, an address to listen on", () => {
   expect(() => check("https://n1.example")).toThrow(
-    "n1.json: http.tls: is missing, but the address of this member begins with https://",
+    /^n1\.json: http\.tls: is missing, .*https:\/\//,
   );
 });

@@ -43,14 +43,14 @@ function load({ file = {}, env = {}, flags = {} }: Given) {
 const secrets: readonly [string, Given][] = [
   ["QUORATE_SECRET has no effect", { env: { QUORATE_SECRET: secret } }],
   ["QUORATE_SECRET_FILE has no effect", { env: { QUORATE_SECRET_FILE: secretFile } }],
-  ["secret in the file has no effect", { file: { secret } }],
-  ["secretFile in the file has no effect", { file: { secretFile } }],
+  ["`secret` in the config file has no effect", { file: { secret } }],
+  ["`secretFile` in the config file has no effect", { file: { secretFile } }],
 ];
 const protections: readonly [string, Given][] = [
   ...secrets,
-  ["in the file: transport.tls", { file: { transport: { type: "tcp", tls } } }],
-  ["in the file: transport.insecure", { file: { transport: { type: "tcp", insecure: true } } }],
-  ["in the variables: transport.tls", { env: { QUORATE_TRANSPORT: "tcp", ...tlsVariables } }],
+  ["in the config file: transport.tls", { file: { transport: { type: "tcp", tls } } }],
+  ["in the config file: transport.insecure", { file: { transport: { type: "tcp", insecure: true } } }],
+  ["in the environment: transport.tls", { env: { QUORATE_TRANSPORT: "tcp", ...tlsVariables } }],
 ];
 
 test.each(protections)("a swap to a broker warns: %s", (warning, given) => {
@@ -67,7 +67,7 @@ test.each(protections)("a swap to a further row warns: %s", (warning, given) => 
 
 test.each<[string, Given]>([
   ...secrets,
-  ["insecure in the file has no effect", { file: { transport: { insecure: true } } }],
+  ["`transport.insecure` in the config file has no effect", { file: { transport: { insecure: true } } }],
 ])("a swap to TLS warns: %s", (warning, given) => {
   expect(load({ ...given, flags: tlsFlags })).toEqual({
     transport: { type: "tcp", tls },
@@ -85,7 +85,7 @@ test.each(secrets)("a row with usesSecret receives the secret, where otherwise %
 test("the variable only causes a warning beside a broker in the file", () => {
   expect(load({ file: { transport: nats }, env: { QUORATE_SECRET: secret } })).toEqual({
     transport: nats,
-    warnings: [expect.stringContaining("only the broker's accounts and TLS protect")],
+    warnings: [expect.stringContaining("only protected by the broker")],
   });
 });
 
@@ -135,15 +135,15 @@ test.each<[Given, object]>([
     { type: "open", insecure: true },
   ],
 ])("a protection without a type goes to the selected transport: %#", (given, transport) => {
-  const warnings = [expect.stringContaining('or to "tcp" if they are keys of TCP')];
+  const warnings = [expect.stringContaining('or to "tcp" if those keys are meant for TCP')];
   expect(load(given)).toEqual({ transport, warnings });
 });
 
 test.each<[Given, RegExp]>([
-  [{ file: { secret, transport: nats } }, /secret and transport exclude each other/],
-  [{ file: { secretFile, transport: nats } }, /secret and transport exclude each other/],
-  [{ flags: { ...natsFlags, secret } }, /secret and transport exclude each other/],
-  [{ file: { secret, transport: { type: "open" } } }, /"open" takes no secret/],
+  [{ file: { secret, transport: nats } }, /`secret` and `transport` .* used together/],
+  [{ file: { secretFile, transport: nats } }, /`secret` and `transport` .* used together/],
+  [{ flags: { ...natsFlags, secret } }, /`secret` and `transport` .* used together/],
+  [{ file: { secret, transport: { type: "open" } } }, /"open" transport doesn't use a secret/],
 ])("a secret that is given together with its transport is rejected: %#", (given, message) => {
   expect(() => load(given)).toThrow(message);
 });

@@ -160,7 +160,7 @@ test("a rule for two options covers file and flags together", () => {
   const timeouts = (range: string) => flags("--raft-election-timeout-ms", range);
   expect(loadConfig(file, timeouts("120,240")).config.raft).toMatchObject({ heartbeatMs: 40 });
   expect(() => loadConfig(file, timeouts("100,200"))).toThrow(
-    /minimum election timeout 100 ms is less than 3 heartbeats of 40 ms/,
+    /election timeout \(100 ms\) is less than 3 .*heartbeat.*\(40 ms\)/,
   );
 });
 
@@ -186,13 +186,13 @@ test.each([
   },
 ])("the syntax error in $text is reported without the text", ({ text, place }) => {
   const file = fileWith("broken.json", text);
-  expect(() => loadConfig(file, {})).toThrow(`${file}: not JSON: `);
+  expect(() => loadConfig(file, {})).toThrow(`${file}: invalid JSON: `);
   expect(() => loadConfig(file, {})).toThrow(place);
 });
 
 test("a missing file is named", () => {
   const file = join(directory, "missing.json");
-  expect(() => loadConfig(file, {})).toThrow(`${file}: there is no such file`);
+  expect(() => loadConfig(file, {})).toThrow(`${file}: no such file`);
 });
 
 test("a file that holds something other than an object is rejected", () => {

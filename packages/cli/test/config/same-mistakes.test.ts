@@ -183,7 +183,7 @@ test.each(
   const { message, hint } = await errorOfStart({ ...valid, [name]: value });
   vi.stubEnv(variable, String(value));
   expect(await errorOfStart({ ...valid, [name]: undefined })).toMatchObject({
-    message: `the variable ${variable} is invalid: ${message}`,
+    message: `invalid environment variable ${variable}: ${message}`,
     hint,
   });
 });

@@ -45,7 +45,7 @@ test("flags override variables, variables override the file, and the id complete
 });
 
 test("the error for a missing id names the flag and the variable", () => {
-  const hint = expect.stringContaining("--id ID or QUORATE_ID");
+  const hint = expect.stringContaining("`--id ID` or QUORATE_ID");
   expect(() => loadConfig(file, {}, { env: {}, adapters })).toThrow(
     expect.objectContaining({ hint }),
   );
@@ -94,9 +94,9 @@ test("config check accepts a shared file for every member, and ignores the varia
 });
 
 test.each([
-  [{ QUORATE_RAFT_PRE_VOTE: "yes" }, 2, "variables: raft.preVote"],
+  [{ QUORATE_RAFT_PRE_VOTE: "yes" }, 2, "variables: invalid value for `raft.preVote`"],
   [{ QUORATE_MEMBERS: "{" }, 2, "QUORATE_MEMBERS: is invalid"],
-  [{ QUORATE_RAFT_HEARTBEAT_MS: "0" }, 2, "variables: raft.heartbeatMs is 0, which is invalid"],
+  [{ QUORATE_RAFT_HEARTBEAT_MS: "0" }, 2, "variables: invalid value for `raft.heartbeatMs`: 0"],
   [{ QUORATE_ID: "n4" }, 2, '"n4" is not a member'],
   [{ QUORATE_RAFT_HEARTBEAT: "9" }, 0, "did you mean QUORATE_RAFT_HEARTBEAT_MS?"],
 ])("config check with %j ends with %i and explains why", async (env, exitCode, text) => {
@@ -121,7 +121,7 @@ test("config check with an id reads the certificates of that node", async () => 
   expect((await check(envOf("{id}"), "--id", "n2")).stderr).toContain(
     "QUORATE_TLS_FAILED/unusable",
   );
-  expect((await check(envOf("n1"), "--id", "n2")).stderr).toContain("does not name");
+  expect((await check(envOf("n1"), "--id", "n2")).stderr).toContain(`wasn't issued for "quorate://demo/n2"`);
 });
 
 // The reference of the site prints these schemas. They have keywords of our own, such as `hint`.

@@ -31,7 +31,7 @@ it("has the last write before close, and marks a database that is only in the lo
   await quorate(["restore", archive, "--data", data]);
   expect(readdirSync(archive, { recursive: true }).join()).not.toContain("snapshots");
   expect(await fileAt(archive)).toBe("6 orders, version 2, ok");
-  await expect(start({ data, state })).rejects.toThrow(`${data} contains a SQLite database`);
+  await expect(start({ data, state })).rejects.toThrow(`"${data}" contains a SQLite database`);
 });
 
 it("imports no file after the loss of its disk, and names the steps that restore it", async () => {
@@ -46,7 +46,7 @@ it("imports no file after the loss of its disk, and names the steps that restore
 
   const data = newPath();
   const empty = await open({ ...options, data });
-  const hint = expect.stringMatching(/stop .* run quorate restore.* has only waited/);
+  const hint = expect.stringMatching(/stop .* run `quorate restore.* has only been waiting/);
   await expect(empty.ready({ timeoutMs: 1 })).rejects.toMatchObject({ hint });
   await empty.close();
   await quorate(["restore", options.archive, "--data", data]);

@@ -101,7 +101,7 @@ describe("a file of db.backup", () => {
     const file = await backUpShop();
     const data = temporaryDirectory();
 
-    expect((await quorate(["snapshot", "inspect", file])).stdout).toContain("a SQLite file");
+    expect((await quorate(["snapshot", "inspect", file])).stdout).toContain("shop.db  SQLite file");
     expect(await quorate(["restore", file, "--data", data])).toMatchObject({ exitCode: 0 });
 
     await expect(start({ data, state })).rejects.toMatchObject(found);
@@ -121,7 +121,7 @@ describe("a file of db.backup", () => {
       const data = temporaryDirectory();
       writeFileSync(file, bytes);
       const { stderr } = await quorate(["restore", file, "--data", data]);
-      expect(stderr).toMatch(/the SQLite file .* is corrupted/);
+      expect(stderr).toMatch(/SQLite file .* is corrupted/);
       expect(readdirSync(data)).toEqual([]);
     }
   });
@@ -152,7 +152,7 @@ describe("a corrupted page", () => {
 
     for (const argv of [["log", "verify", data], recover]) {
       const { exitCode, stdout, stderr } = await quorate(argv);
-      expect(stdout + stderr).toContain("a wrong checksum in 1 of them, first in page 2");
+      expect(stdout + stderr).toContain("checksum mismatch in 1 of them, starting at page 2");
       expect(stdout + stderr).toContain("export the intact data");
       expect(exitCode).toBe(1);
     }

@@ -26,8 +26,8 @@ it.for(["archive", "backup"] as const)(
 
     await quorate(["restore", sources[kind], "--data", data]);
 
-    await expect(countOrders({ data, from })).rejects.toThrow("was not imported");
-    await expect(countOrders({ data, from })).rejects.toThrow("was not imported");
+    await expect(countOrders({ data, from })).rejects.toThrow("wasn't imported");
+    await expect(countOrders({ data, from })).rejects.toThrow("wasn't imported");
     expect(await countOrders({ data })).toBe(0);
     expect(await countOrders({ from, archive: temporaryDirectory() })).toBe(6);
   },

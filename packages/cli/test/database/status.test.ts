@@ -13,7 +13,7 @@ it("names the node whose transaction keeps writes waiting", async () => {
 
   const { stdout } = await cluster.settle(quorate(["status"], service));
 
-  const waiting = `transaction of ${follower.node.id} open for 2\\.\\d s  2 writes waiting`;
+  const waiting = `transaction from node "${follower.node.id}" open for 2\\.\\d s  2 writes waiting`;
   expect(stdout).toMatch(new RegExp(`^database 8\\.0 KiB  WAL .* hash \\w{16}  ${waiting}$`, "m"));
   await finish();
 });

@@ -58,7 +58,7 @@ it.each(Object.entries(nodes))("replaces the directory of %s after its stop", as
   await waiting.close();
 
   expect(await restore(place)).toContain("new cluster");
-  expect(await restore(place)).toContain("is not empty");
+  expect(await restore(place)).toContain("isn't an empty directory");
   await using restored = await nodes.start(place);
   expect(await restored.call.locks.raiseTokens({ above: 0 })).toBeGreaterThan(TOKEN);
 });
@@ -73,7 +73,7 @@ it.each([
 ])("keeps a directory with unknown content in %s", async (name) => {
   const place = await afterWait();
   writeFileSync(join(place.data, name), "unknown");
-  expect(await restore(place)).toContain("is not empty");
+  expect(await restore(place)).toContain("isn't an empty directory");
 });
 
 it("replaces the directory of a start that has failed before its first file", async () => {

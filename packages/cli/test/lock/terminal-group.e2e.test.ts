@@ -14,5 +14,5 @@ test("a helper shell that ends before it is ready is an error", async () => {
     syncBuiltinESMExports();
   });
   const guard = terminalGuard({ token: 1, ttlMs: 1000 });
-  await expect(guard).rejects.toThrow("the program was not started");
+  await expect(guard).rejects.toThrow("the program wasn't started");
 });

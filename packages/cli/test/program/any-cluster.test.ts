@@ -22,12 +22,12 @@ test.each([
 ])("with %j, it connects to %s", async (env, endpoint) => {
   const fetch = () => Promise.reject(new Error("down"));
   const { stderr } = await runProgram(quorate, ["status"], { env, fetch });
-  expect(stderr).toContain(`${endpoint} did not respond`);
+  expect(stderr).toContain(`${endpoint} didn't respond`);
 });
 
 test.each([
   ["/missing/{id}", "/missing/a"],
-  [":memory:", ":memory: is not a directory"],
+  [":memory:", '":memory:" is not a directory'],
 ])("recover reads QUORATE_DATA=%s", async (data, message) => {
   const argv = ["recover", "--into", "new", "--id", "a"];
   const { stderr } = await runProgram(quorate, argv, { env: { QUORATE_DATA: data } });

@@ -30,7 +30,7 @@ test.each(["completion bash", "completion zsh", "completion fish"])(
 
 test("the program reads the variables of quorate", async () => {
   const { stderr } = await run("status", { QUORATE_ENDPOINTS: "ftp://n1" });
-  expect(stderr).toContain("ftp://n1 is not an HTTP address");
+  expect(stderr).toContain('"ftp://n1" is not an HTTP address');
 });
 
 test("a state without locks has no commands for locks and jobs", async () => {
@@ -52,5 +52,5 @@ test.each([{ name: "My Shop" }, { version: 1 }, { state: null }, { comands: () =
 
 test("runCli rejects one definition in place of a state, before it runs any command", async () => {
   // @ts-expect-error: a state names its definitions
-  await expect(runCli({ ...shop, state: carts })).rejects.toThrow("state is one definition");
+  await expect(runCli({ ...shop, state: carts })).rejects.toThrow("not a single definition");
 });

@@ -29,10 +29,10 @@ test("snapshot take asks every node, and ends with the error of the first node t
   const [first, second] = [new FakeService({ id: "n1" }), new FakeService({ id: "n2" })];
   first.snapshot = { snapshot, chunks: async function* () {} };
   const nodes = { "127.0.0.1:8101": first, "127.0.0.1:8102": second };
-  const text = "n1: the state after entry 8, 6 bytes; its log begins at entry 1\n";
+  const text = "n1: took a snapshot at index 8 (6 bytes); the log now starts at index 1\n";
   const failed = await run(["snapshot", "take"], nodes);
   expect(failed).toMatchObject({ exitCode: 1, stdout: text });
-  expect(failed.stderr).toContain("QUORATE_NOT_FOUND: n2 has no snapshot.");
+  expect(failed.stderr).toContain(`QUORATE_NOT_FOUND: Node "n2" doesn't have a snapshot.`);
   second.snapshot = first.snapshot;
   const { stdout } = await run(["snapshot", "take", "-o", "json"], nodes);
   const lines = stdout.trim().split("\n");
@@ -97,7 +97,7 @@ test.each([
       { fetch },
     );
     expect(stderr).toContain("QUORATE_UNREACHABLE");
-    expect(stderr.includes("With TLS, they begin with https://.")).toBe(given.suggestsHttps);
+    expect(stderr.includes("must start with https://")).toBe(given.suggestsHttps);
   },
 );
 
@@ -162,7 +162,7 @@ test.each(["get", "add"])("counter %s at a port that expects TLS suggests https"
   const argv = ["counter", verb, "hits", "--timeout-ms", "40"];
   expect(await inVirtualTime(() => run(argv, oneNode().nodes, { fetch }))).toMatchObject({
     exitCode: 6,
-    stderr: expect.stringContaining("With TLS, they begin with https://."),
+    stderr: expect.stringContaining("must start with https://"),
   });
 });
 

@@ -12,7 +12,7 @@ test("restore names a directory that was passed in place of a file", async () =>
   const backups = temporaryDirectory();
   writeFileSync(join(backups, "shop.snapshot"), "");
   const { stderr } = await run(["restore", backups, "--data", join(backups, "d")], {});
-  expect(stderr).toContain(`${backups} is a directory`);
+  expect(stderr).toContain(`"${backups}" is a directory`);
 });
 
 test("an error of the operating system has its code once, its path and a remedy", async () => {
@@ -21,7 +21,7 @@ test("an error of the operating system has its code once, its path and a remedy"
   const { stderr } = await run(["backup", file], {});
   expect(stderr).toBe(
     `error: EEXIST: file already exists, mkdir '${file}'\n` +
-      "  Use another path, or move the existing file away.\n",
+      "  Use a different path, or move the existing file aside.\n",
   );
 });
 
@@ -41,7 +41,7 @@ test.each(["status", "doctor", "members list", "snapshot take", "snapshot save u
     const argv = `${command} --endpoints 127.0.0.1:7101 --timeout-ms 50`.split(" ");
     const { stdout, stderr } = await inVirtualTime(() => run(argv, {}, { fetch }));
     expect(stdout + stderr).toContain(cause.message);
-    expect(stdout + stderr).toContain("peer port");
+    expect(stdout + stderr).toContain("peer or client port");
   },
 );
 
@@ -51,5 +51,5 @@ test("snapshot save names the cause of a transfer that breaks", async () => {
   const headers = { "raft-index": "1", "content-length": "9" };
   const nodes = { "127.0.0.1:8101": { handle: () => new Response(body(), { headers }) } };
   const { stderr } = await run(["snapshot", "save", join(temporaryDirectory(), "saved")], nodes);
-  expect(stderr).toContain("The snapshot ended after 0 of 9 bytes (other side closed).");
+  expect(stderr).toContain("stopped after 0 of 9 bytes (other side closed).");
 });

@@ -48,7 +48,7 @@ test("describeRejection explains a rejection with a code of the application", as
     reaching({ "n1.test": service }),
   );
   expect(stderr).toBe(
-    "error: EXPIRED: The offer has expired.\n  The rejected call has changed nothing.\n",
+    "error: EXPIRED: The offer has expired.\n  The rejected call didn't change anything.\n",
   );
   expect(JSON.parse(stdout)).toMatchObject({ error: { details: { seat: "7a" } } });
   expect(exitCode).toBe(1);
@@ -75,7 +75,7 @@ test("a function that returns the module of the routes is rejected with the reme
   const routes = () => Promise.resolve({ routes: {} } as never);
   await expect(start({ ...cinema, routes })).rejects.toMatchObject({
     code: "QUORATE_OPTIONS_INVALID",
-    hint: expect.stringContaining("not its module"),
+    hint: expect.stringContaining("rather than its module"),
   });
 });
 

@@ -20,8 +20,8 @@ test("a copy that has lost its WAL is rejected, also at a second attempt", async
   for (const suffix of ["", "-shm"]) copyFileSync(original + suffix, copy + suffix);
   database.close();
 
-  expect((await restore(copy)).stderr).toContain("-wal is missing");
-  expect((await restore(copy)).stderr).toContain("-wal is missing");
+  expect((await restore(copy)).stderr).toContain('-wal" is missing');
+  expect((await restore(copy)).stderr).toContain('-wal" is missing');
   expect((await restore(original)).exitCode).toBe(0);
 });
 

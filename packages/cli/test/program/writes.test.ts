@@ -142,7 +142,7 @@ test.each<[string, (cli: Context) => Promise<unknown>]>([
   expect(ended.exitCode).toBe(4);
   expect(errorOf(ended)).toMatchObject({ code: "SOLD_OUT", outcome: "unknown" });
   expect(ended.stderr).toContain(WARNING);
-  expect(ended.stderr).not.toContain("Nothing was changed");
+  expect(ended.stderr).not.toMatch(/nothing was changed/i);
 });
 
 test.each([noLeader, new UsageError("too late", "Check first."), new TypeError("a defect")])(

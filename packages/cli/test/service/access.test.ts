@@ -26,25 +26,25 @@ const tokens = [{ name: "app", role: "write", hash: createToken().hash }];
 const certificates = [{ name: "billing", role: "read" }];
 
 test.each([
-  ["access: is missing, and other machines can reach 10.0.0.1:8101", at("10.0.0.1:8101")],
+  ["access: is missing, but 10.0.0.1:8101 is reachable", at("10.0.0.1:8101")],
   [
-    "access: is missing, and other machines can reach 0.0.0.0:1",
+    "access: is missing, but 0.0.0.0:1 is reachable",
     { listen: { client: "0.0.0.0:1" } },
   ],
   [
-    "access: is missing, and other machines can reach proxy:443",
+    "access: is missing, but proxy:443 is reachable",
     { ...at("https://proxy"), listen: { http: "127.0.0.1:1" } },
   ],
-  ["http.tls: is missing: tokens would travel", { ...at("10.0.0.1:8101"), access: { tokens } }],
+  ["http.tls: is missing, so tokens", { ...at("10.0.0.1:8101"), access: { tokens } }],
   [
-    "client.tls: is missing: tokens would travel",
+    "client.tls: is missing, so tokens",
     { listen: { client: "0.0.0.0:1" }, access: { tokens } },
   ],
-  ["members.n1.http: must begin with https://", { http: { tls } }],
+  ["members.n1.http: must start with https://", { http: { tls } }],
   ["access.tokens[0].role: must be", { access: { tokens: [{ ...tokens[0], role: "root" }] } }],
   ['access: unknown key "token"; did you mean "tokens"?', { access: { token: tokens } }],
   ['access: must be "open" or an object', { access: true }],
-  ["access.certificates: needs an authority", { access: { certificates } }],
+  ["access.certificates: requires a certificate authority", { access: { certificates } }],
 ])("a node does not start if %s", (message, config) => {
   expect(() => checkConfig({ ...base, ...config }, "test")).toThrow(message);
 });
@@ -54,7 +54,7 @@ test.each([
   { access: { tokens }, transport: { type: "tcp", insecure: true } },
 ])("insecure allows tokens without TLS, with a warning (%#)", (config) => {
   const { warnings } = checkConfig({ ...base, ...at("10.0.0.1:8101"), ...config }, "test");
-  expect(warnings).toContain("the http port has no TLS: any device in its network can read tokens");
+  expect(warnings).toContainEqual(expect.stringMatching(/http port doesn't use TLS.* tokens/));
 });
 
 test.each([
@@ -160,7 +160,7 @@ test("tokens are created, used over HTTPS and replaced without a restart, and ap
   for (const command of protectedCommands) {
     expect(await quorate(command, env)).toMatch(/QUORATE_UNAUTHENTICATED.*QUORATE_TOKEN.*exit 1$/s);
     expect(await quorate(`${command} --token-file ~/missing`, env)).toMatch(
-      /token file cannot be read.*exit 2$/s,
+      /can't read the token file.*exit 2$/s,
     );
     expect(await quorate(command, { QUORATE_ENDPOINTS: server.url })).toContain("--ca-file");
   }

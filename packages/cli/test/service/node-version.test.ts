@@ -12,7 +12,7 @@ test.each(["20.20.2", "22.12.9"])(
   "Node %s is too old, and the text names both versions",
   (found) => {
     expect(nodeVersionProblem(found, ">=22.13")).toBe(
-      `a cluster node requires Node >=22.13, but this is Node ${found}`,
+      `running a node requires Node.js >=22.13, but this is Node.js ${found}`,
     );
   },
 );

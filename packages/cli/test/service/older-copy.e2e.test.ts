@@ -45,7 +45,7 @@ async function rejectedDirectory(type: StorageType): Promise<string> {
 test("a start on a rejected copy names the remedy, and does not suggest a search for corruption", async () => {
   await expect(startOn(await rejectedDirectory("file"), { type: "file" })).rejects.toMatchObject({
     code: "QUORATE_STORE_OUTDATED",
-    hint: expect.stringMatching(/^(?!.*(verify|corruption))Move the directory aside/),
+    hint: expect.stringMatching(/^(?!.*(verify|corruption)).*move the directory aside/),
   });
 });
 

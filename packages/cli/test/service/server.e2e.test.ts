@@ -122,7 +122,7 @@ test("a client port's certificate that cannot be read is named, and nothing stay
     code: "QUORATE_TLS_FAILED",
     details: { reason: "unusable" },
     message: expect.stringContaining(
-      `client.tls.cert (${tls.cert}) cannot be used: it cannot be read: ENOENT`,
+      `client.tls.cert (${tls.cert}) can't be used: the file can't be read (ENOENT)`,
     ),
   });
 });
@@ -306,7 +306,7 @@ test.each(["http", "client"])(
     const second = { data: join(directory, "second"), listen: { ...everyPort, [key]: taken } };
     await expect(start(second)).rejects.toMatchObject({
       code: "QUORATE_ADDRESS_IN_USE",
-      message: `Cannot listen on ${taken} (listen.${key}): another process does.`,
+      message: expect.stringContaining(`${taken} (\`listen.${key}\`)`),
     });
     await using again = await start({ data: join(directory, "second") });
     expect((await fetch(`${again.url}/livez`)).status).toBe(200);

@@ -66,9 +66,9 @@ class OpenRequest implements Sent {
  */
 const timeouts = { handshakeMs: 5000, keepAliveMs: 2000, frameMs: 30_000, idleMs: 6000 };
 const overdue: Readonly<Record<Overdue, string>> = {
-  handshake: `no welcome within ${timeouts.handshakeMs} ms`,
-  frame: `a frame was not complete after ${timeouts.frameMs} ms`,
-  silence: `no sign of life for ${timeouts.idleMs} ms`,
+  handshake: `the handshake timed out after ${timeouts.handshakeMs} ms`,
+  frame: `a frame was still incomplete after ${timeouts.frameMs} ms`,
+  silence: `no data received for ${timeouts.idleMs} ms`,
 };
 const beforeWelcome: FrameLimits = { welcome: maxHandshakeBytes, rejection: maxHandshakeBytes };
 const afterWelcome: FrameLimits = {

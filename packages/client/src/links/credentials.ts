@@ -31,9 +31,9 @@ export function tokenFor(url: string, { token, insecure }: Credentials): string 
   const { protocol, host, hostname } = new URL(url);
   if (protocol !== "https:" && protocol !== "tls:" && !isLoopback(hostname) && insecure !== true) {
     const target = `${protocol}//${host}`;
-    const message = `the token was not sent to ${target}, because it would travel unencrypted`;
+    const message = `refusing to send the token to ${target} because the connection isn't encrypted`;
     const hint =
-      "use https:// or tls:// for all nodes, or the option insecure in a trusted network";
+      "use https:// or tls:// for all nodes, or set the `insecure` option if you trust the network";
     throw new QuorateError({ code: "QUORATE_TLS_FAILED", reason: "required", message, hint });
   }
   const text = typeof token === "function" ? token() : token;
@@ -44,8 +44,10 @@ export function tokenFor(url: string, { token, insecure }: Credentials): string 
   // may send long signed tokens.
   const maxLength = isClientPort(url) ? 512 : 4096;
   if (isValid && text.length <= maxLength) return text;
-  const message = `the token must have 1 to ${maxLength} letters, digits and characters of -._~+/=`;
-  const hint = "use the token itself, not its hash, and remove line breaks";
+  const message =
+    `the token must be 1 to ${maxLength} characters long and contain only letters, digits and ` +
+    "-._~+/=";
+  const hint = "pass the token itself rather than its hash, and remove any line breaks";
   throw new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
 }
 
@@ -96,7 +98,7 @@ function httpsFetch(tls: TlsOptions): FetchFunction {
       request.once("response", (incoming) => {
         const { statusCode: status = 0 } = incoming;
         if (status < 200 || status > 599) {
-          request.destroy(new Error(`the status ${status} is not valid`));
+          request.destroy(new Error(`invalid HTTP status ${status}`));
           return;
         }
         const headers = Object.entries(incoming.headers).map(([name, value]): [string, string] => [

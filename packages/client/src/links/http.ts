@@ -60,7 +60,7 @@ export function post(
   // A hung node leaves the connection open, so without an idle timeout `fetch` would wait forever.
   const expectProgress = (): void => {
     const onSilence = (): void =>
-      lose(lost(endpoint, `no sign of life for ${maxSilenceMs} ms`, "unknown"));
+      lose(lost(endpoint, `no data received for ${maxSilenceMs} ms`, "unknown"));
     cancelTimer();
     if (!isOver) cancelTimer = clock.schedule(clock.now() + maxSilenceMs, onSilence);
   };
@@ -80,7 +80,7 @@ export function post(
       }
       return !isOver;
     });
-    lose(lost(endpoint, "the response has ended", "unknown"));
+    lose(lost(endpoint, "the response stream ended", "unknown"));
   };
   const onResponse = async (response: Response): Promise<void> => {
     const isFromNode =
@@ -155,10 +155,8 @@ async function errorIn(response: Response, endpoint: string): Promise<QuorateErr
   } else await body?.cancel();
   return new QuorateError({
     code: "QUORATE_RESPONSE_INVALID",
-    message:
-      `${endpoint}${clientPath} responded with status ${status}, ` +
-      "and not with a result from a node",
-    hint: "check that the endpoint is the HTTP address of a node, and check the proxies before it",
+    message: `${endpoint}${clientPath} responded with status ${status} instead of a result from a node`,
+    hint: "check that the endpoint is a node's HTTP address, and check any proxies in front of it",
     retryable: status >= 500 || status === 408 || status === 429,
     outcome: isRejection ? "none" : "unknown",
     details: { endpoint, status },

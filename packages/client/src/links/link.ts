@@ -66,7 +66,7 @@ export function denied(
 
 /** Returns the error for a request that got no response. */
 export function lost(endpoint: string, reason: string, outcome: Outcome): QuorateError {
-  const message = `${endpoint} did not respond: ${reason}`;
+  const message = `${endpoint} didn't respond: ${reason}`;
   return new QuorateError({ code: "QUORATE_UNREACHABLE", message, outcome, details: { endpoint } });
 }
 

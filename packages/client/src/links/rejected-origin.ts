@@ -27,8 +27,8 @@ export async function originRejection(
   return new QuorateError({
     code: "QUORATE_FORBIDDEN",
     reason: "origin",
-    message: `${endpoint} rejects pages of ${origin}`,
-    hint: "add the host name of the page to http.hosts of every node",
+    message: `${endpoint} doesn't allow requests from origin "${origin}"`,
+    hint: "add the page's host name to `http.hosts` on every node",
     retryable: false,
     outcome,
     details: { endpoint, origin },

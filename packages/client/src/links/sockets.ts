@@ -70,11 +70,11 @@ export function readCertificates(tls: TlsOptions): () => ArrangedCertificates {
 export function platform(): NodeJS.Process {
   if (typeof globalThis.process?.getBuiltinModule === "function") return globalThis.process;
   const message =
-    "Client options: this platform has no sockets for tcp:// and tls:// endpoints, " +
-    "or for the option tls.";
+    "Invalid client options: tcp:// and tls:// endpoints and the `tls` option require sockets, " +
+    "which aren't available on this platform.";
   throw new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
     message,
-    hint: "Use the HTTP addresses of the nodes.",
+    hint: "Use the nodes' HTTP addresses instead.",
   });
 }

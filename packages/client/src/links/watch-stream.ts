@@ -265,15 +265,15 @@ function markSent(watches: readonly Watch[]): readonly StreamedWatch[] {
 function tooManyWatches(): QuorateError {
   return new QuorateError({
     code: "QUORATE_BUSY",
-    message: `this client has ${maxStreamWatches} watches, which is the limit over HTTP`,
-    hint: "end some watches, or watch a query that covers several keys",
+    message: `this client has reached the limit of ${maxStreamWatches} watches over HTTP`,
+    hint: "end some watches, or watch a single query that covers several keys",
   });
 }
 
 function inputsTooLarge(): QuorateError {
   return new QuorateError({
     code: "QUORATE_TOO_LARGE",
-    message: `the inputs of this client's watches would exceed ${MAX_CONTENT_BYTES} bytes`,
+    message: `the combined inputs of this client's watches would exceed ${MAX_CONTENT_BYTES} bytes`,
     hint: "use smaller inputs, or end some watches",
   });
 }

@@ -9,7 +9,7 @@ export function clusterChanged(
   details: { readonly clusterId: string; readonly expectedClusterId: string },
 ): QuorateError {
   const message =
-    `${node} belongs to the cluster ${details.clusterId}, ` +
-    `but the caller began with the cluster ${details.expectedClusterId}`;
+    `node "${node}" belongs to cluster "${details.clusterId}", but the client expected cluster ` +
+    `"${details.expectedClusterId}"`;
   return new QuorateError({ code: "QUORATE_CLUSTER_CHANGED", message, details, outcome: "none" });
 }

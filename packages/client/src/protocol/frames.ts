@@ -165,7 +165,7 @@ export class MessageReader {
     if (leftBytes === 0) return undefined;
     const sizeBytes = leftBytes < lengthBytes ? 0 : this.#view.getUint32(start);
     if (sizeBytes < startBytes || sizeBytes > leftBytes - lengthBytes) {
-      throw notUnderstood("a message that is not complete");
+      throw notUnderstood("truncated message");
     }
     const end = start + lengthBytes + sizeBytes;
     this.#offset = end;

@@ -81,7 +81,7 @@ export class StreamReader {
       const responseBytes =
         rest.length < lengthBytes ? 0 : new DataView(rest.buffer, rest.byteOffset).getUint32(0);
       if (responseBytes > this.#maxBytes) {
-        throw notUnderstood(`a response of ${responseBytes} bytes`);
+        throw notUnderstood(`response is too large (${responseBytes} bytes)`);
       }
       const end = lengthBytes + responseBytes;
       this.#parts = [rest];

@@ -159,13 +159,13 @@ export function decodeRequest({ kind, content }: EncodedRequest): ClientRequest 
       return { type, to: new TextDecoder().decode(content) || undefined };
     case "cluster":
       // Nodes keep this ID in memory for every connection, so limit its length.
-      if (content.length > maxClusterIdBytes) throw notUnderstood("a cluster id that is too long");
+      if (content.length > maxClusterIdBytes) throw notUnderstood("cluster ID is too long");
       return { type, clusterId: new TextDecoder().decode(content) };
     case "cancel":
     case "status":
       return { type };
     default:
-      throw notUnderstood(`a request of kind ${kind}`);
+      throw notUnderstood(`unknown request kind ${kind}`);
   }
 }
 
@@ -173,8 +173,10 @@ export function decodeRequest({ kind, content }: EncodedRequest): ClientRequest 
 export function notUnderstood(problem: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_DECODE_FAILED",
-    message: `the bytes violate the client protocol: ${problem}`,
-    hint: "use clients and nodes of compatible versions, and check the proxies between them",
+    message: `received data that violates the client protocol: ${problem}`,
+    hint:
+      "check that the clients and nodes are running compatible versions, and check any proxies " +
+      "between them",
     details: { problem },
     outcome: "none",
   });
@@ -193,7 +195,7 @@ function withConditions(conditions: ReadConditions, call: Uint8Array): Uint8Arra
 }
 
 function readConditions(content: Uint8Array): ReadConditions {
-  if (content.length < conditionBytes) throw notUnderstood("a query without conditions");
+  if (content.length < conditionBytes) throw notUnderstood("query is missing its read conditions");
   scratch.set(content.subarray(0, conditionBytes));
   const first = view.getUint8(0);
   const consistency = consistencies[first & ~forwardFlag];
@@ -203,7 +205,7 @@ function readConditions(content: Uint8Array): ReadConditions {
   const isInRange =
     Number.isSafeInteger(minIndex) && minIndex >= 0 && maxAgeMs >= 0 && timeoutMs >= 0;
   if (consistency === undefined || !isInRange) {
-    throw notUnderstood("conditions of a query that are out of range");
+    throw notUnderstood("query has invalid read conditions");
   }
   return { consistency, forward: first >= forwardFlag, minIndex, maxAgeMs, timeoutMs };
 }

@@ -76,7 +76,7 @@ export function decodeHttpRequest(body: Uint8Array): ClientRequest | StreamReque
   const content = body.subarray(1);
   if (kind !== openStreamKind && kind !== changeStreamKind) return decodeRequest({ kind, content });
   const reader = new Decoder(content);
-  const streamId = shortText(reader) ?? reader.fail("the id of a stream expected");
+  const streamId = shortText(reader) ?? reader.fail("expected a stream ID");
   const replacedId = shortText(reader);
   const ended = listOf(reader, () => reader.wholeNumber(0));
   const started = listOf(reader, () => {
@@ -111,12 +111,12 @@ export function decodeWatchFrame(bytes: Uint8Array): WatchFrame {
 
 function listOf<Item>(reader: Decoder, readItem: () => Item): Item[] {
   const length = reader.wholeNumber(0);
-  if (length > maxStreamWatches) throw notUnderstood(`a list of ${length} watches`);
+  if (length > maxStreamWatches) throw notUnderstood(`too many watches in one request (${length})`);
   return Array.from({ length }, readItem);
 }
 
 function shortText(reader: Decoder): string | undefined {
   const text = reader.value();
   if (text === undefined || (typeof text === "string" && text.length <= maxTextLength)) return text;
-  throw notUnderstood(`a string of at most ${maxTextLength} characters expected`);
+  throw notUnderstood(`expected a string of at most ${maxTextLength} characters`);
 }

@@ -21,7 +21,7 @@ export async function openArchive(archive: Archive): Promise<OpenStore<ArchiveCa
         .toSorted((one, other) => (one.key < other.key ? -1 : 1));
       assertEqual(await collect(archive.list("")), objects, "the listed objects");
       for (const { key, sizeBytes = 0 } of objects) {
-        assertEqual(await read(archive, key), contentOf(sizeBytes), `the content of ${key}`);
+        assertEqual(await read(archive, key), contentOf(sizeBytes), `the contents of "${key}"`);
       }
     },
     close: async () => {},
@@ -29,7 +29,7 @@ export async function openArchive(archive: Archive): Promise<OpenStore<ArchiveCa
 }
 
 export function describeArchiveCall({ key, sizeBytes }: ArchiveCall): string {
-  return sizeBytes === undefined ? `delete ${key}` : `put ${sizeBytes} bytes as ${key}`;
+  return sizeBytes === undefined ? `delete ${key}` : `put ${key} (${sizeBytes} bytes)`;
 }
 
 export function archiveScripts(): Scripts<ArchiveCall> {

@@ -57,7 +57,7 @@ export function archiveConformance<Location>(
     suite.group("get and delete", () => declareObjectLaws(suite));
     suite.group("list", () => declareListLaws(suite));
     suite.group("failures", () => declareFailureLaws(suite));
-    suite.law("archives at different locations share nothing", async ({ archive }) => {
+    suite.law("archives at different locations are independent", async ({ archive }) => {
       await put(archive, "a/b");
       await assertAbsent(options.open(await options.newLocation()), "a/b");
     });
@@ -80,106 +80,123 @@ export function archiveConformance<Location>(
 const MISSING = "QUORATE_ARCHIVE_FAILED/missing";
 
 function declarePutLaws({ law }: ArchiveSuite, object: string, sizeBytes: number): void {
-  law(`${object} keeps its bytes and its size`, async ({ archive, other }) => {
+  law(`preserves the contents and size of ${object}`, async ({ archive, other }) => {
     const content = contentOf(sizeBytes);
     await put(archive, "a/b", content);
-    assertEqual(await read(other, "a/b"), content, "the content");
-    assertEqual(await collect(other.list("")), [{ key: "a/b", sizeBytes }], "the objects");
+    assertEqual(await read(other, "a/b"), content, "the object's contents");
+    assertEqual(await collect(other.list("")), [{ key: "a/b", sizeBytes }], "the listed objects");
   });
 
-  law(`${object} is invisible until it is complete`, async ({ archive, other }) => {
+  law(`doesn't expose ${object} until the upload is complete`, async ({ archive, other }) => {
     const chunks = chunksOf(contentOf(sizeBytes), () => assertAbsent(other, "a/b"));
     await archive.put("a/b", chunks, { sizeBytes });
   });
 
-  law(`${object} whose chunks throw is not stored, and keeps that error`, async ({ archive }) => {
-    const error = new Error("the source has failed");
-    const chunks = chunksOf(contentOf(sizeBytes), () => Promise.reject(error));
-    const failure = await failureOf(archive.put("a/b", chunks, { sizeBytes }));
-    assertThat(failure?.reason === error, "put rejects with the error of the chunks");
-    await assertAbsent(archive, "a/b");
-    await put(archive, "a/b");
-  });
+  law(
+    `rethrows the source's error and doesn't store ${object} if the source fails`,
+    async ({ archive }) => {
+      const error = new Error("simulated source failure");
+      const chunks = chunksOf(contentOf(sizeBytes), () => Promise.reject(error));
+      const failure = await failureOf(archive.put("a/b", chunks, { sizeBytes }));
+      assertThat(
+        failure?.reason === error,
+        "`put` rejects with the error thrown by the chunk iterator",
+      );
+      await assertAbsent(archive, "a/b");
+      await put(archive, "a/b");
+    },
+  );
 
-  law(`${object} is not stored if its chunks throw after the last byte`, async ({ archive }) => {
+  law(`doesn't store ${object} if the source fails after the last byte`, async ({ archive }) => {
     // This happens in practice because a source can't verify its checksum until it has yielded all
     // of its data.
     async function* chunks(): AsyncIterable<Uint8Array> {
       yield* chunksOf(contentOf(sizeBytes));
-      throw new Error("the source has found a wrong checksum");
+      throw new Error("simulated checksum mismatch");
     }
     const failure = await failureOf(archive.put("a/b", chunks(), { sizeBytes }));
-    assertThat(failure !== undefined, "put reads the chunks to their end, and rejects");
+    assertThat(
+      failure !== undefined,
+      "`put` reads the chunk iterator to the end and rejects if it throws",
+    );
     await assertAbsent(archive, "a/b");
   });
 
-  law(`an abort ends the put of ${object}`, async ({ archive }) => {
+  law(`rejects if the upload of ${object} is aborted`, async ({ archive }) => {
     const ending = new AbortController();
     const chunks = chunksOf(contentOf(sizeBytes), () => ending.abort());
     const putting = archive.put("a/b", chunks, { sizeBytes, signal: ending.signal });
-    assertThat((await failureOf(putting)) !== undefined, "the aborted put rejects");
+    assertThat(
+      (await failureOf(putting)) !== undefined,
+      "`put` rejects when its signal is aborted",
+    );
   });
 }
 
 function declareObjectLaws({ law, lawUnless }: ArchiveSuite): void {
-  law("an object may be empty", async ({ archive }) => {
+  law("supports empty objects", async ({ archive }) => {
     await put(archive, "a", contentOf(0));
-    assertEqual(await read(archive, "a"), contentOf(0), "the content");
-    assertEqual(await keysOf(archive), ["a"], "the keys");
+    assertEqual(await read(archive, "a"), contentOf(0), "the object's contents");
+    assertEqual(await keysOf(archive), ["a"], "the listed keys");
   });
 
-  law("chunks may be Buffers", async ({ archive, other }) => {
+  law("accepts Buffers as chunks", async ({ archive, other }) => {
     await put(archive, "a", asBuffer(contentOf(100)));
-    assertEqual(await read(other, "a"), contentOf(100), "the content");
+    assertEqual(await read(other, "a"), contentOf(100), "the object's contents");
   });
 
-  law("several puts of one key succeed, even at the same time", async ({ archive, other }) => {
+  law("allows repeated and concurrent puts to the same key", async ({ archive, other }) => {
     const content = contentOf(200_000);
     await Promise.all([put(archive, "a/b", content), put(other, "a/b", content)]);
     await put(archive, "a/b", content);
-    assertEqual(await read(archive, "a/b"), content, "the content");
-    assertEqual(await keysOf(archive), ["a/b"], "the keys");
+    assertEqual(await read(archive, "a/b"), content, "the object's contents");
+    assertEqual(await keysOf(archive), ["a/b"], "the listed keys");
   });
 
-  law("a second put that fails leaves the object intact", async ({ archive }) => {
+  law("a failed overwrite leaves the existing object intact", async ({ archive }) => {
     const content = contentOf(100);
     await put(archive, "a", content);
-    const chunks = chunksOf(content, () => Promise.reject(new Error("the source has failed")));
+    const chunks = chunksOf(content, () => Promise.reject(new Error("simulated source failure")));
     await failureOf(archive.put("a", chunks, { sizeBytes: content.length }));
-    assertEqual(await read(archive, "a"), content, "the content");
+    assertEqual(await read(archive, "a"), content, "the object's contents");
   });
 
-  law("a new archive is empty, and reports an object as missing", ({ archive }) =>
+  law("a new archive is empty and reports objects as missing", ({ archive }) =>
     assertAbsent(archive, "a/b"),
   );
 
-  law("a caller may end a get or a list early", async ({ archive }) => {
+  law("callers can stop iterating over get() or list() early", async ({ archive }) => {
     const content = contentOf(600_000);
     await put(archive, "a", content);
     await put(archive, "b");
     for await (const _ of archive.get("a")) break;
     for await (const _ of archive.list("")) break;
-    assertEqual(await read(archive, "a"), content, "the content");
+    assertEqual(await read(archive, "a"), content, "the object's contents");
   });
 
-  lawUnless(cannotCountFiles)("calls that end early release their files", async ({ archive }) => {
-    await put(archive, "a", contentOf(600_000));
-    await assertNoLeak("a get or a list that ends early, or a put that fails,", async () => {
-      for await (const _ of archive.get("a")) break;
-      for await (const _ of archive.list("")) break;
-      const chunks = chunksOf(contentOf(9), () => Promise.reject(new Error("no more chunks")));
-      await failureOf(archive.put("b", chunks, { sizeBytes: 9 }));
-    });
-  });
+  lawUnless(cannotCountFiles)(
+    "interrupted calls don't leak file descriptors",
+    async ({ archive }) => {
+      await put(archive, "a", contentOf(600_000));
+      await assertNoLeak("an abandoned `get` or `list`, or a failed `put`,", async () => {
+        for await (const _ of archive.get("a")) break;
+        for await (const _ of archive.list("")) break;
+        const chunks = chunksOf(contentOf(9), () =>
+          Promise.reject(new Error("simulated source failure")),
+        );
+        await failureOf(archive.put("b", chunks, { sizeBytes: 9 }));
+      });
+    },
+  );
 
-  law("delete removes only its object, and may be repeated", async ({ archive, other }) => {
+  law("delete() is idempotent and only removes the given key", async ({ archive, other }) => {
     await archive.delete("a/1");
     for (const key of ["a/1", "a/10"]) await put(archive, key);
-    assertEqual(await keysOf(other), ["a/1", "a/10"], "the keys before");
+    assertEqual(await keysOf(other), ["a/1", "a/10"], "the listed keys before `delete`");
     await archive.delete("a/1");
     await archive.delete("a/1");
-    assertEqual(await keysOf(other), ["a/10"], "the keys");
-    await assertRejects(read(other, "a/1"), MISSING, "get of a deleted object");
+    assertEqual(await keysOf(other), ["a/10"], "the listed keys");
+    await assertRejects(read(other, "a/1"), MISSING, "`get` on a deleted object");
   });
 }
 
@@ -194,29 +211,32 @@ function declareListLaws({ law, options: { manyObjects = 1003 } }: ArchiveSuite)
     for (const key of sortedKeys.toReversed()) await put(archive, key);
   };
 
-  law("keys ascend by their characters, across folders", async ({ archive }) => {
+  law("returns keys in lexicographic order across folders", async ({ archive }) => {
     await fill(archive);
-    assertEqual(await keysOf(archive), sortedKeys, "the keys");
+    assertEqual(await keysOf(archive), sortedKeys, "the listed keys");
   });
 
-  law("a folder has the objects at any depth below it, and no others", async ({ archive }) => {
+  law("lists a folder recursively and excludes objects outside it", async ({ archive }) => {
     await fill(archive);
-    assertEqual(await keysOf(archive, "a/"), ["a/10", "a/9", "a/b/c", "a/c"], "the keys in a/");
-    assertEqual(await keysOf(archive, "a/none/"), [], "the keys in a/none/");
+    assertEqual(await keysOf(archive, "a/"), ["a/10", "a/9", "a/b/c", "a/c"], 'the keys in "a/"');
+    assertEqual(await keysOf(archive, "a/none/"), [], 'the keys in "a/none/"');
   });
 
-  law("after is exclusive, and need not be a key", async ({ archive }) => {
-    await fill(archive);
-    for (const folder of ["", "a/"]) {
-      for (const after of ["", "A", "a/", "a/1", "a/9", "a/b", "a/b/a", "a/b/c", "z"]) {
-        const expected = sortedKeys.filter((key) => key.startsWith(folder) && key > after);
-        const what = `the keys in "${folder}" after "${after}"`;
-        assertEqual(await keysOf(archive, folder, { after }), expected, what);
+  law(
+    "the after option is exclusive and doesn't have to be an existing key",
+    async ({ archive }) => {
+      await fill(archive);
+      for (const folder of ["", "a/"]) {
+        for (const after of ["", "A", "a/", "a/1", "a/9", "a/b", "a/b/a", "a/b/c", "z"]) {
+          const expected = sortedKeys.filter((key) => key.startsWith(folder) && key > after);
+          const what = `the keys in "${folder}" after "${after}"`;
+          assertEqual(await keysOf(archive, folder, { after }), expected, what);
+        }
       }
-    }
-  });
+    },
+  );
 
-  law("a listing continues if objects are deleted meanwhile", async ({ archive, other }) => {
+  law("keeps listing when objects are deleted concurrently", async ({ archive, other }) => {
     const deleted = ["a", "b", "c/1"];
     for (const key of [...deleted, "d"]) await put(archive, key);
     const kept: string[] = [];
@@ -226,11 +246,14 @@ function declareListLaws({ law, options: { manyObjects = 1003 } }: ArchiveSuite)
         if (!deleted.includes(key)) kept.push(key);
       }
     };
-    await explained(listAndDelete(), "list yields or omits an object that is deleted meanwhile");
-    assertEqual(kept, ["d"], "the keys that were not deleted");
+    await explained(
+      listAndDelete(),
+      "`list` either yields or skips an object that's deleted during the listing",
+    );
+    assertEqual(kept, ["d"], "the keys that weren't deleted");
   });
 
-  law("a long listing is complete", async ({ archive }) => {
+  law("returns every key in a long listing", async ({ archive }) => {
     const keys = range(1, manyObjects).map((number) => `a/${String(number).padStart(8, "0")}`);
     // Upload in reverse order to catch adapters that list objects in insertion order.
     const queue = keys.toReversed().values();
@@ -238,24 +261,31 @@ function declareListLaws({ law, options: { manyObjects = 1003 } }: ArchiveSuite)
       for (const key of queue) await put(archive, key);
     };
     await Promise.all(range(1, 8).map(putRest));
-    assertEqual(await keysOf(archive), keys, "the keys");
-    assertEqual(await keysOf(archive, "a/", { after: keys[0] }), keys.slice(1), "the later keys");
+    assertEqual(await keysOf(archive), keys, "the listed keys");
+    assertEqual(
+      await keysOf(archive, "a/", { after: keys[0] }),
+      keys.slice(1),
+      "the keys after the first one",
+    );
   });
 }
 
 function declareFailureLaws({ law, lawWith, options }: ArchiveSuite): void {
-  law("every call rejects a key that could leave the archive", async ({ archive }) => {
+  law("every method rejects keys that could escape the archive", async ({ archive }) => {
     for (const key of ["../a", "a/../../b", "/a", ".a"]) {
       for (const [name, call] of callsOf(archive, key)) {
-        await assertRejects(call(), "QUORATE_ARGUMENT_INVALID", `${name} of ${key}`);
+        await assertRejects(call(), "QUORATE_ARGUMENT_INVALID", `\`${name}\` with key "${key}"`);
       }
     }
   });
 
-  law("every call rejects if its signal is aborted", async ({ archive }) => {
+  law("every method rejects if its signal is already aborted", async ({ archive }) => {
     await put(archive, "a");
     for (const [name, call] of callsOf(archive, "a", AbortSignal.abort())) {
-      assertThat((await failureOf(call())) !== undefined, `the aborted ${name} rejects`);
+      assertThat(
+        (await failureOf(call())) !== undefined,
+        `\`${name}\` rejects when its signal is aborted`,
+      );
     }
   });
 
@@ -264,10 +294,10 @@ function declareFailureLaws({ law, lawWith, options }: ArchiveSuite): void {
       await assertRejects(call(), `QUORATE_ARCHIVE_FAILED/${reason}`, name);
     }
   };
-  const lawIfDenied = lawWith(options.openDenied, "the setup has no openDenied");
-  lawIfDenied("every call reports that access is denied", reports("denied"));
-  const lawIfAway = lawWith(options.openUnreachable, "the setup has no openUnreachable");
-  lawIfAway("every call reports that the server is unreachable", reports("unreachable"));
+  const lawIfDenied = lawWith(options.openDenied, "the `openDenied` option isn't set");
+  lawIfDenied("every method reports when access is denied", reports("denied"));
+  const lawIfAway = lawWith(options.openUnreachable, "the `openUnreachable` option isn't set");
+  lawIfAway("every method reports when the server is unreachable", reports("unreachable"));
 }
 
 function callsOf(archive: Archive, key: string, signal?: AbortSignal) {
@@ -280,6 +310,6 @@ function callsOf(archive: Archive, key: string, signal?: AbortSignal) {
 }
 
 async function assertAbsent(archive: Archive, key: string): Promise<void> {
-  assertEqual(await keysOf(archive), [], "the keys");
-  await assertRejects(read(archive, key), MISSING, `get of ${key}`);
+  assertEqual(await keysOf(archive), [], "the listed keys");
+  await assertRejects(read(archive, key), MISSING, `\`get\` with key "${key}"`);
 }

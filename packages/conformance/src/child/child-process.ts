@@ -38,15 +38,18 @@ export class Child {
   async until(condition: () => boolean): Promise<void> {
     while (!condition() && !this.#hasEnded) {
       const seen = this.#reports;
-      const what = `every call of the store settles${this.#afterFault()}`;
+      const what = `every call to the store settles${this.#afterFault()}`;
       await eventually(() => this.#reports > seen || this.#hasEnded, what, SILENCE_MS);
     }
     if (!this.#hasEnded || this.trials.at(-1)?.hasKilledItself === true) return;
     const rule =
       this.trials.length === 0
-        ? "a child process can import the setup's module"
-        : `the store reports errors by rejecting calls, and keeps its process${this.#afterFault()}`;
-    throw new Error(`Expected: ${rule}. The process ended with:\n${this.#program.output()}`);
+        ? "a child process can import the file named by the `module` option"
+        : "the store reports errors by rejecting calls instead of crashing the " +
+          `process${this.#afterFault()}`;
+    throw new Error(
+      `Expected: ${rule}. The process exited with this output:\n${this.#program.output()}`,
+    );
   }
 
   /** Kills the child, and resolves once it has exited and all of its reports have been read. */

@@ -48,7 +48,7 @@ export class Injector {
   step(moment: string, beforeKill?: () => void): void {
     this.progress.steps += 1;
     if (this.#fault.type !== "kill" || this.#fault.step !== this.progress.steps) return;
-    this.report({ fault: `a kill ${moment}`, hasKilledItself: true });
+    this.report({ fault: `a SIGKILL ${moment}`, hasKilledItself: true });
     beforeKill?.();
     process.kill(process.pid, "SIGKILL");
   }
@@ -64,8 +64,11 @@ export class Injector {
       if (!this.#unsynced.canLoseWrites) return;
       this.progress.unsyncedSteps += 1;
       if (fault.step !== this.progress.unsyncedSteps) return;
-      const loss = `the unsynced writes to ${this.#unsynced.names.join(", ")}`;
-      this.report({ fault: `a loss of power ${moment} undid ${loss}`, hasKilledItself: true });
+      const loss = `unflushed writes to ${this.#unsynced.names.join(", ")}`;
+      this.report({
+        fault: `a power failure ${moment} (which discarded ${loss})`,
+        hasKilledItself: true,
+      });
       this.#unsynced.loseWrites();
       process.kill(process.pid, "SIGKILL");
     });
@@ -84,14 +87,14 @@ export class Injector {
     if (this.#fault.type === "powerLoss") {
       this.#unsynced.onOperation(operation);
       // Renaming or deleting a file might destroy the only durable copy of the data.
-      if (effect === "change") operation.afterwards(() => this.unsyncedStep(`following ${call}`));
+      if (effect === "change") operation.afterwards(() => this.unsyncedStep(`right after ${call}`));
     }
 
     this.progress.operations += 1;
     const isChosen =
       this.#fault.type === "failure" && this.#fault.operation === this.progress.operations;
     if (!isChosen && !this.#isFailingSync(operation)) return undefined;
-    this.report({ fault: `a failure of ${call}` });
+    this.report({ fault: `an I/O error in ${call}` });
     if (writeHalf !== undefined) attempt(writeHalf);
     const error = new Error(`EIO: i/o error, ${operation.name}`);
     return Object.assign(error, { code: "EIO", syscall: operation.name });

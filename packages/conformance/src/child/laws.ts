@@ -23,13 +23,13 @@ export function declareKillLaws<Call>(suite: AnySuite, subject: KillSubject<Call
   const law = (title: string, check: (trials: Trials<Call>) => Promise<void>) =>
     declare(title, async () => check(new Trials(subject, await subject.scripts())));
 
-  law("a kill at any step keeps what was acknowledged, and no call in part", killAtEachStep);
-  law("kills at random times keep what was acknowledged, and no call in part", killAtRandom);
-  law("a failure of the disk is reported, and loses nothing", async (trials) => {
+  law("calls are durable and atomic when the process is killed at any step", killAtEachStep);
+  law("calls are durable and atomic when the process is killed at random times", killAtRandom);
+  law("reports disk failures without losing data", async (trials) => {
     const wasInjected = [await failEachOperation(trials), await limitFiles(trials)];
     if (!wasInjected.includes(true)) suite.notChecked(NO_FAILURE);
   });
-  law("a call that writes to a file resolves only after a successful sync", async (trials) => {
+  law("calls that write to a file only resolve after a successful fsync", async (trials) => {
     const hasSeenSyncs = await failSyncs(trials);
     await loseUnsyncedWrites(trials);
     if (!subject.simulatesPowerLoss) suite.notChecked(hasSeenSyncs ? SOME_SYNCS : NO_SYNCS);
@@ -37,22 +37,24 @@ export function declareKillLaws<Call>(suite: AnySuite, subject: KillSubject<Call
 }
 
 const NO_FAILURE =
-  "a failure of the disk, because the suite found no local file that it could make fail.\n" +
-  "To check it, stop your database or fill its disk during writes: they must reject.";
+  "disk failures, because the suite didn't find a local file to inject errors into.\n" +
+  "To check this yourself, stop your database or fill its disk, and confirm that writes reject.";
 
 const HOW_TO_CHECK_SYNCS =
-  "A kill cannot show a missing sync, because the operating system keeps unsynced data.\n" +
-  "To check it, run `strace -f -y -e trace=write,pwrite64,rename,fsync,fdatasync node FILE`\n" +
-  "with a program that makes one write, and then prints a line. Before that line, each written\n" +
-  "file must be synced, and so must the directory of each new or renamed file.";
+  "Killing a process can't reveal a missing fsync, because the OS keeps unflushed data.\n" +
+  "To check this yourself, write a script that makes one write and then prints a line, and run\n" +
+  "`strace -f -y -e trace=write,pwrite64,rename,fsync,fdatasync node FILE`. Before the line is\n" +
+  "printed, there must be an fsync for every written file, and for the parent directory of every\n" +
+  "new or renamed file.";
 
 const SOME_SYNCS =
-  "a loss of power. The store syncs files, but it may miss a directory, or a native write.\n" +
+  "power failures. The store calls fsync, but could still miss a directory or a native write.\n" +
   HOW_TO_CHECK_SYNCS;
 
 const NO_SYNCS =
-  "a loss of power. The suite saw no sync, and sees none in native code, threads or servers.\n" +
-  "Many databases sync only with an option, such as `sync: true`.\n" +
+  "power failures. The suite saw no fsync calls, although it can't see into native code,\n" +
+  "worker threads or servers. Many databases only call fsync if you set an option such as\n" +
+  "`sync: true`.\n" +
   HOW_TO_CHECK_SYNCS;
 
 async function killAtEachStep<Call>(trials: Trials<Call>): Promise<void> {
@@ -118,10 +120,10 @@ async function failSyncs<Call>(trials: Trials<Call>): Promise<boolean> {
   for (const { neededSync, failure, fault, begun } of results) {
     if (neededSync !== true || failure !== undefined) continue;
     const call = subject.describe(trials.calls[begun - 1] as Call);
-    const mistake = fault === undefined ? "without a sync" : "although its sync had failed";
+    const mistake = fault === undefined ? "without calling fsync" : "even though its fsync failed";
     throw new Error(
-      "Expected: a call resolves only after a successful sync, and a failed sync is not " +
-        `retried. But "${call}" wrote to a file, and resolved ${mistake}.`,
+      "Expected: calls only resolve after a successful fsync, and a failed fsync is never " +
+        `retried. Actual: "${call}" wrote to a file and resolved ${mistake}.`,
     );
   }
   return results.some(hasFailedCall);

@@ -30,14 +30,18 @@ export type Remains<Call> = {
 export function assertRecovers<Call>(remains: Remains<Call>): Promise<void> {
   const { calls, fault } = remains;
   const recover = async (): Promise<void> => {
-    const made = await withStore(remains, `the store opens after ${fault}`, async (store) => {
-      const count = await countKeptCalls(store, remains);
-      for (const call of calls.slice(count, count + FURTHER_CALLS)) {
-        await explained(store.make(call), `the store accepts further calls after ${fault}`);
-      }
-      return calls.slice(0, count + FURTHER_CALLS);
-    });
-    const rule = `the store keeps the calls that follow its recovery from ${fault}`;
+    const made = await withStore(
+      remains,
+      `the store can be reopened after ${fault}`,
+      async (store) => {
+        const count = await countKeptCalls(store, remains);
+        for (const call of calls.slice(count, count + FURTHER_CALLS)) {
+          await explained(store.make(call), `the store accepts new calls after ${fault}`);
+        }
+        return calls.slice(0, count + FURTHER_CALLS);
+      },
+    );
+    const rule = `the store persists new writes after recovering from ${fault}`;
     await withStore(remains, rule, (store) => explained(store.assertHolds(made), rule));
   };
   return withDeadline(recover(), `the store recovers from ${fault}`, 2 * LOCK_WAIT_MS);
@@ -58,7 +62,7 @@ export async function whenUnlocked<Loaded>(load: () => Promise<Loaded>): Promise
 /** Wraps any rejection in an error that says which rule was violated. */
 export function explained<Value>(work: Promise<Value>, rule: string): Promise<Value> {
   return work.catch((cause: unknown) => {
-    throw new Error(`Expected: ${rule}. But: ${messageOf(cause)}`, { cause });
+    throw new Error(`Expected: ${rule}. Actual: ${messageOf(cause)}`, { cause });
   });
 }
 
@@ -88,19 +92,21 @@ async function countKeptCalls<Call>(
   for (const count of range(progress.acknowledged, progress.begun)) {
     const failure = await failureOf(store.assertHolds(calls.slice(0, count)));
     if (failure === undefined) return count;
-    const state = count === 0 ? "an empty store" : `the data after ${describeAt(count - 1)}`;
+    const state = count === 0 ? "an empty store" : `the state after ${describeAt(count - 1)}`;
     differences += `\n  Compared with ${state}: ${messageOf(failure.reason)}`;
   }
   for (const count of range(0, progress.acknowledged - 1).toReversed()) {
     if ((await failureOf(store.assertHolds(calls.slice(0, count)))) !== undefined) continue;
     throw new Error(
-      "Expected: a call resolves only when its data is durable. " +
-        `But ${describeAt(count)} had resolved, and is lost after ${fault}.`,
+      `Expected: a call only resolves once its data is durable. Actual: ${describeAt(count)} ` +
+        `resolved, but its data was lost after ${fault}.`,
     );
   }
   const rule =
     progress.begun > progress.acknowledged
-      ? "an interrupted call is whole or absent, and leaves the earlier data intact"
-      : "the data of every call that has resolved is durable and whole";
-  throw new Error(`Expected: ${rule}. But after ${fault}, the data differs.${differences}`);
+      ? "an interrupted call is applied completely or not at all, and leaves earlier data intact"
+      : "every call that resolved is stored completely and durably";
+  throw new Error(
+    `Expected: ${rule}. Actual: the data doesn't match after ${fault}.${differences}`,
+  );
 }

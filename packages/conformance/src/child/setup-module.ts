@@ -13,7 +13,7 @@ export async function importFunction(
   const found = (await import(module))[exportName];
   if (typeof found === "function") return found;
   throw new Error(
-    `${module} exports no function "${exportName}". Define the function there, export it ` +
-      "under its own name, and pass that same function in the setup.",
+    `"${module}" doesn't export a function named "${exportName}". Define the function in that ` +
+      "module, export it under its own name, and pass the same function to the suite.",
   );
 }

@@ -56,7 +56,8 @@ export function startProgram(name: string, job: SetupExport, maxFileBytes?: numb
     child.send({ ...job, module });
   } catch (cause) {
     child.kill("SIGKILL");
-    const message = "A child process cannot receive the location. Use plain data, such as a path.";
+    const message =
+      "The location can't be sent to a child process. Use plain data, such as a path.";
     throw new Error(message, { cause });
   }
   return { process: child, ended, output: () => output };

@@ -62,8 +62,9 @@ export async function startChild(
 ): Promise<Child> {
   assertThat(
     setup.module !== undefined,
-    "a durable store is tested in a child process. Export the function `open` from a module " +
-      "of its own, and set `module` to its URL. If that is impossible, say why in `cannotKill`.",
+    "the `module` option is set, because durable stores are tested in a child process. Export " +
+      "your `open` function from a separate module and set `module` to its URL. If that isn't " +
+      "possible, set `cannotKill` to the reason.",
   );
   const { Child } = await import("./child-process.ts");
   const origin = { module: String(setup.module), exportName: setup.open.name };
@@ -133,7 +134,9 @@ export class Trials<Call> {
     }
 
     const limit =
-      maxFileBytes === undefined ? undefined : `a limit of ${maxFileBytes} bytes for each file`;
+      maxFileBytes === undefined
+        ? undefined
+        : `a write exceeding the ${maxFileBytes}-byte file size limit`;
     for (const progress of child.trials) {
       const fault = progress.fault ?? limit;
       this.#assertReported(progress, fault);
@@ -142,7 +145,7 @@ export class Trials<Call> {
         describe: (call) => subject.describe(call),
         calls,
         progress,
-        fault: fault ?? "a kill",
+        fault: fault ?? "a SIGKILL",
       });
     }
     return child.trials;
@@ -154,20 +157,20 @@ export class Trials<Call> {
     const codes = this.subject.failureCodes;
     assertThat(
       fault !== undefined,
-      `the store keeps its data in a child process too. But: ${message}`,
+      `the store works in a child process when no faults are injected. Actual: ${message}`,
     );
     assertThat(
       !isWrongData && !code.includes("_CORRUPT"),
-      "a failure of the disk is reported by the call that meets it, and never taken for missing " +
-        `or corrupted data. But after ${fault}: ${message}`,
+      "a disk failure is reported by the call that hits it, and is never mistaken for missing " +
+        `or corrupt data. Actual, after ${fault}: ${message}`,
     );
     assertThat(
       codes?.some((allowed) => code.startsWith(allowed)) ?? true,
-      `${fault} is reported with ${codes?.join(" or ")}. But the error was ${code} ${message}`,
+      `${fault} is reported as ${codes?.join(" or ")}. Actual: ${code} ${message}`,
     );
     assertThat(
       !isStillUsable || code.startsWith("QUORATE_STORAGE_FULL"),
-      `after ${fault}, the store rejects every call until it is opened again`,
+      `after ${fault}, the store rejects all calls until it's reopened`,
     );
   }
 }

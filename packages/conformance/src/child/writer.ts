@@ -60,7 +60,7 @@ function countResponses(): void {
       if (!NO_STEP.test(type)) sources.set(id, type);
     },
     before(id) {
-      if (sources.has(id)) injector?.step(`at a response from ${sources.get(id)}`);
+      if (sources.has(id)) injector?.step(`during a ${sources.get(id)} callback`);
     },
   }).enable();
 }
@@ -117,7 +117,7 @@ async function makeCalls(
     trial.report({ begun: count });
     await store.make(call);
     trial.report({ acknowledged: Math.max(count, progress.acknowledged) });
-    trial.step("directly after a call had resolved");
+    trial.step("right after a call resolved");
     trial.unsyncedStep("at the end of a call");
   });
   await Promise.allSettled(pending);

@@ -33,43 +33,43 @@ export function clockConformance(framework: TestFramework, options: ClockConform
     framework,
     { port: "clock", options, inSession: (check) => check(clock) },
     ({ law }) => {
-      law("a callback is never called early", async () => {
+      law("never runs a callback early", async () => {
         const dueMs = range(0, 39).map((step) => clock.now() + 1 + step / 7);
         const calls = Promise.all(dueMs.map((atMs) => scheduled(atMs)));
         await advance?.(10);
-        const calledMs = await withDeadline(calls, "every callback is called");
+        const calledMs = await withDeadline(calls, "every scheduled callback runs");
         for (const [position, atMs] of dueMs.entries()) {
           const nowMs = calledMs[position] ?? Number.NaN;
-          assertThat(nowMs >= atMs, `a callback at ${atMs} ms or later, not at ${nowMs} ms`);
+          assertThat(
+            nowMs >= atMs,
+            `a callback scheduled for ${atMs} ms doesn't run early, but it ran at ${nowMs} ms`,
+          );
         }
       });
 
-      law("a cancelled callback is never called, and cancelling twice is harmless", async () => {
+      law("never runs a cancelled callback, and allows cancelling twice", async () => {
         const calls: string[] = [];
         const cancel = clock.schedule(clock.now() + 1, () => calls.push("cancelled"));
         cancel();
         cancel();
         const later = scheduled(clock.now() + 5);
         await advance?.(10);
-        await withDeadline(later, "a callback that was not cancelled is called");
-        assertEqual(calls, [], "the callbacks that were cancelled");
+        await withDeadline(later, "a callback that wasn't cancelled still runs");
+        assertEqual(calls, [], "cancelled callbacks that ran");
       });
 
-      law(
-        "a deferred callback is called after the promises that are ready, not during the call",
-        async () => {
-          const order: string[] = [];
-          const deferred = new Promise((resolve) =>
-            clock.defer(() => resolve(order.push("deferred"))),
-          );
-          order.push("caller");
-          await Promise.resolve();
-          order.push("promise");
-          await advance?.(1);
-          await withDeadline(deferred, "the deferred callback is called");
-          assertEqual(order, ["caller", "promise", "deferred"], "the order");
-        },
-      );
+      law("runs deferred callbacks asynchronously, after pending microtasks", async () => {
+        const order: string[] = [];
+        const deferred = new Promise((resolve) =>
+          clock.defer(() => resolve(order.push("deferred"))),
+        );
+        order.push("caller");
+        await Promise.resolve();
+        order.push("promise");
+        await advance?.(1);
+        await withDeadline(deferred, "the deferred callback runs");
+        assertEqual(order, ["caller", "promise", "deferred"], "the execution order");
+      });
     },
   );
 }

@@ -17,63 +17,70 @@ export function declareBuffers(suite: CodecSuite): void {
 function declareOwnership({ lawOf, options, seeds }: CodecSuite): void {
   const law = lawOf("ownership");
 
-  law("does not write again to bytes that it returned", (codec) => {
+  law("doesn't overwrite bytes that it has already returned", (codec) => {
     const results = sampleEnvelopes().map((envelope) => {
       const bytes = codec.encode(envelope);
       return { bytes, copy: copyOf(bytes) };
     });
     for (const envelope of laterTraffic(seeds.seed)) codec.encode(envelope);
-    for (const { bytes, copy } of results) assertEqual(bytes, copy, "bytes returned earlier");
+    for (const { bytes, copy } of results) assertEqual(bytes, copy, "previously encoded bytes");
   });
 
-  law("does not change an envelope that it decoded earlier", (codec) => {
+  law("doesn't modify envelopes that it has already decoded", (codec) => {
     const sender = options.makeCodec();
     const receive = (envelope: Envelope) => codec.decode(copyOf(sender.encode(envelope)));
     const results = sampleEnvelopes().map(receive);
     const copies = results.map((envelope) => mapBytes(envelope, copyOf));
     for (const envelope of laterTraffic(seeds.seed)) receive(envelope);
-    assertEqual(results, copies, "envelopes decoded earlier");
-    assertEqual(results, sampleEnvelopes(), "envelopes decoded earlier");
+    assertEqual(results, copies, "previously decoded envelopes");
+    assertEqual(results, sampleEnvelopes(), "previously decoded envelopes");
   });
 
-  law("is not changed by a caller that overwrites the bytes it got", (codec) => {
+  law("isn't affected if the caller overwrites the encoded bytes", (codec) => {
     const envelope = withData(40);
     codec.encode(envelope).fill(0xff);
     assertRoundTrip(codec, envelope);
-    assertEqual(envelope, withData(40), "the envelope that was encoded");
+    assertEqual(envelope, withData(40), "the envelope passed to `encode`");
   });
 
-  law("leaves the input of encode as it was", (codec) => {
+  law("encode() doesn't modify its input", (codec) => {
     for (const envelope of sampleEnvelopes()) {
       // Pass the codec a copy, because the sample envelopes share their byte arrays.
       const input = mapBytes(envelope, copyOf);
       codec.encode(input);
-      assertEqual(input, envelope, "the envelope that was encoded");
+      assertEqual(input, envelope, "the envelope passed to `encode`");
     }
   });
 
-  law("leaves the input of decode as it was, and reads it the same way twice", (codec) => {
-    const bytes = codec.encode(withData(40));
-    const copy = copyOf(bytes);
-    const first = codec.decode(bytes);
-    assertEqual(bytes, copy, "the input");
-    assertEqual(codec.decode(bytes), first, "the second decoding");
-  });
+  law(
+    "decode() doesn't modify its input, and returns the same result when called again",
+    (codec) => {
+      const bytes = codec.encode(withData(40));
+      const copy = copyOf(bytes);
+      const first = codec.decode(bytes);
+      assertEqual(bytes, copy, "the bytes passed to `decode`");
+      assertEqual(codec.decode(bytes), first, "the result of the second `decode`");
+    },
+  );
 }
 
 function declareViews({ lawOf }: CodecSuite): void {
   const law = lawOf("views");
 
-  law("reads bytes that are a part of a larger buffer", (codec) => {
+  law("decodes a view into a larger buffer", (codec) => {
     for (const envelope of sampleEnvelopes()) {
       const bytes = codec.encode(envelope);
       for (const offset of range(0, 8)) {
-        assertEqual(codec.decode(viewOf(bytes, offset)), envelope, `at offset ${offset}, envelope`);
+        assertEqual(
+          codec.decode(viewOf(bytes, offset)),
+          envelope,
+          `the envelope decoded at offset ${offset}`,
+        );
       }
     }
   });
 
-  law("reads one message after another from the same buffer", (codec) => {
+  law("decodes successive messages from a reused buffer", (codec) => {
     const envelopes = [1, 2].map((byte) => mapBytes(withData(40), (data) => data.fill(byte)));
     const buffer = new Uint8Array(65_536);
     // Reuse the same view for messages of equal length, to catch codecs that cache by object
@@ -84,11 +91,11 @@ function declareViews({ lawOf }: CodecSuite): void {
       const view = views.get(bytes.length) ?? buffer.subarray(0, bytes.length);
       views.set(bytes.length, view);
       view.set(bytes);
-      assertEqual(codec.decode(view), envelope, "from a reused buffer, envelope");
+      assertEqual(codec.decode(view), envelope, "the envelope decoded from a reused buffer");
     }
   });
 
-  law("encodes data that is a part of a larger buffer, or a Buffer", (codec) => {
+  law("encodes data held in a Buffer or in a view into a larger buffer", (codec) => {
     for (const envelope of sampleEnvelopes()) {
       for (const convert of [(data: Uint8Array) => viewOf(data, 3), asBuffer]) {
         const bytes = codec.encode(mapBytes(envelope, convert));
@@ -97,7 +104,7 @@ function declareViews({ lawOf }: CodecSuite): void {
     }
   });
 
-  law("returns the bytes of entries as plain Uint8Array", (codec) => {
+  law("decodes entry data as a plain Uint8Array", (codec) => {
     for (const envelope of sampleEnvelopes()) {
       const bytes = codec.encode(envelope);
       for (const input of [copyOf(bytes), asBuffer(bytes)]) {
@@ -129,6 +136,9 @@ function viewOf(bytes: Uint8Array, offset: number): Uint8Array {
  * make a follower apply an entry differently from the leader.
  */
 function assertPlain(data: Uint8Array): Uint8Array {
-  assertThat(data.constructor === Uint8Array, "decoded data is a Uint8Array and not a subclass");
+  assertThat(
+    data.constructor === Uint8Array,
+    "decoded data is a plain `Uint8Array`, not a subclass such as `Buffer`",
+  );
   return data;
 }

@@ -32,8 +32,11 @@ export function fullMessages(capacity: MessageCapacity, content: Uint8Array): Ma
     ["the largest command", append(1, capacity.commandBytes)],
     ["a batch of empty entries", batch(0)],
     ["a batch of small entries", batch(100)],
-    ["the largest call", { type: "callRequest", ...call }],
-    ["the largest response", { type: "callResponse", ...call, commitIndex: index, commitTerm: 1 }],
+    ["the largest call request", { type: "callRequest", ...call }],
+    [
+      "the largest call response",
+      { type: "callResponse", ...call, commitIndex: index, commitTerm: 1 },
+    ],
     [
       "a snapshot chunk",
       { type: "snapshotRequest", ...header, ...snapshot, ...chunk, sequence: 1 },

@@ -60,13 +60,13 @@ export function fuzzCodec(options: CodecFuzz): CodecFuzzReport {
 
 function isAccepted(codec: Codec, bytes: Uint8Array, seed: number): boolean {
   try {
-    const envelope = decodeOrReject(codec, bytes, "the input");
+    const envelope = decodeOrReject(codec, bytes, "decoding the input");
     // If the codec accepted the input, the resulting message must round-trip unchanged.
     if (envelope !== undefined) assertRoundTrip(codec, envelope);
     return envelope !== undefined;
   } catch (cause) {
     const message =
-      `The input of seed ${seed} was neither rejected nor decoded to a well-formed message: ` +
+      `The input for seed ${seed} was neither rejected nor decoded to a well-formed message: ` +
       `${messageOf(cause)}\n${hex(bytes)}`;
     throw new Error(message, { cause });
   }
@@ -91,7 +91,8 @@ export function decodeOrReject(
   const malformed = findMalformed(envelope);
   assertThat(
     malformed === undefined,
-    `${what} is well-formed, but ${malformed?.field} ${malformed?.problem}`,
+    `${what} either fails or returns a well-formed envelope, but ${malformed?.field} ` +
+      `${malformed?.problem}`,
   );
   return envelope;
 }

@@ -22,38 +22,37 @@ function declareDeliveries({ lawOf, options, seeds }: CodecSuite): void {
   const law = lawOf("noState");
   const { makeCodec } = options;
 
-  law("is read by another instance", (sender) => {
+  law("messages can be decoded by another instance", (sender) => {
     const receiver = makeCodec();
-    assertThat(receiver !== sender, "makeCodec returns a new instance for each call");
+    assertThat(receiver !== sender, "`makeCodec` returns a new instance on every call");
     for (const sent of sendAll(sender, traffic(seeds.seed))) {
       assertReceives(receiver, sent, "Another instance");
     }
   });
 
-  law(
-    "is read by a receiver that has just started, and has missed all earlier messages",
-    (sender) => {
-      const sent = sendAll(sender, traffic(seeds.seed));
-      const messages = sent.map(({ bytes }) => bytes);
-      const decoded = decodeEachAlone(options, messages);
-      for (const [position, { envelope }] of sent.entries()) {
-        assertEqual(decoded[position], envelope, `message ${position}, read by a new instance`);
-      }
-    },
-  );
+  law("messages can be decoded by a new instance that missed all earlier messages", (sender) => {
+    const sent = sendAll(sender, traffic(seeds.seed));
+    const messages = sent.map(({ bytes }) => bytes);
+    const decoded = decodeEachAlone(options, messages);
+    for (const [position, { envelope }] of sent.entries()) {
+      assertEqual(decoded[position], envelope, `message ${position}, as decoded by a new instance`);
+    }
+  });
 
-  law("reads messages that were lost in part, duplicated and reordered", (sender) => {
+  law("tolerates dropped, duplicated and reordered messages", (sender) => {
     const random = new SeededRandom(seeds.seed);
     const sent = sendAll(sender, traffic(seeds.seed));
     const receiver = makeCodec();
     for (const position of sent.keys()) {
       const delivered = random.pick(sent);
-      assertReceives(receiver, delivered, `In delivery ${position}, the receiver`);
-      if (random.chance(0.2)) assertReceives(receiver, delivered, "As a duplicate, the receiver");
+      assertReceives(receiver, delivered, `On delivery ${position}, the receiver`);
+      if (random.chance(0.2)) {
+        assertReceives(receiver, delivered, "On a duplicate delivery, the receiver");
+      }
     }
   });
 
-  law("serves several peers with one instance, while nodes restart", () => {
+  law("a single instance can talk to several peers while nodes restart", () => {
     const random = new SeededRandom(seeds.seed);
     const nodes = range(1, 3).map((number) => ({ id: `n${number}`, codec: makeCodec() }));
     const inFlight: (Sent & { readonly receiver: (typeof nodes)[number] })[] = [];
@@ -72,7 +71,7 @@ function declareDeliveries({ lawOf, options, seeds }: CodecSuite): void {
 function declareDisturbances({ lawOf, options, seeds }: CodecSuite): void {
   const law = lawOf("noState");
 
-  law("reads a message after garbage", async (sender) => {
+  law("decodes a valid message after receiving garbage", async (sender) => {
     const random = new SeededRandom(seeds.seed);
     const receiver = options.makeCodec();
     for (const sent of sendAll(sender, traffic(seeds.seed))) {
@@ -80,16 +79,16 @@ function declareDisturbances({ lawOf, options, seeds }: CodecSuite): void {
       for (const garbage of [truncated, corruptedInput(random, [sent.bytes])]) {
         // Ignore the outcome here, since the tests in rejections.ts cover how garbage is rejected.
         await failureOf(Promise.resolve().then(() => receiver.decode(garbage)));
-        assertReceives(receiver, sent, "After garbage, the receiver");
+        assertReceives(receiver, sent, "After receiving garbage, the receiver");
       }
     }
   });
 
-  law("writes a message after one that was too large", async (receiver) => {
+  law("encodes a valid message after rejecting an oversized one", async (receiver) => {
     const sender = options.makeLimited(4096);
     const tooLarge = mapBytes(withData(0), () => new SeededRandom(seeds.seed).bytes(8192));
     await failureOf(Promise.resolve().then(() => sender.encode(tooLarge)));
-    assertReceives(receiver, send(sender, withData(40)), "After a failed encode, the receiver");
+    assertReceives(receiver, send(sender, withData(40)), "After a failed `encode`, the receiver");
   });
 }
 
@@ -99,39 +98,42 @@ function declareDisturbances({ lawOf, options, seeds }: CodecSuite): void {
  * contain its own IDs and data.
  */
 function declareHiddenTables({ lawOf, seeds }: CodecSuite): void {
-  lawOf("noState")("puts ids and data into every message, not into a shared table", (codec) => {
-    const random = new SeededRandom(seeds.seed);
-    const empty = withData(0);
-    const { message } = empty;
-    // Each value contains 256 random bytes, so it can't be compressed.
-    const id = () => String.fromCharCode(...random.bytes(256));
-    const carriers: Readonly<Record<string, Envelope>> = {
-      clusterName: { ...empty, clusterName: id() },
-      incarnation: { ...empty, incarnation: id() },
-      from: { ...empty, message: { ...message, from: id() } },
-      to: { ...empty, message: { ...message, to: id() } },
-      "the data of an entry": mapBytes(empty, () => random.bytes(256)),
-    };
-    const emptyBytes = codec.encode(empty).length;
-    // Cap the threshold, because in a fixed-width format even an empty message is large and doesn't
-    // grow with its values.
-    const leastBytes = Math.min(emptyBytes + 128, 1024);
-    for (const [field, envelope] of Object.entries(carriers)) {
-      const sizes = range(1, 3).map(() => codec.encode(envelope).length);
-      const sizeBytes = Math.min(...sizes);
-      assertThat(
-        sizeBytes >= leastBytes,
-        `a message contains ${field}, ` +
-          `but 256 random bytes there add only ${sizeBytes - emptyBytes} bytes to its size`,
-      );
-    }
-  });
+  lawOf("noState")(
+    "includes IDs and data in every message instead of using a shared table",
+    (codec) => {
+      const random = new SeededRandom(seeds.seed);
+      const empty = withData(0);
+      const { message } = empty;
+      // Each value contains 256 random bytes, so it can't be compressed.
+      const id = () => String.fromCharCode(...random.bytes(256));
+      const carriers: Readonly<Record<string, Envelope>> = {
+        clusterName: { ...empty, clusterName: id() },
+        incarnation: { ...empty, incarnation: id() },
+        from: { ...empty, message: { ...message, from: id() } },
+        to: { ...empty, message: { ...message, to: id() } },
+        "the entry data": mapBytes(empty, () => random.bytes(256)),
+      };
+      const emptyBytes = codec.encode(empty).length;
+      // Cap the threshold, because in a fixed-width format even an empty message is large and doesn't
+      // grow with its values.
+      const leastBytes = Math.min(emptyBytes + 128, 1024);
+      for (const [field, envelope] of Object.entries(carriers)) {
+        const sizes = range(1, 3).map(() => codec.encode(envelope).length);
+        const sizeBytes = Math.min(...sizes);
+        assertThat(
+          sizeBytes >= leastBytes,
+          `every message includes ${field}, but putting 256 random bytes there only added ` +
+            `${sizeBytes - emptyBytes} bytes to the message`,
+        );
+      }
+    },
+  );
 }
 
 function declareOtherProcess({ lawOf, options, seeds }: CodecSuite): void {
-  const noModule = "the setup names no module that exports makeCodec (module)";
+  const noModule = "the `module` option isn't set to a module that exports `makeCodec`";
   const law = lawOf("noState", options.module === undefined ? noModule : undefined);
-  law("is read by another process", async (sender) => {
+  law("messages can be decoded by another process", async (sender) => {
     // Reverse the messages so that the child sees any table reference before the message that
     // defines it.
     const sent = sendAll(sender, traffic(seeds.seed)).toReversed();
@@ -146,9 +148,12 @@ function declareOtherProcess({ lawOf, options, seeds }: CodecSuite): void {
     let decoded: unknown;
     decoder.process.on("message", (envelopes) => (decoded = envelopes));
     await decoder.ended;
-    assertThat(decoded !== undefined, `another process decodes. It printed:\n${decoder.output()}`);
+    assertThat(
+      decoded !== undefined,
+      `a child process can decode the messages. Its output was:\n${decoder.output()}`,
+    );
     const expected = sent.map(({ envelope }) => envelope);
-    assertEqual(decoded, expected, "the messages that another process has read");
+    assertEqual(decoded, expected, "the messages decoded by the child process");
   });
 }
 
@@ -174,7 +179,7 @@ function assertReceives(receiver: Codec, { envelope, bytes }: Sent, who: string)
   try {
     assertEqual(receiver.decode(copyOf(bytes)), envelope, "envelope");
   } catch (cause) {
-    const message = `${who} cannot read the ${envelope.message.type}: ${messageOf(cause)}`;
+    const message = `${who} couldn't decode the ${envelope.message.type} message: ${messageOf(cause)}`;
     throw new Error(message, { cause });
   }
 }

@@ -43,12 +43,14 @@ function decode(bytes: Uint8Array): Envelope {
       envelope.message.entries[position].data = data;
       offset += length;
     }
-    if (offset !== bytes.length) throw new Error(`${bytes.length} bytes instead of ${offset}`);
+    if (offset !== bytes.length) {
+      throw new Error(`expected ${offset} bytes, but got ${bytes.length}`);
+    }
     if (envelope.message.type !== "appendRequest") delete envelope.message.entries;
     return envelope;
   } catch (cause) {
-    const message = "The input was not written by the plain codec.";
-    const hint = "Pass the same codec to every transport of a test.";
+    const message = "The input wasn't encoded by `plainCodec`.";
+    const hint = "Pass the same codec to every transport in the test.";
     throw new QuorateError({ code: "QUORATE_DECODE_FAILED", message, hint, cause });
   }
 }

@@ -18,7 +18,7 @@ export function declareRejections({ lawOf, seeds }: CodecSuite): void {
     );
 
   law("rejects empty input", (codec) =>
-    assertRejected(codec, new Uint8Array(0), "decoding nothing"),
+    assertRejected(codec, new Uint8Array(0), "decoding empty input"),
   );
 
   sampleLaw("rejects a message truncated at any byte", (codec, bytes, type) => {
@@ -26,7 +26,7 @@ export function declareRejections({ lawOf, seeds }: CodecSuite): void {
       assertRejected(
         codec,
         bytes.subarray(0, length),
-        `${type} cut to ${length} of ${bytes.length} bytes`,
+        `decoding ${type} truncated to ${length} of ${bytes.length} bytes`,
       );
     }
   });
@@ -36,40 +36,48 @@ export function declareRejections({ lawOf, seeds }: CodecSuite): void {
       assertRejected(
         codec,
         Uint8Array.of(...bytes, extra),
-        `${type} with the byte ${extra} after it`,
+        `decoding ${type} with trailing byte ${extra}`,
       );
     }
   });
 
   sampleLaw(
-    "rejects a message with one flipped bit, or decodes it to a well-formed message",
+    "either rejects a message with a flipped bit or decodes it to a well-formed message",
     (codec, bytes, type) => {
       for (const bit of range(0, bytes.length * 8 - 1)) {
-        decodeOrReject(codec, withFlippedBit(bytes, bit), `${type} with bit ${bit} flipped`);
+        decodeOrReject(
+          codec,
+          withFlippedBit(bytes, bit),
+          `decoding ${type} with bit ${bit} flipped`,
+        );
       }
     },
   );
 
-  law("rejects random bytes, or decodes them to a well-formed message", async (codec) => {
+  law("either rejects random bytes or decodes them to a well-formed message", async (codec) => {
     await forEachSeed(seeds, (random) => {
-      decodeOrReject(codec, random.bytes(random.integer(0, 200)), "random bytes");
+      decodeOrReject(codec, random.bytes(random.integer(0, 200)), "decoding random bytes");
       decodeOrReject(
         codec,
         corruptedInput(random, [codec.encode(randomEnvelope(random))]),
-        "a mutated message",
+        "decoding a corrupted message",
       );
     });
   });
 
   law(
-    "rejects a long run of the same byte after any valid prefix, at any nesting depth",
+    "rejects a valid prefix followed by a long run of one byte, however deeply it nests",
     (codec) => {
       const beginning = codec.encode(withData(40));
       for (const kept of range(0, 4)) {
         for (const byte of range(0, 255)) {
           const bytes = new Uint8Array(100_000).fill(byte);
           bytes.set(beginning.subarray(0, kept));
-          assertRejected(codec, bytes, `${kept} valid bytes, then byte ${byte} without end`);
+          assertRejected(
+            codec,
+            bytes,
+            `decoding ${kept} valid bytes followed by a long run of byte ${byte}`,
+          );
         }
       }
     },

@@ -37,37 +37,37 @@ const oddIds = [
 
 export function declareRoundTrips({ lawOf, options, seeds }: CodecSuite): void {
   lawOf("identity")("has a name and a version of at least 1", (codec) => {
-    assertThat(codec.name.length > 0, "the codec's name is not empty");
+    assertThat(codec.name.length > 0, "the codec's `name` isn't empty");
     assertThat(
       Number.isSafeInteger(codec.version) && codec.version >= 1,
-      "the version is a whole number from 1 on",
+      "the codec's `version` is a positive integer",
     );
     for (const other of [options.makeCodec(), options.makeLimited(4096)]) {
-      assertEqual(other.name, codec.name, "the name of another instance");
-      assertEqual(other.version, codec.version, "the version of another instance");
+      assertEqual(other.name, codec.name, "another instance's `name`");
+      assertEqual(other.version, codec.version, "another instance's `version`");
     }
   });
 
   const law = lawOf("roundTrip");
-  law("decodes every kind of message to what was encoded", (codec) => {
+  law("round-trips every message type", (codec) => {
     for (const envelope of sampleEnvelopes()) assertRoundTrip(codec, envelope);
   });
 
-  law("decodes random messages to what was encoded", async (codec) => {
+  law("round-trips random messages", async (codec) => {
     await forEachSeed(seeds, (random) => assertRoundTrip(codec, randomEnvelope(random)));
   });
 
-  law("accepts its own samples as well-formed", () => {
+  law("the suite's sample messages are well-formed", () => {
     for (const envelope of sampleEnvelopes()) {
       assertEqual(findMalformed(envelope), undefined, envelope.message.type);
     }
   });
 
-  law("carries long ids, and ids that look like numbers or syntax", (codec) => {
+  law("round-trips long IDs and IDs that look like numbers or syntax", (codec) => {
     for (const envelope of oddIds.flatMap(envelopesWithId)) assertRoundTrip(codec, envelope);
   });
 
-  law("carries every byte, and bytes that look like text", (codec) => {
+  law("round-trips every byte value, and binary data that looks like text", (codec) => {
     const texts = ['{"a":1}', "\uFEFFa", " a\r\n", "null"];
     const contents = texts.map((text) => new TextEncoder().encode(text));
     for (const content of [Uint8Array.from(range(0, 255)), ...contents]) {
@@ -78,7 +78,7 @@ export function declareRoundTrips({ lawOf, options, seeds }: CodecSuite): void {
     }
   });
 
-  law("encodes fields in any order, and takes an undefined field for an absent one", (codec) => {
+  law("accepts fields in any order and treats undefined fields as absent", (codec) => {
     for (const envelope of sampleEnvelopes()) {
       const fields = Object.entries({ ...envelope.message, stamp: undefined }).toReversed();
       // The cast is safe because only the order of the fields has changed.
@@ -86,14 +86,14 @@ export function declareRoundTrips({ lawOf, options, seeds }: CodecSuite): void {
     }
   });
 
-  law("encodes the same list of entries correctly for every peer", (codec) => {
+  law("encodes the same entries correctly for several different peers", (codec) => {
     const envelope = withData(64);
     for (const to of ["n2", "n3", "n4"]) {
       assertRoundTrip(codec, { ...envelope, message: { ...envelope.message, to } });
     }
   });
 
-  law("encodes the entry that replaces another at the same index", (codec) => {
+  law("doesn't reuse a stale encoding when an entry is replaced at the same index", (codec) => {
     for (const byte of [1, 2]) {
       const envelope = mapBytes(withData(64), (bytes) => bytes.fill(byte));
       assertRoundTrip(codec, envelope);

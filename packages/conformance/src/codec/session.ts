@@ -27,14 +27,14 @@ export type CodecConformance = {
 };
 
 const rules = {
-  identity: "all instances of a codec have the same name and version",
-  roundTrip: "every envelope is decoded to what was encoded",
-  noState: "every message can be decoded on its own, so a codec keeps no state between messages",
-  ownership: "a call changes neither its argument nor the result of an earlier call",
-  views: "bytes may be any view into a buffer, and are decoded to a plain Uint8Array",
-  rejection: "input that is not a message is rejected with QUORATE_DECODE_FAILED",
-  limit: "a codec carries every message up to its maxBytes, and no larger one",
-  size: "the encoded size follows from the size of the content",
+  identity: "all instances of a codec must have the same name and version",
+  roundTrip: "every envelope must survive a round trip unchanged",
+  noState: "every message must be decodable on its own, without state from earlier messages",
+  ownership: "a codec must not modify its input or anything it has already returned",
+  views: "a codec must accept any view into a buffer, and decode bytes as a plain Uint8Array",
+  rejection: "invalid input must be rejected with QUORATE_DECODE_FAILED",
+  limit: "a codec must accept messages up to maxBytes and reject larger ones",
+  size: "the encoded size must be predictable from the size of the content",
 };
 
 export type CodecSuite = {
@@ -56,7 +56,7 @@ export function codecSuite({ lawUnless, options }: Suite<CodecConformance, Codec
         try {
           await check(codec);
         } catch (cause) {
-          throw new Error(`Broken rule: ${rules[rule]}. ${messageOf(cause)}`, { cause });
+          throw new Error(`Rule violated: ${rules[rule]}. ${messageOf(cause)}`, { cause });
         }
       }),
   };
@@ -71,7 +71,7 @@ export function decodeEachAlone(
     try {
       return makeCodec().decode(bytes);
     } catch (cause) {
-      const message = `A new instance cannot read message ${position}: ${messageOf(cause)}`;
+      const message = `A new instance couldn't decode message ${position}: ${messageOf(cause)}`;
       throw new Error(message, { cause });
     }
   });

@@ -15,17 +15,17 @@ const DECODE_FAILED = "QUORATE_DECODE_FAILED";
 export function declareSizes({ lawOf, options, seeds }: CodecSuite): void {
   const law = lawOf("limit");
 
-  law("rejects messages over its limit, in both directions", (codec) => {
+  law("rejects oversized messages when encoding and decoding", (codec) => {
     const limited = options.makeLimited(4096);
     // Use random data so that the message exceeds the limit even if the codec compresses it.
     const large = mapBytes(withData(0), () => new SeededRandom(seeds.seed).bytes(4096));
     assertRoundTrip(limited, withData(128));
-    assertThrows(() => limited.encode(large), "QUORATE_TOO_LARGE", "encoding over the limit");
+    assertThrows(() => limited.encode(large), "QUORATE_TOO_LARGE", "encoding an oversized message");
     const bytes = codec.encode(large);
-    assertThrows(() => limited.decode(bytes), DECODE_FAILED, "decoding over the limit");
+    assertThrows(() => limited.decode(bytes), DECODE_FAILED, "decoding an oversized message");
   });
 
-  law("rejects a message that expands far beyond its limit", (codec) => {
+  law("rejects a message that decompresses to far more than its limit", (codec) => {
     const zeros = (length: number) => mapBytes(withData(0), () => new Uint8Array(length));
     const limitBytes = 2 ** 19;
     const isCompressed = codec.encode(zeros(limitBytes)).length < limitBytes / 64;
@@ -38,23 +38,23 @@ export function declareSizes({ lawOf, options, seeds }: CodecSuite): void {
       // to test `decode` with.
       return;
     }
-    const what = "decoding compressed data of 64 times the limit";
+    const what = "decoding data that decompresses to 64 times the limit";
     assertThrows(() => options.makeLimited(limitBytes).decode(bytes), DECODE_FAILED, what);
   });
 
-  law("carries the largest messages of a node with the default limits", (codec) => {
+  law("round-trips the largest messages a node can send with the default limits", (codec) => {
     const capacity = capacityOf(codec, 8 * 2 ** 20);
     const content = new SeededRandom(seeds.seed).bytes(capacity.dataBytes);
     for (const [what, message] of fullMessages(capacity, content)) {
       try {
         assertRoundTrip(codec, envelopeOf(message));
       } catch (cause) {
-        throw new Error(`The codec fails for ${what}: ${messageOf(cause)}`, { cause });
+        throw new Error(`The codec failed to round-trip ${what}: ${messageOf(cause)}`, { cause });
       }
     }
   });
 
-  lawOf("size")("encodes no message larger than a node has measured", (codec) => {
+  lawOf("size")("never exceeds the message sizes that a node measures at startup", (codec) => {
     const limitBytes = 60_000;
     const capacity = capacityOf(codec, limitBytes);
     for (const [name, content] of contents(capacity.dataBytes, seeds.seed)) {
@@ -62,7 +62,8 @@ export function declareSizes({ lawOf, options, seeds }: CodecSuite): void {
         const sizeBytes = codec.encode(envelopeOf(message)).length;
         assertThat(
           sizeBytes <= limitBytes,
-          `${what} fits into ${limitBytes} bytes, but with ${name} it has ${sizeBytes}`,
+          `${what} fits in ${limitBytes} bytes, but it took ${sizeBytes} bytes when filled ` +
+            `with ${name}`,
         );
       }
     }
@@ -83,9 +84,9 @@ function contents(length: number, seed: number): Map<string, Uint8Array> {
     ["random ASCII", random.map((byte) => byte % 128)],
     ["random control characters", random.map((byte) => byte % 32)],
     ["zeros", repeated(0)],
-    ["bytes of 255", repeated(255)],
+    ["0xff bytes", repeated(255)],
     ["quotes and backslashes", repeated(0x22, 0x5c)],
-    ["short runs", repeated(1, 2, 2)],
-    ["UTF-8 of two bytes", repeated(0xc2, 0x80)],
+    ["short runs of repeated bytes", repeated(1, 2, 2)],
+    ["two-byte UTF-8 sequences", repeated(0xc2, 0x80)],
   ]);
 }

@@ -113,12 +113,16 @@ async function checkRecovery(
   const { machine, stage } = await session.start(location);
   assertThat(
     stage === life.durableStage || stage === life.begunStage,
-    `the state after batch ${life.durableStage} is durable, but it starts after batch ${stage}`,
+    `the state machine recovers the durable state from batch ${life.durableStage}, but it ` +
+      `recovered to batch ${stage}`,
   );
   await session.apply(machine, { from: stage, to: LAST_STAGE });
   await machine.persist(positionOf(LAST_STAGE));
   await storeOf(machine).close();
   const restarted = await session.start(location);
-  assertThat(restarted.stage === LAST_STAGE, "the next start finds the latest position");
+  assertThat(
+    restarted.stage === LAST_STAGE,
+    "a second restart loads the most recently persisted position",
+  );
   await storeOf(restarted.machine).close();
 }

@@ -47,11 +47,15 @@ export async function openMachine(machine: Machine): Promise<OpenStore<MachineCa
     },
     async assertHolds(calls) {
       const durableStage = calls.findLast(({ type }) => type !== "apply")?.stage ?? 0;
-      assertEqual(loadedStage, durableStage, "the batches up to the loaded position");
+      assertEqual(loadedStage, durableStage, "the number of batches in the loaded state");
       const log = calls[0]?.log;
       if (log === undefined) return;
       const results = log.queries.map((query) => machine.query(query));
-      assertEqual(results, log.queryResults[durableStage], "the results at the loaded position");
+      assertEqual(
+        results,
+        log.queryResults[durableStage],
+        "the query results for the loaded state",
+      );
     },
     close: () => snapshots.close(),
   };

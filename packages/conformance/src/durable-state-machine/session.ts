@@ -94,7 +94,7 @@ export function stageOf(snapshot: StoredSnapshot | undefined): number {
 }
 
 export function storeOf({ snapshots }: Machine): SnapshotStore {
-  assertThat(snapshots !== undefined, "the machine has a snapshot store");
+  assertThat(snapshots !== undefined, "the state machine has a `snapshots` store");
   return snapshots;
 }
 
@@ -133,7 +133,7 @@ export class DurableSession {
 
   /** Records the expected command and query results for every stage. */
   async prepare(): Promise<void> {
-    assertThat(this.setup.queries.length > 0, "the setup has at least one query");
+    assertThat(this.setup.queries.length > 0, "the `queries` option contains at least one query");
     const { machine } = await this.start(await this.setup.newLocation());
     for (const batch of [[], ...this.log.batches]) {
       const results: unknown[] = [];
@@ -161,7 +161,7 @@ export class DurableSession {
       assertEqual(position, positionOf(stage), "the loaded position");
       await machine.install(snapshot);
     }
-    if (this.log.results.length > 0) this.assertStage(machine, stage, "after a start");
+    if (this.log.results.length > 0) this.assertStage(machine, stage, "after startup");
     return { machine, stage };
   }
 
@@ -181,7 +181,7 @@ export class DurableSession {
   }
 
   assertStage(machine: Machine, stage: number, when: string): void {
-    const what = `${when}, the results after batch ${stage}`;
+    const what = `${when}, the query results as of batch ${stage}`;
     assertEqual(this.#queryResultsOf(machine), this.log.queryResults[stage], what);
   }
 
@@ -194,12 +194,12 @@ export class DurableSession {
 
   /** Reads an open snapshot in randomly sized chunks, then closes the reader. */
   async read(reader: SnapshotReader | undefined): Promise<Transfer> {
-    assertThat(reader !== undefined, "openLatest finds the persisted state");
+    assertThat(reader !== undefined, "`openLatest` returns the persisted state");
     const { sizeBytes } = reader.snapshot;
     const chunks: Uint8Array[] = [];
     for (let offset = 0; offset < sizeBytes; ) {
       const chunk = await reader.read(offset, this.#random.integer(1, sizeBytes));
-      assertThat(chunk.byteLength > 0, `the snapshot has all of its ${sizeBytes} bytes`);
+      assertThat(chunk.byteLength > 0, `all ${sizeBytes} bytes of the snapshot can be read`);
       chunks.push(chunk);
       offset += chunk.byteLength;
     }

@@ -62,9 +62,12 @@ export function durableStateMachineConformance<Location, Query>(
     declarePersisting(suite);
     declareTransfers(suite);
     suite.group(CHILD_GROUP, () => declareKills(suite));
-    const noPowerLoss = "the test setup cannot simulate a loss of power (losePower)";
+    const noPowerLoss = "simulating a power failure requires the `losePower` option";
     const powerLaw = suite.lawUnless(options.losePower === undefined ? noPowerLoss : undefined);
-    powerLaw("a crash at any step leaves the previous or the next durable state", crashAtEveryStep);
+    powerLaw(
+      "recovers either the old or the new durable state after a crash at any step",
+      crashAtEveryStep,
+    );
   });
 }
 
@@ -91,31 +94,46 @@ function declareKills(suite: Suite<Setup, DurableSession>): void {
 }
 
 function declarePersisting({ law }: Suite<Setup, DurableSession>): void {
-  law("results and state do not depend on how the log is cut into batches", async (session) => {
-    session.assertStage(await session.machineAt(LAST_STAGE), LAST_STAGE, "in batches");
+  law("results and state don't depend on how commands are batched", async (session) => {
+    session.assertStage(
+      await session.machineAt(LAST_STAGE),
+      LAST_STAGE,
+      "after applying commands in batches",
+    );
   });
 
-  law("a machine that has persisted nothing starts empty", async (session) => {
+  law("restarts with an empty state if nothing was persisted", async (session) => {
     const location = await session.setup.newLocation();
     await storeOf(await session.machineAt(2, location)).close();
-    assertEqual((await session.start(location)).stage, 0, "the batches in the loaded state");
-  });
-
-  law("persist stores the state at its call, whatever is applied meanwhile", async (session) => {
-    const location = await session.setup.newLocation();
-    const machine = await session.machineAt(2, location);
-    const persisted = inFlight(machine.persist(positionOf(2)));
-    // A node only applies commands during `persist` if the state machine opts in with `zeroCopy`.
-    if (machine.zeroCopy !== true) await persisted;
-    await session.apply(machine, { from: 2, to: 4 });
-    assertEqual(stageOf(await persisted), 2, "the batches in the persisted state");
-    session.assertStage(machine, 4, "after persist");
-    await storeOf(machine).close();
-    assertEqual((await session.start(location)).stage, 2, "the batches in the loaded state");
+    assertEqual(
+      (await session.start(location)).stage,
+      0,
+      "the number of batches in the loaded state",
+    );
   });
 
   law(
-    "an open snapshot keeps its state while the machine applies and persists",
+    "persist() stores the state as of the call, even if more commands are applied meanwhile",
+    async (session) => {
+      const location = await session.setup.newLocation();
+      const machine = await session.machineAt(2, location);
+      const persisted = inFlight(machine.persist(positionOf(2)));
+      // A node only applies commands during `persist` if the state machine opts in with `zeroCopy`.
+      if (machine.zeroCopy !== true) await persisted;
+      await session.apply(machine, { from: 2, to: 4 });
+      assertEqual(stageOf(await persisted), 2, "the number of batches in the persisted state");
+      session.assertStage(machine, 4, "after `persist`");
+      await storeOf(machine).close();
+      assertEqual(
+        (await session.start(location)).stage,
+        2,
+        "the number of batches in the loaded state",
+      );
+    },
+  );
+
+  law(
+    "an open snapshot isn't affected by later calls to apply() and persist()",
     async (session) => {
       const leader = await session.machineAt(2);
       await leader.persist(positionOf(2));
@@ -125,35 +143,42 @@ function declarePersisting({ law }: Suite<Setup, DurableSession>): void {
       await leader.persist(positionOf(4));
       const follower = await session.machineAt(0);
       await follower.install(await receive(follower, await session.read(reader)));
-      session.assertStage(follower, 2, "at the receiver");
+      session.assertStage(follower, 2, "on the follower");
     },
   );
 }
 
 function declareTransfers({ law }: Suite<Setup, DurableSession>): void {
-  law("install replaces the whole state, and the machine can pass it on", async (session) => {
-    const machine = await session.machineAt(2);
-    await machine.install(await receive(machine, await session.transferOf(4)));
-    session.assertStage(machine, 4, "after install");
-    await session.apply(machine, { from: 4, to: LAST_STAGE });
-    const next = await session.machineAt(1);
-    const transfer = await session.read(await storeOf(machine).openLatest());
-    await next.install(await receive(next, transfer));
-    session.assertStage(next, 4, "at the next receiver");
-  });
+  law(
+    "install() replaces the entire state, and the snapshot can be sent on to another node",
+    async (session) => {
+      const machine = await session.machineAt(2);
+      await machine.install(await receive(machine, await session.transferOf(4)));
+      session.assertStage(machine, 4, "after `install`");
+      await session.apply(machine, { from: 4, to: LAST_STAGE });
+      const next = await session.machineAt(1);
+      const transfer = await session.read(await storeOf(machine).openLatest());
+      await next.install(await receive(next, transfer));
+      session.assertStage(next, 4, "on the second follower");
+    },
+  );
 
-  law("a received snapshot changes nothing unless it is installed", async (session) => {
+  law("a received snapshot has no effect until it's installed", async (session) => {
     const location = await session.setup.newLocation();
     const machine = await session.machineAt(1, location);
     await receive(machine, await session.transferOf(3));
-    session.assertStage(machine, 1, "before install");
+    session.assertStage(machine, 1, "before `install`");
     await session.apply(machine, { from: 1, to: 5 });
     await machine.persist(positionOf(5));
     await storeOf(machine).close();
-    assertEqual((await session.start(location)).stage, 5, "the batches in the loaded state");
+    assertEqual(
+      (await session.start(location)).stage,
+      5,
+      "the number of batches in the loaded state",
+    );
   });
 
-  law("persist never replaces a later snapshot that was received", async (session) => {
+  law("persist() never overwrites a newer snapshot received from the leader", async (session) => {
     const location = await session.setup.newLocation();
     const machine = await session.machineAt(1, location);
     const transfer = await session.transferOf(4);
@@ -170,11 +195,11 @@ function declareTransfers({ law }: Suite<Setup, DurableSession>): void {
     assertEqual(
       (await session.start(location)).stage,
       LAST_STAGE,
-      "the batches in the loaded state",
+      "the number of batches in the loaded state",
     );
   });
 
-  law("a corrupted transfer is rejected, and changes nothing", async (session) => {
+  law("rejects a corrupted snapshot transfer without changing the state", async (session) => {
     const location = await session.setup.newLocation();
     const machine = await session.machineAt(1, location);
     await machine.persist(positionOf(1));
@@ -183,8 +208,12 @@ function declareTransfers({ law }: Suite<Setup, DurableSession>): void {
     await writer.write(content);
     const expected = { sizeBytes: content.byteLength, checksum: (crc32(content) ^ 1) >>> 0 };
     await assertRejects(writer.commit(expected), "QUORATE_SNAPSHOT_CORRUPT", "commit");
-    session.assertStage(machine, 1, "after the transfer");
+    session.assertStage(machine, 1, "after the failed transfer");
     await storeOf(machine).close();
-    assertEqual((await session.start(location)).stage, 1, "the batches in the loaded state");
+    assertEqual(
+      (await session.start(location)).stage,
+      1,
+      "the number of batches in the loaded state",
+    );
   });
 }

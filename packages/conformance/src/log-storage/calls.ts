@@ -29,7 +29,7 @@ export function callStorage(store: LogStorage, call: StorageCall): Promise<void>
 export function describeCall(call: StorageCall): string {
   if (call.type === "initialise" || call.type === "writeMetadata") return call.type;
   if (call.type === "compact") {
-    return `compact to index ${call.base.index} of term ${call.base.term}`;
+    return `compact to index ${call.base.index} in term ${call.base.term}`;
   }
   const { hardState, truncateFrom, entries: appended } = call.write;
   const [first] = appended;
@@ -38,9 +38,9 @@ export function describeCall(call: StorageCall): string {
     const voted = hardState.votedFor === undefined ? "no vote" : "a vote";
     parts.push(`term ${hardState.term} with ${voted}`);
   }
-  if (truncateFrom !== undefined) parts.push(`truncation from ${truncateFrom}`);
+  if (truncateFrom !== undefined) parts.push(`truncation from index ${truncateFrom}`);
   if (first !== undefined) {
-    parts.push(`entries ${first.index} to ${appended.at(-1)?.index} of term ${first.term}`);
+    parts.push(`entries ${first.index} to ${appended.at(-1)?.index} in term ${first.term}`);
   }
   return `write ${parts.join(", ") || "nothing"}`;
 }

@@ -26,7 +26,7 @@ export function declareCorruptionAfterKill(
   const reason = subject.isNotDurable ?? cannotKill ?? (files === undefined ? noFiles : undefined);
   const law = suite.lawWith(reason === undefined ? files : undefined, reason ?? "");
   law(
-    "after a kill, a flipped bit is rejected, or costs at most the last write",
+    "after a kill, a flipped bit is either detected or loses at most the last write",
     async (access) => {
       const location = await killedAfterCalls(subject);
       const random = new SeededRandom(1);
@@ -35,7 +35,11 @@ export function declareCorruptionAfterKill(
         for (const _ of range(1, Math.min(flipsPerFile, bytes.length))) {
           const bit = random.integer(0, bytes.length * 8 - 1);
           const copy = await copyWith(access, location, [name, withFlippedBit(bytes, bit)]);
-          await assertNoSilentLoss(subject, copy, `bit ${bit} of ${name} flipped after a kill`);
+          await assertNoSilentLoss(
+            subject,
+            copy,
+            `flipping bit ${bit} of "${name}" in a killed store`,
+          );
         }
       }
     },
@@ -82,7 +86,7 @@ async function assertNoSilentLoss(
   if (failure === undefined) return;
   assertThat(
     corruptionCodes("QUORATE_LOG_CORRUPT").some((code) => hasCode(failure.reason, code)),
-    "only the last write counts as interrupted, and other corruption is rejected with " +
-      `QUORATE_LOG_CORRUPT. But with ${corruption}: ${messageOf(failure.reason)}`,
+    "only the last write is treated as torn, and any other corruption is rejected with " +
+      `QUORATE_LOG_CORRUPT. Actual, after ${corruption}: ${messageOf(failure.reason)}`,
   );
 }

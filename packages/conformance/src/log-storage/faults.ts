@@ -77,7 +77,7 @@ export function declareFaultLaws(suite: LogSuite): void {
   const subject: KillSubject<StorageCall> = {
     port: "log storage",
     setup: options,
-    isNotDurable: options.supports.durable ? undefined : "the store is not durable",
+    isNotDurable: options.supports.durable ? undefined : "the store isn't durable",
     simulatesPowerLoss: options.crashes !== undefined,
     start: async (location) => openLog(await options.open(location)),
     scripts: logScripts,
@@ -107,23 +107,23 @@ export function declareFaultLaws(suite: LogSuite): void {
 
 function declareCrashLaw({ lawWith, options }: LogSuite): void {
   const law = lawWith(options.crashes?.bind(options), noCrashes);
-  law(
-    "after a crash at any time, the store has everything acknowledged, and no call in part",
-    async (crashes) => {
-      const moments = new Set<number>();
-      for await (const crash of crashes(script)) {
-        await assertRecovered(options, script, crash);
-        moments.add(crash.acknowledged);
-      }
-      assertThat(moments.size > script.length / 2, "the crashes are spread over all calls");
-    },
-  );
+  law("calls are durable and atomic when power is lost at any point", async (crashes) => {
+    const moments = new Set<number>();
+    for await (const crash of crashes(script)) {
+      await assertRecovered(options, script, crash);
+      moments.add(crash.acknowledged);
+    }
+    assertThat(
+      moments.size > script.length / 2,
+      "`crashes` yields crash points throughout the sequence of calls",
+    );
+  });
 }
 
 function declareFullDiskLaw({ lawWith, options }: LogSuite): void {
   const law = lawWith(options.openOnSmallDisk?.bind(options), noSmallDisk);
   law(
-    "on a full disk a write fails, later writes are rejected, and everything acknowledged is kept",
+    "when the disk is full, rejects the write and all later ones but keeps acknowledged data",
     async (open) => {
       const location = await options.newLocation();
       const calls: StorageCall[] = [];
@@ -131,19 +131,19 @@ function declareFullDiskLaw({ lawWith, options }: LogSuite): void {
         const failure = await failureOf(fillUp(store, calls));
         assertThat(
           failure !== undefined,
-          `a small disk is full after ${mostWrites} writes of 60,000 bytes`,
+          `the small disk fills up within ${mostWrites} writes of 60,000 bytes`,
         );
-        assertCode(failure.reason, "QUORATE_STORAGE_FAILED", "a write on a full disk");
+        assertCode(failure.reason, "QUORATE_STORAGE_FAILED", "a write to a full disk");
         assertRemedy(failure.reason);
         await assertRejects(
           store.write({ entries: [] }),
           "QUORATE_STORAGE_FAILED",
-          "a write after a failed one",
+          "a write following a failed write",
         );
         await assertRejects(
           read(store, [1, 1], 1),
           "QUORATE_STORAGE_FAILED",
-          "a read after a failed write",
+          "a read following a failed write",
         );
       });
       // The failed write was never acknowledged, so the store is free to either keep or discard it.
@@ -156,17 +156,16 @@ function declareFullDiskLaw({ lawWith, options }: LogSuite): void {
 function declareSpaceLaw({ lawWith, options }: LogSuite): void {
   const law = lawWith(options.openOnSmallDisk?.bind(options), noSmallDisk);
   const title =
-    "a disk that fills up is reported early: " +
-    "a vote still fits, larger writes wait, and opening needs no space";
+    "on a nearly full disk, warns early, holds back large writes, and can still vote and reopen";
   law(title, async (open) => {
     const location = await options.newLocation();
     const calls: StorageCall[] = [];
     await withLog({ open }, location, async ({ store }) => {
-      assertEqual(store.isDiskLow, false, "isDiskLow of a store that has space");
+      assertEqual(store.isDiskLow, false, "`isDiskLow` when there's plenty of space");
       await fillUp(store, calls);
       assertThat(
         store.isDiskLow === true,
-        `a small disk is short of space after ${mostWrites} writes`,
+        `\`isDiskLow\` becomes true within ${mostWrites} writes to the small disk`,
       );
       await callStorage(store, vote(2, "n2"));
       const lastIndex = calls.length;
@@ -178,11 +177,12 @@ function declareSpaceLaw({ lawWith, options }: LogSuite): void {
         }),
       );
       const found = await read(store, [lastIndex, lastIndex], 1);
-      assertEqual(found.length, 1, "entries that are read while a write waits for space");
-      assertThat(!isSettled, "a write that does not fit waits for space");
+      assertEqual(found.length, 1, "the number of entries read while a write is waiting for space");
+      assertThat(!isSettled, "a write that doesn't fit waits for disk space");
       await store.close();
-      const end = "a write that waited for space when the store was closed";
-      assertRemedy(await withDeadline(assertRejects(waiting, "QUORATE_STORAGE_FAILED", end), end));
+      const end = "a write that was waiting for space when the store closed";
+      const rejection = assertRejects(waiting, "QUORATE_STORAGE_FAILED", end);
+      assertRemedy(await withDeadline(rejection, `${end} rejects`));
     });
     await verify({ open }, location, [...calls, vote(2, "n2")]);
   });
@@ -204,7 +204,7 @@ async function fillUp(store: LogStorage, calls: StorageCall[]): Promise<void> {
     const call = append([filled(index, 1, 60_000)]);
     calls.push(call);
     const write = callStorage(store, call);
-    if (reserves) await withDeadline(write, "a write while isDiskLow is false");
+    if (reserves) await withDeadline(write, "writes don't block while `isDiskLow` is false");
     else await write;
   }
 }
@@ -227,8 +227,10 @@ async function assertRecovered(
   }
   const last = calls[acknowledged - 1];
   const after =
-    last === undefined ? "before any call" : `after "${describeCall(last)}" was acknowledged`;
-  throw new Error(`A crash ${after} (${moment}) left an unexpected state.${reasons}`);
+    last === undefined
+      ? "before any call was acknowledged"
+      : `after "${describeCall(last)}" was acknowledged`;
+  throw new Error(`A crash ${after} (${moment}) left the store in an unexpected state.${reasons}`);
 }
 
 /**

@@ -36,7 +36,7 @@ export function declareHistoryLaws(suite: LogSuite): void {
   const { options } = suite;
   const script = scriptedWrites.flatMap((write) => [write, restart]);
   declareScripts(suite, {
-    "nothing is lost or added when the store is opened again after every step": script,
+    "matches the model when the store is reopened after every write": script,
   });
 
   const attempt = async (steps: readonly number[]): Promise<Failure | undefined> => {
@@ -48,7 +48,7 @@ export function declareHistoryLaws(suite: LogSuite): void {
     return failure && { steps, trace, reason: failure.reason };
   };
 
-  suite.test("random histories leave the same log as an array", async () => {
+  suite.test("matches an in-memory model after random sequences of calls", async () => {
     const { seed: firstSeed = 1, runs = 40 } = options;
     for (const seed of range(firstSeed, firstSeed + runs - 1)) {
       const random = new SeededRandom(seed);
@@ -59,8 +59,8 @@ export function declareHistoryLaws(suite: LogSuite): void {
       const { trace, reason } = await shrink(failure, attempt);
       const history = trace.map((line, position) => `\n  ${position + 1}. ${line}`).join("");
       const message =
-        `Failed with seed ${seed}. ${messageOf(reason)}\n` +
-        `The shortest history found that fails:${history}`;
+        `Failed with seed ${seed}. ${messageOf(reason)}\nShortest failing sequence ` +
+        `found:${history}`;
       throw new Error(message, { cause: reason });
     }
   });
@@ -105,7 +105,7 @@ async function runHistory(
     inFlight.push(begin(session, one));
   };
   const reopen = (): Promise<unknown> => {
-    trace.push("open it again");
+    trace.push("close and reopen the store");
     return Promise.all([restart(session), ...inFlight.splice(0)]);
   };
   for (const random of steps.map((seed) => new SeededRandom(seed))) {
@@ -114,7 +114,7 @@ async function runHistory(
     else if (chance < 0.55) call(randomCompaction(session.model, random));
     else if (chance < 0.75) await randomRead(session, random, trace);
     else if (chance < 0.92) {
-      trace.push("wait for all calls");
+      trace.push("wait for all pending calls");
       await Promise.all(inFlight.splice(0));
     } else await reopen();
   }
@@ -130,7 +130,7 @@ async function randomRead(
   const first = random.integer(model.base.index + 1, model.lastIndex);
   const last = random.integer(first, model.lastIndex);
   const maxBytes = random.chance(0.5) ? Number.MAX_SAFE_INTEGER : random.integer(0, 500);
-  trace.push(`read entries ${first} to ${last} within ${maxBytes} bytes`);
+  trace.push(`read entries ${first} to ${last} with maxBytes ${maxBytes}`);
   const expected: Entry[] = [];
   let bytes = 0;
   for (const entry of model.entries.filter(({ index }) => index >= first && index <= last)) {

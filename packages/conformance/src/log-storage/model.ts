@@ -119,7 +119,7 @@ export async function compare({
   const { base, lastIndex, entries: expected } = model;
   if (base.index > 0) await assertOutOfRange(store, [base.index, base.index]);
   if (expected.length > 0) {
-    assertEqual(await read(store, [base.index + 1, lastIndex]), expected, "entries of the log");
+    assertEqual(await read(store, [base.index + 1, lastIndex]), expected, "the log entries");
   }
 }
 
@@ -135,7 +135,7 @@ export async function compareLoaded(
   const configurations = log.filter((one) => one.kind === "configuration");
   assertEqual(loaded.identity, model.identity, "identity");
   assertEqual(loaded.hardState, model.hardState, "hard state");
-  assertEqual(loaded.log, { base, lastIndex, termRuns }, "summary of the log");
+  assertEqual(loaded.log, { base, lastIndex, termRuns }, "the log summary");
   assertEqual(loaded.configurations, configurations, "configurations");
   assertEqual(loaded.metadata, model.metadata, "metadata");
   await compare(session);
@@ -161,6 +161,6 @@ export function assertOutOfRange(store: LogStorage, span: Span): Promise<unknown
   return assertRejects(
     read(store, span),
     "QUORATE_OUT_OF_RANGE",
-    `a read of entries ${span.join(" to ")}`,
+    `reading entries ${span.join(" to ")}`,
   );
 }

@@ -68,7 +68,7 @@ export function logStorageConformance<Location>(
     withLog(options, await options.newLocation(), inTime(check, title));
   const contract = { port: "log storage", options, inSession, cleanUp };
   declareSuite(framework, contract, (suite: LogSuite) => {
-    suite.group("identity and lifetime", () => declareLifetimeLaws(suite));
+    suite.group("identity and lifecycle", () => declareLifetimeLaws(suite));
     suite.group("writes", () => declareWriteLaws(suite));
     suite.group("reads", () => declareReadLaws(suite));
     suite.group("compaction", () => declareCompactLaws(suite));
@@ -90,53 +90,53 @@ function declareLifetimeLaws(suite: LogSuite): void {
     assertEqual(store.supports, options.supports, "supports"),
   );
 
-  law("a fresh store has no identity, no term, no vote and no entries", ({ loaded }) => {
-    assertEqual(loaded, emptyState, "state of a fresh store");
+  law("a new store has no identity, term, vote or entries", ({ loaded }) => {
+    assertEqual(loaded, emptyState, "the state of a new store");
   });
 
-  law("a store that was opened but never written to is still fresh", async (session) => {
-    assertEqual(await session.reopen(), emptyState, "state of a fresh store");
+  law("a store that was never written to is still empty after a restart", async (session) => {
+    assertEqual(await session.reopen(), emptyState, "the state of a new store");
   });
 
-  law("an identity is found again, with everything else still empty", async (session) => {
+  law("initialise() persists the identity and leaves everything else empty", async (session) => {
     await run(session, initialise);
     assertEqual(
       await session.reopen(),
       { ...emptyState, identity: someIdentity },
-      "state after initialise",
+      "the state after `initialise`",
     );
   });
 
-  law("a second identity is rejected", async ({ store }) => {
+  law("rejects a second call to initialise()", async ({ store }) => {
     await store.initialise(someIdentity);
     const second = store.initialise({ ...someIdentity, nodeId: "n2" });
     await assertRejects(
       second,
       "QUORATE_STORAGE_REJECTED/alreadyInitialised",
-      "a second initialise",
+      "a second call to `initialise`",
     );
   });
 
   law(
-    "a second identity is rejected after a restart too, and the first one stays",
+    "rejects a second call to initialise() after a restart, and keeps the original identity",
     async (session) => {
       await run(session, initialise, restart);
       const second = session.store.initialise({ ...someIdentity, incarnation: "incarnation-2" });
       await assertRejects(
         second,
         "QUORATE_STORAGE_REJECTED/alreadyInitialised",
-        "initialise after a restart",
+        "`initialise` after a restart",
       );
       await restart(session);
     },
   );
 
-  law("an identity may come after the first write", async (session) => {
+  law("initialise() can be called after the first write", async (session) => {
     await run(session, append([entry(1, 1)]), initialise, restart);
   });
 
   law(
-    "only the latest metadata is kept, and it leaves log, term and vote unchanged",
+    "writeMetadata() replaces earlier metadata without affecting the log, term or vote",
     async (session) => {
       await run(session, vote(3, "n2", [entry(1, 3)]));
       await run(session, metadata("an older note"));
@@ -148,12 +148,12 @@ function declareLifetimeLaws(suite: LogSuite): void {
     },
   );
 
-  law("the longest metadata and the longest vote are kept", async (session) => {
+  law("persists metadata and votes of the maximum length", async (session) => {
     const longest = metadata("é\n".repeat(maxMetadataBytes / 3));
     await run(session, longest, vote(1, "é".repeat(maxVotedForBytes / 2)), restart);
   });
 
-  law("two stores at different locations share nothing", async (session) => {
+  law("stores at different locations are independent", async (session) => {
     await run(session, initialise, vote(2, "n1", entries([1, 3], 2)), metadata("first"));
     await withLog(options, await options.newLocation(), async (other) => {
       await run(other, compareLoaded, vote(7, "n2", entries([1, 5], 7)));
@@ -165,37 +165,41 @@ function declareLifetimeLaws(suite: LogSuite): void {
 
   declareCloseLaws(suite);
 
-  suite.lawUnless(cannotCountFiles)("close releases every file", (session) =>
-    assertNoLeak("opening, writing and closing a store", async () => {
+  suite.lawUnless(cannotCountFiles)("close() doesn't leak file descriptors", (session) =>
+    assertNoLeak("opening, writing to and closing a store", async () => {
       const index = session.model.lastIndex + 1;
       await run(session, append([entry(index, 1)]), metadata("a note"), compact(index, 1), restart);
     }),
   );
 
-  law("every call after close is rejected", async ({ store }) => {
+  law("rejects all calls after close()", async ({ store }) => {
     await store.write({ entries: entries([1, 2], 1) });
     await store.close();
     await assertRejects(
       store.write({ entries: [entry(3, 1)] }),
       "QUORATE_CLOSED",
-      "write after close",
+      "`write` after `close`",
     );
-    await assertRejects(read(store, [1, 1], 100), "QUORATE_CLOSED", "read after close");
+    await assertRejects(read(store, [1, 1], 100), "QUORATE_CLOSED", "`read` after `close`");
     await assertRejects(
       store.compact({ index: 1, term: 1 }),
       "QUORATE_CLOSED",
-      "compact after close",
+      "`compact` after `close`",
     );
-    await assertRejects(store.initialise(someIdentity), "QUORATE_CLOSED", "initialise after close");
+    await assertRejects(
+      store.initialise(someIdentity),
+      "QUORATE_CLOSED",
+      "`initialise` after `close`",
+    );
     await assertRejects(
       store.writeMetadata("a note"),
       "QUORATE_CLOSED",
-      "writeMetadata after close",
+      "`writeMetadata` after `close`",
     );
-    await assertRejects(store.load(), "QUORATE_CLOSED", "load after close");
+    await assertRejects(store.load(), "QUORATE_CLOSED", "`load` after `close`");
   });
 
-  law("close waits for the writes that were called before it", async (session) => {
+  law("close() waits for pending writes", async (session) => {
     let settled = 0;
     const writes = entries([1, 20], 1).map(async (one) => {
       await begin(session, append([one]));
@@ -203,20 +207,20 @@ function declareLifetimeLaws(suite: LogSuite): void {
     });
     const closed = session.store.close().then(() => settled);
     await Promise.all(writes);
-    assertEqual(await closed, 20, "writes that were settled when close was");
+    assertEqual(await closed, 20, "the number of writes that had settled when `close` resolved");
     await restart(session);
   });
 
   // When a node finds that it's running on an outdated copy of its store, it records that in the
   // metadata and then closes the store without waiting for the write.
-  law("close waits for the metadata that were written before it", async (session) => {
+  law("close() waits for a pending metadata write", async (session) => {
     const settled = new Set<string>();
     const written = begin(session, metadata("the last note")).then(() => settled.add("metadata"));
     void inFlight(written);
     assertEqual(
       await session.store.close().then(() => settled.has("metadata")),
       true,
-      "whether the metadata was settled when close was",
+      "whether `writeMetadata` had settled when `close` resolved",
     );
     await restart(session);
   });
@@ -225,7 +229,7 @@ function declareLifetimeLaws(suite: LogSuite): void {
 function declareReadLaws({ law }: LogSuite): void {
   const log = entries([1, 12], 1);
 
-  law("every range of the log can be read, both ends inclusive", async (session) => {
+  law("can read any inclusive range of the log", async (session) => {
     await run(session, append(log));
     await session.reopen();
     for (const first of range(1, 12)) {
@@ -236,86 +240,78 @@ function declareReadLaws({ law }: LogSuite): void {
     }
   });
 
-  law("a read stops before it passes maxBytes of data", async ({ store }) => {
+  law("stops reading before the data exceeds maxBytes", async ({ store }) => {
     await store.write({
       entries: ["aa", "bbb", "c", "dddd"].map((text, offset) => entry(offset + 1, 1, text)),
     });
     const countWithin = async (maxBytes: number) => (await read(store, [1, 4], maxBytes)).length;
-    assertEqual(await countWithin(10), 4, "entries within 10 bytes");
-    assertEqual(await countWithin(9), 3, "entries within 9 bytes");
-    assertEqual(await countWithin(6), 3, "entries within 6 bytes");
-    assertEqual(await countWithin(5), 2, "entries within 5 bytes");
-    assertEqual(await countWithin(2), 1, "entries within 2 bytes");
+    assertEqual(await countWithin(10), 4, "the number of entries read with `maxBytes: 10`");
+    assertEqual(await countWithin(9), 3, "the number of entries read with `maxBytes: 9`");
+    assertEqual(await countWithin(6), 3, "the number of entries read with `maxBytes: 6`");
+    assertEqual(await countWithin(5), 2, "the number of entries read with `maxBytes: 5`");
+    assertEqual(await countWithin(2), 1, "the number of entries read with `maxBytes: 2`");
   });
 
-  law("a read returns one entry even if that one alone passes maxBytes", async ({ store }) => {
+  law("returns at least one entry, even if it exceeds maxBytes", async ({ store }) => {
     await store.write({
       entries: [entry(1, 1, "a"), entry(2, 1, "much too long"), entry(3, 1, "c")],
     });
     assertEqual(
       await read(store, [2, 3], 0),
       [entry(2, 1, "much too long")],
-      "entries within 0 bytes",
+      "the entries read with `maxBytes: 0`",
     );
   });
 
-  law("entries without data cost no bytes", async ({ store }) => {
+  law("empty entries don't count towards maxBytes", async ({ store }) => {
     const empty = [entry(1, 1), entry(2, 1), entry(3, 1)];
     await store.write({ entries: empty });
     assertEqual(await read(store, [1, 3], 1), empty, "empty entries");
   });
 
-  law(
-    "a read sees the writes that were called before it and are still in flight",
-    async (session) => {
-      const writes = [
-        begin(session, append(log)),
-        begin(session, truncate(6, [entry(6, 2, "new")])),
-      ];
-      assertEqual(
-        await read(session.store, [4, 6]),
-        [...log.slice(3, 5), entry(6, 2, "new")],
-        "entries 4 to 6",
-      );
-      await Promise.all(writes);
-    },
-  );
+  law("a read sees earlier writes that are still in flight", async (session) => {
+    const writes = [begin(session, append(log)), begin(session, truncate(6, [entry(6, 2, "new")]))];
+    assertEqual(
+      await read(session.store, [4, 6]),
+      [...log.slice(3, 5), entry(6, 2, "new")],
+      "entries 4 to 6",
+    );
+    await Promise.all(writes);
+  });
 
-  law(
-    "a read that began before a truncation gives what the log was when it was called",
-    async (session) => {
-      await run(session, append(log));
-      const [found] = await Promise.all([
-        read(session.store, [1, 12]),
-        begin(session, truncate(2, [entry(2, 5, "other")])),
-      ]);
-      assertEqual(found, log, "entries 1 to 12");
-      await compare(session);
-    },
-  );
+  law("a read isn't affected by a truncation that starts after it", async (session) => {
+    await run(session, append(log));
+    const [found] = await Promise.all([
+      read(session.store, [1, 12]),
+      begin(session, truncate(2, [entry(2, 5, "other")])),
+    ]);
+    assertEqual(found, log, "entries 1 to 12");
+    await compare(session);
+  });
 
   const outside: Record<string, Span> = {
-    "after the last entry": [13, 13],
+    "past the last entry": [13, 13],
     "that ends after the last entry": [10, 13],
-    "that begins before the first entry": [0, 2],
-    "that ends before it begins": [5, 4],
+    "that starts before the first entry": [0, 2],
+    "that ends before it starts": [5, 4],
   };
   for (const [what, span] of Object.entries(outside)) {
-    law(`a range ${what} is out of range`, async (session) => {
+    law(`rejects a read ${what}`, async (session) => {
       await run(session, append(log), ({ store }) => assertOutOfRange(store, span), compare);
     });
   }
 
-  law("the first entry of an empty log is out of range", ({ store }) =>
-    assertOutOfRange(store, [1, 1]),
+  law("rejects a read from an empty log", ({ store }) => assertOutOfRange(store, [1, 1]));
+
+  law(
+    "rejects a read of truncated entries, even while the truncation is in flight",
+    async (session) => {
+      await run(session, append(log));
+      await Promise.all([begin(session, truncate(8)), assertOutOfRange(session.store, [7, 8])]);
+    },
   );
 
-  law("a truncated entry is out of range at once", async (session) => {
-    await run(session, append(log));
-    await Promise.all([begin(session, truncate(8)), assertOutOfRange(session.store, [7, 8])]);
-  });
-
-  law("bytes that were read stay as they are while the store goes on", async (session) => {
+  law("later operations don't modify data that has already been read", async (session) => {
     const readAll = () => read(session.store, [1, 12]);
     await run(session, append(log));
     const readFirst = await readAll();
@@ -326,7 +322,7 @@ function declareReadLaws({ law }: LogSuite): void {
     for (const term of range(10, 19)) {
       await run(session, truncate(1, entries([1, 12], term)), readAll);
     }
-    assertEqual(readFirst, log, "entries that were read first");
-    assertEqual(readInFlight, entries([1, 12], 9), "entries that were read in flight");
+    assertEqual(readFirst, log, "the entries from the first read");
+    assertEqual(readInFlight, entries([1, 12], 9), "the entries read while a write was in flight");
   });
 }

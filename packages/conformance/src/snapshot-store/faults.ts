@@ -38,11 +38,11 @@ export function declareFaultLaws(suite: SnapshotSuite): void {
   const subject: KillSubject<SnapshotToWrite> = {
     port: "snapshot store",
     setup: options,
-    isNotDurable: options.isDurable === false ? "the store is not durable" : undefined,
+    isNotDurable: options.isDurable === false ? "the store isn't durable" : undefined,
     simulatesPowerLoss: options.crashes !== undefined,
     start: async (location) => openSnapshots(await options.open(location)),
     scripts: snapshotScripts,
-    describe: ({ position }) => `commit of the snapshot at index ${position.index}`,
+    describe: ({ position }) => `commit snapshot at index ${position.index}`,
     failureCodes: ["QUORATE_STORAGE_FAILED", "QUORATE_STORAGE_FULL"],
   };
   suite.group(CHILD_GROUP, () => {
@@ -73,8 +73,7 @@ export function declareFaultLaws(suite: SnapshotSuite): void {
 function declareCrashLaw({ lawWith, options }: SnapshotSuite): void {
   const snapshots = [older, latest, snapshotAt(12, 3)];
   const title =
-    "after a crash at any time, " +
-    "the store has the latest committed snapshot or the one being written, complete";
+    "after a power failure, holds a complete copy of the last committed or in-progress snapshot";
   lawWith(options.crashes?.bind(options), noCrashes)(title, async (crashes) => {
     const moments = new Set<number>();
     for await (const { location, acknowledged, begun, moment } of crashes(snapshots)) {
@@ -83,21 +82,23 @@ function declareCrashLaw({ lawWith, options }: SnapshotSuite): void {
         const place = permitted.findIndex((each) => each?.position.index === loaded?.index);
         assertThat(
           place >= 0,
-          `a crash (${moment}) after ${acknowledged} commits leaves a permitted snapshot`,
+          `a crash (${moment}) after ${acknowledged} commits leaves either the last committed ` +
+            "snapshot or the one being written",
         );
         if (permitted[place] !== undefined) await assertLatest(store, permitted[place]);
       });
       moments.add(acknowledged);
     }
     const seen = [...moments].toSorted((one, other) => one - other);
-    assertEqual(seen, [0, 1, 2, 3], "commits before the simulated crashes");
+    assertEqual(seen, [0, 1, 2, 3], "the commit counts at which crashes were simulated");
   });
 }
 
 function declareFullDiskLaw({ lawWith, options }: SnapshotSuite): void {
   const law = lawWith(options.openOnSmallDisk?.bind(options), noSmallDisk);
   law(
-    "on a full disk a snapshot fails, alone or with the store, and the previous one is kept",
+    "when the disk is full, fails the new snapshot or the whole store but keeps the previous " +
+      "snapshot",
     async (open) => {
       const location = await options.newLocation();
       await withStore({ open }, location, async ({ store }) => {
@@ -105,18 +106,18 @@ function declareFullDiskLaw({ lawWith, options }: SnapshotSuite): void {
         const failure = await failureOf(fillUp(store));
         assertThat(
           failure !== undefined,
-          `a small disk is full after ${mostChunks} chunks of 64 KiB`,
+          `the small disk fills up within ${mostChunks} chunks of 64 KiB`,
         );
         assertRemedy(failure.reason);
         if (codeOf(failure.reason) === "QUORATE_STORAGE_FULL") {
           await assertLatest(store, older);
           return;
         }
-        assertCode(failure.reason, "QUORATE_STORAGE_FAILED", "a snapshot on a full disk");
+        assertCode(failure.reason, "QUORATE_STORAGE_FAILED", "writing a snapshot to a full disk");
         await assertRejects(
           store.openLatest(),
           "QUORATE_STORAGE_FAILED",
-          "openLatest after a failed write",
+          "`openLatest` after a failed write",
         );
       });
       await withStore(options, location, (session) => assertLoaded(session, older));

@@ -15,7 +15,7 @@ export async function openSnapshots(store: SnapshotStore): Promise<OpenStore<Sna
     make: (snapshot) => writeSnapshot(store, snapshot, CHUNK_BYTES),
     async assertHolds(snapshots) {
       const latest = snapshots.at(-1);
-      assertEqual(loaded?.index, latest?.position.index, "the index of the loaded snapshot");
+      assertEqual(loaded?.index, latest?.position.index, "the loaded snapshot's index");
       if (latest !== undefined) await assertLoaded({ store, loaded }, latest);
     },
     probe: () => store.openLatest(),

@@ -81,18 +81,18 @@ export async function writeSnapshot(
 /** Opens the latest snapshot, and fails the test if there isn't one. */
 export async function openedLatest(store: SnapshotStore): Promise<SnapshotReader> {
   const reader = await store.openLatest();
-  assertThat(reader !== undefined, "there is a latest snapshot");
+  assertThat(reader !== undefined, "`openLatest` returns a snapshot");
   return reader;
 }
 
 /** Asserts that the latest snapshot has the expected metadata and contents. */
 export async function assertLatest(store: SnapshotStore, expected: SnapshotToWrite): Promise<void> {
   const reader = await openedLatest(store);
-  assertDescribes(reader.snapshot, expected, "latest snapshot");
+  assertDescribes(reader.snapshot, expected, "the latest snapshot");
   assertEqual(
     await reader.read(0, expected.content.length + 1),
     expected.content,
-    "content of the latest snapshot",
+    "the latest snapshot's contents",
   );
   await reader.close();
 }
@@ -111,6 +111,6 @@ export async function assertLoaded(
   { store, loaded }: Pick<SnapshotSession, "store" | "loaded">,
   expected: SnapshotToWrite,
 ): Promise<void> {
-  assertDescribes(loaded, expected, "the result of load");
+  assertDescribes(loaded, expected, "the result of `load`");
   await assertLatest(store, expected);
 }

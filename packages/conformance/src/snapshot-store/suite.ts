@@ -53,11 +53,11 @@ export function snapshotStoreConformance<Location>(
     framework,
     { port: "snapshot store", options, inSession, cleanUp },
     (suite: SnapshotSuite) => {
-      suite.group("a snapshot", () => declareContentLaws(suite));
+      suite.group("contents", () => declareContentLaws(suite));
       suite.group("commit", () => declareCommitLaws(suite));
       suite.group("readers", () => declareReaderLaws(suite));
       suite.group("faults", () => declareFaultLaws(suite));
-      suite.group("lifetime", () => declareLifetimeLaws(suite));
+      suite.group("lifecycle", () => declareLifetimeLaws(suite));
     },
   );
 }
@@ -66,28 +66,28 @@ const first = snapshotAt(10, 30_000);
 const second = snapshotAt(20, 170_000);
 
 function declareContentLaws({ law }: SnapshotSuite): void {
-  law("a fresh store has none", async ({ store, loaded }) => {
-    assertEqual(loaded, undefined, "the result of load");
+  law("a new store has no snapshot", async ({ store, loaded }) => {
+    assertEqual(loaded, undefined, "the result of `load`");
     assertEqual(await store.openLatest(), undefined, "the latest snapshot");
   });
 
   for (const chunkBytes of [1000, 65_536, 200_000]) {
-    law(`is found again as it was written, in chunks of ${chunkBytes} bytes`, async (session) => {
+    law(`persists a snapshot written in ${chunkBytes}-byte chunks`, async (session) => {
       assertDescribes(
         await writeSnapshot(session.store, second, chunkBytes),
         second,
-        "the result of commit",
+        "the result of `commit`",
       );
       await assertKept(session, second);
     });
   }
 
-  law("may be written in chunks that are Buffers", async (session) => {
+  law("accepts Buffers as chunks", async (session) => {
     await writeSnapshot(session.store, { ...first, content: asBuffer(first.content) });
     await assertKept(session, first);
   });
 
-  law("may be written in chunks of different sizes", async (session) => {
+  law("accepts chunks of varying sizes", async (session) => {
     const writer = await session.store.create(second.position);
     for (const length of [700, 70_000, 1, 5000, 94_299]) {
       await writer.write(second.content.subarray(writer.sizeBytes, writer.sizeBytes + length));
@@ -97,20 +97,23 @@ function declareContentLaws({ law }: SnapshotSuite): void {
   });
 
   for (const sizeBytes of [0, 1, 65_535, 65_536, 65_537, 131_072]) {
-    law(`may have ${sizeBytes} bytes`, async (session) => {
+    law(`persists a ${sizeBytes}-byte snapshot`, async (session) => {
       await writeSnapshot(session.store, snapshotAt(1, sizeBytes));
       await assertKept(session, snapshotAt(1, sizeBytes));
     });
   }
 
-  law("keeps the id of its cluster, even if the previous snapshot had another", async (session) => {
-    await writeSnapshot(session.store, first);
-    const snapshot = { ...second, position: { ...second.position, clusterId: "é".repeat(256) } };
-    await writeSnapshot(session.store, snapshot);
-    await assertKept(session, snapshot);
-  });
+  law(
+    "persists the cluster ID, even if it differs from the previous snapshot's",
+    async (session) => {
+      await writeSnapshot(session.store, first);
+      const snapshot = { ...second, position: { ...second.position, clusterId: "é".repeat(256) } };
+      await writeSnapshot(session.store, snapshot);
+      await assertKept(session, snapshot);
+    },
+  );
 
-  law("may lie at a large index and term, with any configuration", async (session) => {
+  law("supports large indexes and terms, and any configuration", async (session) => {
     const position = {
       clusterId: "0123456789abcdef",
       index: 2 ** 50,
@@ -123,15 +126,15 @@ function declareContentLaws({ law }: SnapshotSuite): void {
   });
 
   law(
-    "continues at the writer's size, even with chunks that are views of a larger buffer",
+    "appends at the writer's sizeBytes, even when chunks are views into a larger buffer",
     async ({ store }) => {
       const writer = await store.create(first.position);
-      assertEqual(writer.sizeBytes, 0, "bytes before the first chunk");
+      assertEqual(writer.sizeBytes, 0, "`sizeBytes` before the first chunk");
       await writer.write(first.content.subarray(0, 12_345));
-      assertEqual(writer.sizeBytes, 12_345, "bytes after the first chunk");
+      assertEqual(writer.sizeBytes, 12_345, "`sizeBytes` after the first chunk");
       await writer.write(new Uint8Array(0));
       await writer.write(first.content.subarray(writer.sizeBytes));
-      assertEqual(writer.sizeBytes, 30_000, "bytes after the last chunk");
+      assertEqual(writer.sizeBytes, 30_000, "`sizeBytes` after the last chunk");
       await writer.commit();
       await assertLatest(store, first);
     },
@@ -139,7 +142,7 @@ function declareContentLaws({ law }: SnapshotSuite): void {
 }
 
 function declareCommitLaws({ law }: SnapshotSuite): void {
-  law("alone makes a snapshot the latest one", async (session) => {
+  law("a snapshot doesn't become the latest until it's committed", async (session) => {
     await writeSnapshot(session.store, first);
     await uncommitted(session.store, second);
     await assertKept(session, first);
@@ -151,41 +154,41 @@ function declareCommitLaws({ law }: SnapshotSuite): void {
     await assertKept(session, second);
   });
 
-  law("accepts matching expectations", async ({ store }) => {
+  law("succeeds when the expected size and checksum match", async ({ store }) => {
     const writer = await uncommitted(store, first);
     await writer.commit({ sizeBytes: 30_000, checksum: crc32(first.content) });
     await assertLatest(store, first);
   });
 
   const mismatches = {
-    "another checksum": { sizeBytes: 170_000, checksum: crc32(second.content) ^ 1 },
-    "fewer bytes": { sizeBytes: 169_999, checksum: crc32(second.content) },
-    "more bytes": { sizeBytes: 170_001, checksum: crc32(second.content) },
+    "a checksum mismatch": { sizeBytes: 170_000, checksum: crc32(second.content) ^ 1 },
+    "an expected size that's too small": { sizeBytes: 169_999, checksum: crc32(second.content) },
+    "an expected size that's too large": { sizeBytes: 170_001, checksum: crc32(second.content) },
   };
   for (const [what, expected] of Object.entries(mismatches)) {
-    law(`rejects ${what} than expected, and keeps the previous snapshot`, async (session) => {
+    law(`rejects ${what} and keeps the previous snapshot`, async (session) => {
       await writeSnapshot(session.store, first);
       const writer = await uncommitted(session.store, second);
       await assertRejects(
         writer.commit(expected),
         "QUORATE_SNAPSHOT_CORRUPT",
-        `commit with ${what}`,
+        `\`commit\` with ${what}`,
       );
-      await assertRejects(writer.commit(), "QUORATE_CLOSED", "a second commit");
+      await assertRejects(writer.commit(), "QUORATE_CLOSED", "a second call to `commit`");
       await assertKept(session, first);
       await writeSnapshot(session.store, second);
       await assertLatest(session.store, second);
     });
   }
 
-  law("ends the writer", async ({ store }) => {
+  law("closes the writer", async ({ store }) => {
     const writer = await uncommitted(store, first);
     await writer.commit();
     await assertEnded(writer, "commit");
     await assertLatest(store, first);
   });
 
-  law("an aborted snapshot is deleted, and can be written again", async ({ store }) => {
+  law("an aborted snapshot is discarded and can be written again", async ({ store }) => {
     const writer = await uncommitted(store, { ...first, content: second.content });
     await Promise.all([writer.abort(), writer.abort()]);
     await writer.abort();
@@ -195,69 +198,69 @@ function declareCommitLaws({ law }: SnapshotSuite): void {
     await assertLatest(store, first);
   });
 
-  law(
-    "a snapshot whose index is not higher than that of the latest one is rejected",
-    async (session) => {
-      await writeSnapshot(session.store, first);
-      await session.reopen();
-      for (const index of [9, 10, 0]) {
-        const { position } = snapshotAt(index, 0);
-        await assertRejects(
-          session.store.create(position),
-          "QUORATE_SNAPSHOT_STALE",
-          `one at ${index}`,
-        );
-      }
-      await assertLatest(session.store, first);
-    },
-  );
-
-  law(
-    "of two snapshots that are written concurrently, the one with the higher index is kept",
-    async (session) => {
-      const lower = await session.store.create(first.position);
-      const higher = await session.store.create(second.position);
-      await Promise.all([lower.write(first.content), higher.write(second.content)]);
-      await higher.commit();
+  law("rejects a snapshot that isn't newer than the latest one", async (session) => {
+    await writeSnapshot(session.store, first);
+    await session.reopen();
+    for (const index of [9, 10, 0]) {
+      const { position } = snapshotAt(index, 0);
       await assertRejects(
-        lower.commit(),
+        session.store.create(position),
         "QUORATE_SNAPSHOT_STALE",
-        "commit of the one that is behind",
+        `creating a snapshot at index ${index}`,
       );
-      await assertKept(session, second);
+    }
+    await assertLatest(session.store, first);
+  });
+
+  law("keeps the newer of two snapshots that are written concurrently", async (session) => {
+    const lower = await session.store.create(first.position);
+    const higher = await session.store.create(second.position);
+    await Promise.all([lower.write(first.content), higher.write(second.content)]);
+    await higher.commit();
+    await assertRejects(lower.commit(), "QUORATE_SNAPSHOT_STALE", "committing the older snapshot");
+    await assertKept(session, second);
+  });
+
+  law(
+    "concurrent writers for the same index don't interfere with each other",
+    async ({ store }) => {
+      const one = await store.create(first.position);
+      const other = await store.create(first.position);
+      await Promise.all([one.write(first.content), other.write(second.content)]);
+      await one.commit();
+      await assertRejects(
+        other.commit(),
+        "QUORATE_SNAPSHOT_STALE",
+        "committing the second snapshot",
+      );
+      await assertLatest(store, first);
     },
   );
-
-  law("two snapshots at the same index are written independently", async ({ store }) => {
-    const one = await store.create(first.position);
-    const other = await store.create(first.position);
-    await Promise.all([one.write(first.content), other.write(second.content)]);
-    await one.commit();
-    await assertRejects(other.commit(), "QUORATE_SNAPSHOT_STALE", "commit of the second one");
-    await assertLatest(store, first);
-  });
 }
 
 function declareReaderLaws({ law }: SnapshotSuite): void {
-  law("return any range, fewer bytes at the end and none after it", async ({ store }) => {
-    await writeSnapshot(store, second);
-    const reader = await openedLatest(store);
-    for (const offset of [
-      0, 1, 65_535, 65_536, 100_000, 131_071, 169_999, 170_000, 170_001, 999_999,
-    ]) {
-      for (const length of [0, 1, 2, 65_536, 65_537, 200_000]) {
-        const part = await reader.read(offset, length);
-        assertEqual(
-          part,
-          second.content.slice(offset, offset + length),
-          `${length} bytes from ${offset} on`,
-        );
+  law(
+    "can read any range, and return a short or empty result at the end of the snapshot",
+    async ({ store }) => {
+      await writeSnapshot(store, second);
+      const reader = await openedLatest(store);
+      for (const offset of [
+        0, 1, 65_535, 65_536, 100_000, 131_071, 169_999, 170_000, 170_001, 999_999,
+      ]) {
+        for (const length of [0, 1, 2, 65_536, 65_537, 200_000]) {
+          const part = await reader.read(offset, length);
+          assertEqual(
+            part,
+            second.content.slice(offset, offset + length),
+            `${length} bytes at offset ${offset}`,
+          );
+        }
       }
-    }
-    await reader.close();
-  });
+      await reader.close();
+    },
+  );
 
-  law("may read at the same time", async ({ store }) => {
+  law("support concurrent reads", async ({ store }) => {
     await writeSnapshot(store, second);
     const readers = [await openedLatest(store), await openedLatest(store)];
     const offsets = range(0, 19).map((part) => part * 8000);
@@ -267,64 +270,75 @@ function declareReaderLaws({ law }: SnapshotSuite): void {
     const expected = offsets.flatMap((offset) =>
       readers.map(() => second.content.slice(offset, offset + 8000)),
     );
-    assertEqual(parts, expected, "parts that were read at the same time");
+    assertEqual(parts, expected, "the results of concurrent reads");
     await Promise.all(readers.map((reader) => reader.close()));
   });
 
-  law("keep reading their snapshot after a newer one has replaced it", async ({ store }) => {
+  law("can keep reading a snapshot after it has been replaced", async ({ store }) => {
     await writeSnapshot(store, first);
     const reader = await openedLatest(store);
-    assertEqual(await reader.read(0, 100), first.content.slice(0, 100), "the beginning");
+    assertEqual(
+      await reader.read(0, 100),
+      first.content.slice(0, 100),
+      "the bytes read before the snapshot was replaced",
+    );
     await writeSnapshot(store, second);
-    assertEqual(await reader.read(100, 50_000), first.content.slice(100), "the rest");
-    assertDescribes(reader.snapshot, first, "snapshot of the reader");
+    assertEqual(
+      await reader.read(100, 50_000),
+      first.content.slice(100),
+      "the bytes read after the snapshot was replaced",
+    );
+    assertDescribes(reader.snapshot, first, "the reader's `snapshot`");
     await reader.close();
     await assertLatest(store, second);
   });
 
-  law("keep their snapshot even if it is replaced before their first read", async ({ store }) => {
+  law("can read a snapshot that was replaced before their first read", async ({ store }) => {
     await writeSnapshot(store, first);
     const reader = await openedLatest(store);
     await writeSnapshot(store, second);
-    assertEqual(await reader.read(0, 200_000), first.content, "the content of the older reader");
+    assertEqual(await reader.read(0, 200_000), first.content, "the replaced snapshot's contents");
     await reader.close();
   });
 
-  law("can be opened while a snapshot is replaced, and read one of the two", async ({ store }) => {
+  law("see either the old or the new snapshot when opened during a commit", async ({ store }) => {
     await writeSnapshot(store, first);
     const committed = inFlight((await uncommitted(store, second)).commit());
     const reader = await openedLatest(store);
     const opened = reader.snapshot.index === first.position.index ? first : second;
-    assertDescribes(reader.snapshot, opened, "snapshot of the reader");
-    assertEqual(await reader.read(0, 200_000), opened.content, "content of the reader");
+    assertDescribes(reader.snapshot, opened, "the reader's `snapshot`");
+    assertEqual(await reader.read(0, 200_000), opened.content, "the snapshot's contents");
     await committed;
     await reader.close();
   });
 
-  law("can be closed twice, and not be used afterwards", async ({ store }) => {
+  law("can be closed twice, and reject reads once closed", async ({ store }) => {
     await writeSnapshot(store, first);
     const reader = await openedLatest(store);
     await Promise.all([reader.close(), reader.close()]);
     await reader.close();
-    await assertRejects(reader.read(0, 1), "QUORATE_CLOSED", "read after close");
+    await assertRejects(reader.read(0, 1), "QUORATE_CLOSED", "`read` after `close`");
   });
 }
 
 function declareLifetimeLaws(suite: SnapshotSuite): void {
   declareCloseLaws(suite);
 
-  suite.lawUnless(cannotCountFiles)("writers and readers release their files", ({ store }) => {
-    let index = 0;
-    return assertNoLeak("a snapshot that is aborted, committed and read", async () => {
-      index += 1;
-      const snapshot = snapshotAt(index, 100);
-      await (await uncommitted(store, snapshot)).abort();
-      await writeSnapshot(store, snapshot);
-      await assertLatest(store, snapshot);
-    });
-  });
+  suite.lawUnless(cannotCountFiles)(
+    "writers and readers don't leak file descriptors",
+    ({ store }) => {
+      let index = 0;
+      return assertNoLeak("aborting, committing and reading a snapshot", async () => {
+        index += 1;
+        const snapshot = snapshotAt(index, 100);
+        await (await uncommitted(store, snapshot)).abort();
+        await writeSnapshot(store, snapshot);
+        await assertLatest(store, snapshot);
+      });
+    },
+  );
 
-  suite.law("two stores at different locations share nothing", async (session) => {
+  suite.law("stores at different locations are independent", async (session) => {
     const writer = await uncommitted(session.store, second);
     await withStore(suite.options, await suite.options.newLocation(), async (other) => {
       await writeSnapshot(other.store, first);
@@ -335,22 +349,26 @@ function declareLifetimeLaws(suite: SnapshotSuite): void {
   });
 
   suite.law(
-    "every call after close is rejected, even on writers and readers",
+    "rejects all calls after close(), including calls to writers and readers",
     async ({ store }) => {
       await writeSnapshot(store, first);
       const writer = await uncommitted(store, second);
       const reader = await openedLatest(store);
       await store.close();
-      await assertRejects(store.load(), "QUORATE_CLOSED", "load after close");
-      await assertRejects(store.create(second.position), "QUORATE_CLOSED", "create after close");
-      await assertRejects(store.openLatest(), "QUORATE_CLOSED", "openLatest after close");
-      await assertRejects(reader.read(0, 1), "QUORATE_CLOSED", "read after close");
+      await assertRejects(store.load(), "QUORATE_CLOSED", "`load` after `close`");
+      await assertRejects(
+        store.create(second.position),
+        "QUORATE_CLOSED",
+        "`create` after `close`",
+      );
+      await assertRejects(store.openLatest(), "QUORATE_CLOSED", "`openLatest` after `close`");
+      await assertRejects(reader.read(0, 1), "QUORATE_CLOSED", "`read` after `close`");
       await assertEnded(writer, "close");
       await reader.close();
     },
   );
 
-  suite.law("snapshot after snapshot is found again, and goes on", async (session) => {
+  suite.law("persists a series of snapshots across restarts", async (session) => {
     for (const index of range(1, 8)) {
       const snapshot = snapshotAt(index, index * 20_000);
       await uncommitted(session.store, snapshotAt(index + 1, index * 20_000));
@@ -372,7 +390,11 @@ async function uncommitted(
 
 /** Asserts that the writer rejects every call except `abort`. */
 async function assertEnded(writer: SnapshotWriter, after: string): Promise<void> {
-  await assertRejects(writer.write(first.content), "QUORATE_CLOSED", `write after ${after}`);
-  await assertRejects(writer.commit(), "QUORATE_CLOSED", `commit after ${after}`);
+  await assertRejects(
+    writer.write(first.content),
+    "QUORATE_CLOSED",
+    `\`write\` after \`${after}\``,
+  );
+  await assertRejects(writer.commit(), "QUORATE_CLOSED", `\`commit\` after \`${after}\``);
   await writer.abort();
 }

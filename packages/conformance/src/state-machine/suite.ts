@@ -86,44 +86,41 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
     }
     const bytes = snapshotBytes(actual.snapshot());
     const expectedBytes = snapshotBytes(expected.snapshot());
-    assertEqual(bytes.byteLength, expectedBytes.byteLength, "the bytes of the snapshot");
+    assertEqual(bytes.byteLength, expectedBytes.byteLength, "the snapshot size");
     assertEqual(bytes, expectedBytes, "the snapshot");
   };
 
-  law("the same log gives the same results and the same bytes", async ({ log }) => {
+  law("the same log always produces the same results and snapshot", async ({ log }) => {
     const one = newMachine(options);
     const other = newMachine(options);
     assertEqual(
       await applyEach(other, log),
       await applyEach(one, log),
-      "the results of a second machine",
+      "the results from a second state machine",
     );
     assertSameState(other, one);
   });
 
-  law(
-    "results and state do not depend on how the log is cut into batches",
-    async ({ log, random }) => {
-      const one = newMachine(options);
-      const other = newMachine(options);
-      const rest = [...log];
-      const results: unknown[] = [];
-      while (rest.length > 0) {
-        const batch = rest.splice(0, random.integer(1, 9));
-        results.push(...(await other.apply(batch)));
-      }
-      assertEqual(results, await applyEach(one, log), "the results in batches");
-      assertSameState(other, one);
-    },
-  );
-
-  law("returns one result for each command, and none for an empty batch", async ({ log }) => {
-    const machine = newMachine(options);
-    assertEqual((await machine.apply(log)).length, log.length, "the number of results");
-    assertEqual((await machine.apply([])).length, 0, "the number of results of an empty batch");
+  law("results and state don't depend on how commands are batched", async ({ log, random }) => {
+    const one = newMachine(options);
+    const other = newMachine(options);
+    const rest = [...log];
+    const results: unknown[] = [];
+    while (rest.length > 0) {
+      const batch = rest.splice(0, random.integer(1, 9));
+      results.push(...(await other.apply(batch)));
+    }
+    assertEqual(results, await applyEach(one, log), "the results when commands are batched");
+    assertSameState(other, one);
   });
 
-  law("queries and snapshots change nothing", async ({ log }) => {
+  law("returns one result per command, and none for an empty batch", async ({ log }) => {
+    const machine = newMachine(options);
+    assertEqual((await machine.apply(log)).length, log.length, "the number of results");
+    assertEqual((await machine.apply([])).length, 0, "the number of results for an empty batch");
+  });
+
+  law("queries and snapshots don't modify the state", async ({ log }) => {
     const asked = newMachine(options);
     const other = newMachine(options);
     const results: unknown[] = [];
@@ -135,13 +132,13 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
     assertEqual(
       results,
       await applyEach(other, log),
-      "the results of a machine that is queried between commands",
+      "the results from a state machine that was queried between commands",
     );
     assertSameState(asked, other);
   });
 
   law(
-    "a snapshot and the rest of the log give the same state as the whole log",
+    "restoring a snapshot and applying the rest of the log matches applying the whole log",
     async ({ log, random }) => {
       const cut = random.integer(0, log.length);
       const whole = newMachine(options);
@@ -151,23 +148,30 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
       assertEqual(
         await applyEach(restored, log.slice(cut)),
         expected,
-        "the results after the snapshot",
+        "the results after restoring the snapshot",
       );
       assertSameState(restored, whole);
     },
   );
 
-  law("the snapshot of the empty state restores the empty state", async ({ log, random }) => {
-    const machine = await machineAfter(log);
-    const empty = newMachine(options);
-    await restoreFrom(machine, [], random);
-    assertSameState(machine, empty);
-    const results = await applyEach(machine, log);
-    assertEqual(results, await applyEach(empty, log), "the results after the empty snapshot");
-    assertSameState(machine, empty);
-  });
+  law(
+    "restoring a snapshot of the empty state resets the state machine",
+    async ({ log, random }) => {
+      const machine = await machineAfter(log);
+      const empty = newMachine(options);
+      await restoreFrom(machine, [], random);
+      assertSameState(machine, empty);
+      const results = await applyEach(machine, log);
+      assertEqual(
+        results,
+        await applyEach(empty, log),
+        "the results after restoring the empty snapshot",
+      );
+      assertSameState(machine, empty);
+    },
+  );
 
-  law("restore replaces the whole previous state", async ({ log, random }) => {
+  law("restore() replaces all existing state", async ({ log, random }) => {
     const machine = await machineAfter(log);
     const otherLog = randomLog(options, random);
     await restoreFrom(machine, otherLog, random);
@@ -175,7 +179,7 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
   });
 
   law(
-    "a snapshot describes the state when it was begun, however late its chunks are produced",
+    "a snapshot captures the state when it was started, even if its chunks are produced later",
     async ({ log, random }) => {
       const rest = [...log];
       const machine = await machineAfter(rest.splice(0, random.integer(0, log.length)));
@@ -188,7 +192,7 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
       assertEqual(
         snapshotBytes(made),
         atOnce,
-        "the snapshot that was produced while commands were applied",
+        "the snapshot produced while commands were being applied",
       );
       await machine.apply(rest);
       assertSameState(machine, await machineAfter(log));
@@ -196,7 +200,7 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
   );
 
   law(
-    "a snapshot that is not read to its end affects neither the state nor the next one",
+    "abandoning a snapshot partway through doesn't affect the state or the next snapshot",
     async ({ log }) => {
       const machine = await machineAfter(log);
       const chunks = snapshotChunks(machine.snapshot());

@@ -11,7 +11,7 @@ export function declareAddressBook(suite: TransportSuite): void {
 }
 
 function declareSending({ law }: TransportSuite): void {
-  law("sends no messages to a removed peer until it is added again", async ({ connect, start }) => {
+  law("doesn't send to a removed peer until it's added again", async ({ connect, start }) => {
     const [n1, n2] = await connect();
     const n3 = await start("n3");
     n1.setPeers(["n3"]);
@@ -20,7 +20,7 @@ function declareSending({ law }: TransportSuite): void {
     await n1.reach(n2);
   });
 
-  law("uses the peers that were set before start", async ({ add, start }) => {
+  law("uses peers that were set before start()", async ({ add, start }) => {
     const n2 = await start("n2");
     const n3 = await start("n3");
     const n1 = add("n1");
@@ -29,7 +29,7 @@ function declareSending({ law }: TransportSuite): void {
     await assertBlocked(n1, n2, () => n1.reach(n3));
   });
 
-  law("delivers a message that is sent directly after its peer was added", async ({ start }) => {
+  law("delivers a message that's sent immediately after adding the peer", async ({ start }) => {
     const n1 = await start("n1");
     // Trigger a failed connection attempt. The resulting backoff must not delay the response that's
     // sent below.
@@ -43,12 +43,12 @@ function declareSending({ law }: TransportSuite): void {
     };
     const n2 = await start("n2");
     await n2.reach(n1);
-    await eventually(() => n2.rounds().includes(2), "the only response arrives");
+    await eventually(() => n2.rounds().includes(2), "the response arrives without being resent");
   });
 }
 
 function declareReceiving({ law }: TransportSuite): void {
-  law("delivers messages of a node that was never a peer", async ({ add, start }) => {
+  law("delivers messages from a node that was never a peer", async ({ add, start }) => {
     const n1 = add("n1");
     n1.setPeers(["n3"]);
     await n1.start();
@@ -56,31 +56,38 @@ function declareReceiving({ law }: TransportSuite): void {
     await n2.reach(n1);
   });
 
-  law("loses no message of a peer that is removed", async ({ connect }) => {
+  law("doesn't lose messages from a peer that has been removed", async ({ connect }) => {
     const [n1, n2] = await connect();
     n1.sendHeartbeats("n2", 1);
     n2.setPeers([]);
-    await eventually(() => n2.rounds().includes(1), "the message in flight arrives");
+    await eventually(() => n2.rounds().includes(1), "the in-flight message arrives");
     n1.sendHeartbeats("n2", 2);
     await eventually(() => n2.rounds().includes(2), "the next message arrives");
-    assertEqual(n1.countEvents("peerDisconnected"), 0, "the disconnects of the removed peer");
+    assertEqual(
+      n1.countEvents("peerDisconnected"),
+      0,
+      "the number of `peerDisconnected` events on the removed peer",
+    );
   });
 
-  const stores = { "one store": "n1-i", "two stores": "another store" };
+  const stores = { "the same incarnation": "n1-i", "different incarnations": "another store" };
   for (const [what, incarnation] of Object.entries(stores)) {
-    law(`delivers the messages of two processes with one id and ${what}`, async (session) => {
-      const [first, n2] = await session.connect();
-      const second = session.add("n1", { address: session.sockets.newAddress() });
-      await second.start({ incarnation });
-      await second.reach(n2);
-      for (const round of range(1, 10)) {
-        const sender = round % 2 === 0 ? first : second;
-        sender.sendHeartbeats("n2", round);
-        await eventually(() => n2.rounds().includes(round), `message ${round} arrives`);
-      }
-      const disconnects = [first, second].map((each) => each.countEvents("peerDisconnected"));
-      assertEqual(disconnects, [0, 0], "the disconnects of the two processes");
-    });
+    law(
+      `delivers messages from two processes with the same node ID and ${what}`,
+      async (session) => {
+        const [first, n2] = await session.connect();
+        const second = session.add("n1", { address: session.sockets.newAddress() });
+        await second.start({ incarnation });
+        await second.reach(n2);
+        for (const round of range(1, 10)) {
+          const sender = round % 2 === 0 ? first : second;
+          sender.sendHeartbeats("n2", round);
+          await eventually(() => n2.rounds().includes(round), `message ${round} arrives`);
+        }
+        const disconnects = [first, second].map((each) => each.countEvents("peerDisconnected"));
+        assertEqual(disconnects, [0, 0], "the number of `peerDisconnected` events in each process");
+      },
+    );
   }
 }
 
@@ -97,5 +104,8 @@ async function assertBlocked(
     from.sendHeartbeats(to.nodeId, round);
     await detour();
   }
-  assertOnlyMarkers(to, `${from.nodeId} sends nothing to ${to.nodeId}, which is not its peer`);
+  assertOnlyMarkers(
+    to,
+    `"${from.nodeId}" doesn't send anything to "${to.nodeId}", which isn't one of its peers`,
+  );
 }

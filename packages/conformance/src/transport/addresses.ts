@@ -25,53 +25,66 @@ export function declareAddresses(suite: TransportSuite): void {
 function declareMoves({ lawUnless, options }: TransportSuite): void {
   const law = lawUnless(whyNoAddresses(options));
 
-  law("reaches an added peer at its address, and keeps its other peers", async (session) => {
+  law("connects to a new peer without disturbing existing ones", async (session) => {
     const [n1, n2] = await session.connect();
     n1.setPeers(["n2"]);
     const n3 = await session.start("n3");
     n1.sendHeartbeats("n2", 1);
     n1.setPeers(["n2", "n3"]);
     n1.sendHeartbeats("n3", 2);
-    await untilRound(n3, 2, "a message reaches an added peer at the address that setPeers gave");
-    await untilRound(n2, 1, "a call of setPeers loses no message to a peer that stays");
-    assertEqual(n1.countEvents("peerDisconnected"), 0, "the disconnects of a peer that stays");
+    await untilRound(n3, 2, "a message reaches the new peer at the address passed to `setPeers`");
+    await untilRound(n2, 1, "calling `setPeers` doesn't drop messages to an unchanged peer");
+    assertEqual(
+      n1.countEvents("peerDisconnected"),
+      0,
+      "the number of `peerDisconnected` events for an unchanged peer",
+    );
   });
 
-  law("follows a peer that moves, even if its old process still runs", async (session) => {
-    const [n1, old] = await session.connect();
-    const moved = await session.add("n2", { address: session.sockets.newAddress() }).start();
-    n1.setAddresses({ n2: moved.address });
-    for (const round of range(1, 20)) {
-      n1.sendHeartbeats("n2", round);
-      await untilRound(moved, round, "a message reaches a moved peer at its new address");
-    }
-    assertOnlyMarkers(old, "the old address of a moved peer is no longer used");
-  });
+  law(
+    "switches to a peer's new address, even if the old process is still running",
+    async (session) => {
+      const [n1, old] = await session.connect();
+      const moved = await session.add("n2", { address: session.sockets.newAddress() }).start();
+      n1.setAddresses({ n2: moved.address });
+      for (const round of range(1, 20)) {
+        n1.sendHeartbeats("n2", round);
+        await untilRound(moved, round, "a message reaches the peer at its new address");
+      }
+      assertOnlyMarkers(old, "nothing is sent to the peer's old address");
+    },
+  );
 
-  law("follows a peer that moves while it is unreachable", async (session) => {
-    const [n1, n2] = await session.connect();
-    await n2.close();
-    n1.sendHeartbeats("n2", 1);
-    const moved = await session.add("n2", { address: session.sockets.newAddress() }).start();
-    n1.setAddresses({ n2: moved.address });
-    const atOldAddress = await session.start("n2");
-    for (const round of range(2, 20)) {
-      n1.sendHeartbeats("n2", round);
-      await untilRound(moved, round, "a message reaches a moved peer at its new address");
-    }
-    assertOnlyMarkers(atOldAddress, "the old address of a moved peer is no longer used");
-  });
+  law(
+    "switches to a peer's new address if it changes while the peer is unreachable",
+    async (session) => {
+      const [n1, n2] = await session.connect();
+      await n2.close();
+      n1.sendHeartbeats("n2", 1);
+      const moved = await session.add("n2", { address: session.sockets.newAddress() }).start();
+      n1.setAddresses({ n2: moved.address });
+      const atOldAddress = await session.start("n2");
+      for (const round of range(2, 20)) {
+        n1.sendHeartbeats("n2", round);
+        await untilRound(moved, round, "a message reaches the peer at its new address");
+      }
+      assertOnlyMarkers(atOldAddress, "nothing is sent to the peer's old address");
+    },
+  );
 
-  law("delivers nothing to another node that has the address of a peer", async ({ start }) => {
-    const n1 = await start("n1");
-    const n3 = await start("n3");
-    n1.setAddresses({ n2: n3.address, n3: n3.address });
-    for (const round of range(1, 20)) {
-      n1.sendHeartbeats("n2", round);
-      await n1.reach(n3);
-    }
-    assertOnlyMarkers(n3, "a node receives only the messages that are addressed to its node id");
-  });
+  law(
+    "doesn't deliver a peer's messages to a different node at the same address",
+    async ({ start }) => {
+      const n1 = await start("n1");
+      const n3 = await start("n3");
+      n1.setAddresses({ n2: n3.address, n3: n3.address });
+      for (const round of range(1, 20)) {
+        n1.sendHeartbeats("n2", round);
+        await n1.reach(n3);
+      }
+      assertOnlyMarkers(n3, "a node only receives messages addressed to its own node ID");
+    },
+  );
 }
 
 /**
@@ -79,11 +92,11 @@ function declareMoves({ lawUnless, options }: TransportSuite): void {
  * or ignore.
  */
 const unusableAddresses: Readonly<Record<string, (unused: string) => string | undefined>> = {
-  "an address at which nothing listens": (unused) => unused,
+  "an address where nothing is listening": (unused) => unused,
   // DNS labels are limited to 63 characters, so this lookup fails without contacting a name server.
-  "a host that does not resolve": () => `${"x".repeat(64)}.invalid:7100`,
+  "a hostname that doesn't resolve": () => `${"x".repeat(64)}.invalid:7100`,
   "an invalid address": () => "not an address",
-  "a port out of range": () => "127.0.0.1:70000",
+  "an out-of-range port": () => "127.0.0.1:70000",
   "a missing address": () => undefined,
 };
 
@@ -91,25 +104,25 @@ function declareUnusable({ lawUnless, options }: TransportSuite): void {
   const law = lawUnless(whyNoAddresses(options) ?? options.hasNoWire);
 
   for (const [what, addressFrom] of Object.entries(unusableAddresses)) {
-    law(`continues after ${what}, and uses the corrected address`, async (session) => {
+    law(`tolerates ${what}, and connects once it's corrected`, async (session) => {
       const n1 = await session.start("n1");
       const n3 = await session.start("n3");
       const dial = () => {
         n1.setAddresses({ n2: addressFrom(session.sockets.newAddress()), n3: n3.address });
         n1.sendHeartbeats("n2", 1);
       };
-      const rule = `${what} is reported with the event peerUnreachable`;
+      const rule = `${what} is reported with a \`peerUnreachable\` event`;
       if (options.hasNoPeerLinks !== undefined) dial();
       else await n1.expectEvent({ type: "peerUnreachable", peer: "n2" }, rule, dial);
-      await n1.reach(n3, `although another peer has ${what}`);
+      await n1.reach(n3, `even though another peer has ${what}`);
       const n2 = await session.start("n2");
       n1.setPeers(["n2", "n3"]);
       n1.sendHeartbeats("n2", 2);
-      await untilRound(n2, 2, "a message that is sent directly after a correction arrives");
+      await untilRound(n2, 2, "a message sent immediately after correcting the address arrives");
     });
   }
 
-  law("rejects the start at an address in use, or waits for its release", async (session) => {
+  law("start() either rejects or waits if its address is in use", async (session) => {
     const n1 = await session.start("n1");
     const n2 = session.add("n2", { address: n1.address });
     let hasSettled = false;
@@ -119,15 +132,22 @@ function declareUnusable({ lawUnless, options }: TransportSuite): void {
     const isWaiting = () => n2.events.some((event) => codeOf(event) === IN_USE);
     await eventually(
       () => hasSettled || isWaiting(),
-      `start at an address in use rejects with ${IN_USE}, or reports an incident with that code`,
+      `if the address is in use, \`start\` either rejects with ${IN_USE} or emits an event ` +
+        "with that code",
     );
     if (hasSettled) {
       const failure = await starting;
-      assertThat(failure !== undefined, `start at an address in use rejects with ${IN_USE}`);
-      assertCode(failure.reason, IN_USE, "start at an address in use");
+      assertThat(
+        failure !== undefined,
+        `\`start\` rejects with ${IN_USE} if the address is in use`,
+      );
+      assertCode(failure.reason, IN_USE, "`start` on an address that's in use");
     }
-    await withDeadline(n2.transport.close(), "close resolves after a start that has not succeeded");
-    await withDeadline(starting, "close ends a start that waits for its address");
+    await withDeadline(n2.transport.close(), "`close` resolves even if `start` hasn't succeeded");
+    await withDeadline(
+      starting,
+      "`close` settles a `start` call that's still waiting for its address",
+    );
   });
 }
 

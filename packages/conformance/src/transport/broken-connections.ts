@@ -19,99 +19,116 @@ const SILENT_CONNECTIONS = 101;
 export function declareBrokenConnections({ lawUnless, options }: TransportSuite): void {
   const law = lawUnless(whyNoTcp(options));
 
-  law("reconnects each time that a connection is reset", async (session) => {
+  law("reconnects every time a connection is reset", async (session) => {
     const { n1, n2, relay } = await connectThroughRelay(session);
     for (const count of range(1, 2)) {
       const reset = () => relay.endAll("reset");
       if (options.hasNoPeerLinks !== undefined) reset();
-      else await n1.expectEvent(connected, `${REDIAL_RULE}, after reset ${count}`, reset);
-      await n1.reach(n2, "after a reset: a transport reconnects");
+      else await n1.expectEvent(connected, `${REDIAL_RULE} after connection reset ${count}`, reset);
+      await n1.reach(n2, "after a connection reset (the transport must reconnect)");
     }
   });
 
   for (const ending of ["reset", "close"] as const) {
-    law(`discards half a message after a ${ending} of its connection`, async (session) => {
+    law(`discards a partial message after a connection ${ending}`, async (session) => {
       const { n1, n2, relay } = await connectThroughRelay(session);
       const sent = appendRequest(Math.min(20_000, n1.transport.maxMessageBytes / 2));
       relay.cutAfter(1000, ending);
       await eventually(() => {
         n1.send(sent);
         return !relay.isCutPending;
-      }, "messages pass through the address that setPeers gave");
+      }, "messages are sent to the address passed to `setPeers`");
       await eventually(() => {
         n1.send(sent);
         return n2.payload().length > 0;
-      }, "a transport reconnects after half a message, and a whole message arrives");
-      for (const message of n2.payload()) assertEqual(message, sent, "a message after half of one");
+      }, "the transport reconnects after a partial message and delivers a complete one");
+      for (const message of n2.payload()) {
+        assertEqual(message, sent, "the message received after a partial one");
+      }
     });
   }
 
   // Garbage on a new connection is rejected during the handshake, so it doesn't exercise the code
   // that parses messages.
-  law("continues after noise inside an established connection", async (session) => {
+  law("recovers from garbage on an established connection", async (session) => {
     const { n1, n2, relay } = await connectThroughRelay(session);
     for (const noise of noises) {
       await relay.inject(noise);
       // Close the connection, because the garbage might look like the start of a long message and
       // leave the receiver waiting for the rest.
       relay.endAll("close");
-      await n1.reach(n2, "after noise inside a connection: a transport reconnects");
+      await n1.reach(
+        n2,
+        "after garbage on an established connection (the transport must reconnect)",
+      );
     }
-    assertOnlyMarkers(n2, "no message is delivered from invalid data");
+    assertOnlyMarkers(n2, "invalid data is never delivered as a message");
   });
 
-  law("delivers messages whose bytes arrive one by one", async (session) => {
+  law("delivers messages that arrive one byte at a time", async (session) => {
     const { n1, n2, relay } = await connectThroughRelay(session);
     relay.splitsBytes = true;
     n1.sendHeartbeats("n2", 1, 2, 3);
     await eventually(
       () => n2.payload().length === 3,
-      "a message may arrive in any number of reads",
+      "messages are reassembled when they're split across several reads",
     );
   });
 
-  law("continues after dialling a program of another protocol", async ({ start, sockets }) => {
-    const n1 = await start("n1");
-    let hasEnded = false;
-    const address = await sockets.listen((socket) => {
-      socket.resume().end("HTTP/1.1 400 Bad Request\r\n\r\n");
-      socket.on("close", () => {
-        hasEnded = true;
+  law(
+    "recovers from connecting to a server that speaks a different protocol",
+    async ({ start, sockets }) => {
+      const n1 = await start("n1");
+      let hasEnded = false;
+      const address = await sockets.listen((socket) => {
+        socket.resume().end("HTTP/1.1 400 Bad Request\r\n\r\n");
+        socket.on("close", () => {
+          hasEnded = true;
+        });
       });
-    });
-    n1.setAddresses({ n2: address });
-    n1.sendHeartbeats("n2", 1);
-    await eventually(
-      () => hasEnded,
-      "a transport closes a connection that the other end has ended",
-    );
-    const n2 = await start("n2");
-    n1.setPeers(["n2"]);
-    await n1.reach(n2);
-    assertOnlyMarkers(n1, "no message is delivered from invalid data");
-  });
+      n1.setAddresses({ n2: address });
+      n1.sendHeartbeats("n2", 1);
+      await eventually(
+        () => hasEnded,
+        "the transport closes a connection once the other end has closed it",
+      );
+      const n2 = await start("n2");
+      n1.setPeers(["n2"]);
+      await n1.reach(n2);
+      assertOnlyMarkers(n1, "invalid data is never delivered as a message");
+    },
+  );
 
-  law("accepts a peer while many connections send nothing", async ({ start, sockets }) => {
+  law("accepts a peer while many idle connections are open", async ({ start, sockets }) => {
     const n2 = await start("n2");
     const silent = range(1, SILENT_CONNECTIONS).map(() => sockets.connect(n2.address));
     await eventually(
       () => silent.every((socket) => !socket.connecting),
-      "a transport listens at its address",
+      "the transport listens on the address it was given",
     );
     const n1 = await start("n1");
-    await n1.reach(n2, "beside silent connections: unknown senders never lock a peer out");
+    await n1.reach(
+      n2,
+      "while idle connections are open (unidentified connections must not lock out a peer)",
+    );
   });
 
-  law("can be closed while the other ends of its connections hang", async (session) => {
+  law("can be closed while its connections are stalled", async (session) => {
     const { n1, n2, relay } = await connectThroughRelay(session);
     const silent = session.sockets.connect(n2.address);
-    await eventually(() => !silent.connecting, "a transport listens at its address");
+    await eventually(() => !silent.connecting, "the transport listens on the address it was given");
     await n1.reach(n2);
     relay.isStalled = true;
     const large = appendRequest(Math.min(2 ** 20, n1.transport.maxMessageBytes / 2));
     for (let count = 0; count < 16; count += 1) n1.send(large);
-    await withDeadline(n2.transport.close(), "close does not wait for incoming connections to end");
-    await withDeadline(n1.transport.close(), "close does not wait for a peer that reads nothing");
+    await withDeadline(
+      n2.transport.close(),
+      "`close` doesn't wait for the other end to close incoming connections",
+    );
+    await withDeadline(
+      n1.transport.close(),
+      "`close` doesn't wait for a peer that has stopped reading",
+    );
   });
 }
 

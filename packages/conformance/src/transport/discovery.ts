@@ -10,51 +10,62 @@ import type { TestNode } from "./test-node.ts";
 export function declareDiscovery(suite: TransportSuite): void {
   const { hasDiscovery = false } = suite.options;
   if (!hasDiscovery) {
-    suite.law("has no discovery, because the option hasDiscovery is not set", ({ add }) => {
+    suite.law("doesn't support discovery unless the hasDiscovery option is set", ({ add }) => {
       const { discovery } = add("n1").transport;
-      assertThat(discovery === undefined, "hasDiscovery is set for a transport with discovery");
+      assertThat(
+        discovery === undefined,
+        "the `hasDiscovery` option is set, because the transport has a `discovery` property",
+      );
     });
   }
   const law = suite.lawUnless(
-    hasDiscovery ? undefined : "it has no discovery, so nodes need id and members",
+    hasDiscovery
+      ? undefined
+      : "the transport doesn't support discovery, so nodes must be given `id` and `members`",
   );
   const identify = (from: TestNode, to: TestNode) => discoveryOf(from).identify(to.address);
 
-  law("identifies a node that is not a peer, and delivers nothing to it", async ({ start }) => {
-    const n1 = await start("n1");
-    const n2 = await start("n2");
-    n1.setPeers([]);
-    n2.setPeers([]);
-    assertEqual((await identify(n1, n2)).nodeId, "n2", "the node id");
-    assertEqual(n2.messages, [], "the messages of the identified node");
-  });
+  law(
+    "identifies a node that isn't a peer without delivering any messages to it",
+    async ({ start }) => {
+      const n1 = await start("n1");
+      const n2 = await start("n2");
+      n1.setPeers([]);
+      n2.setPeers([]);
+      assertEqual((await identify(n1, n2)).nodeId, "n2", "the node ID");
+      assertEqual(n2.messages, [], "the messages delivered to the identified node");
+    },
+  );
 
-  law("identifies the node itself at its own address", async ({ start }) => {
+  law("identifies itself at its own address", async ({ start }) => {
     const n1 = await start("n1");
     const eventsBefore = n1.events.length;
-    assertEqual((await identify(n1, n1)).nodeId, "n1", "the node id");
-    assertEqual(n1.events.slice(eventsBefore), [], "the events");
+    assertEqual((await identify(n1, n1)).nodeId, "n1", "the node ID");
+    assertEqual(n1.events.slice(eventsBefore), [], "the emitted events");
   });
 
-  law("distinguishes a copy of the node from itself and from others", async ({ start }) => {
-    const n1 = await start("n1");
-    const other = await start("n2");
-    const copy = await start("n3", { nodeId: "n1", incarnation: "n1-i" });
-    assertEqual((await identify(n1, n1)).isCopy, false, "isCopy of the node itself");
-    assertEqual((await identify(n1, other)).isCopy, false, "isCopy of another node");
-    assertEqual((await identify(n1, copy)).isCopy, true, "isCopy of a copy");
-  });
+  law(
+    "distinguishes a copy of the node from the node itself and from other nodes",
+    async ({ start }) => {
+      const n1 = await start("n1");
+      const other = await start("n2");
+      const copy = await start("n3", { nodeId: "n1", incarnation: "n1-i" });
+      assertEqual((await identify(n1, n1)).isCopy, false, "`isCopy` for the node itself");
+      assertEqual((await identify(n1, other)).isCopy, false, "`isCopy` for another node");
+      assertEqual((await identify(n1, copy)).isCopy, true, "`isCopy` for a copy of the node");
+    },
+  );
 
-  law("returns an own address at which the found node reaches it", async ({ start }) => {
+  law("returns an ownAddress that the other node can connect to", async ({ start }) => {
     const n1 = await start("n1");
     const n2 = await start("n2");
     const { ownAddress } = await identify(n1, n2);
-    assertEqual((await discoveryOf(n2).identify(ownAddress)).nodeId, "n1", "the node id");
+    assertEqual((await discoveryOf(n2).identify(ownAddress)).nodeId, "n1", "the node ID");
     n2.setAddresses({ n1: ownAddress });
     await n2.reach(n1);
   });
 
-  law("rejects an address at which no node listens any more", async ({ connect }) => {
+  law("rejects an address where a node is no longer listening", async ({ connect }) => {
     const [n1, n2] = await connect();
     await n2.close();
     await assertRejects(
@@ -64,28 +75,31 @@ export function declareDiscovery(suite: TransportSuite): void {
     );
   });
 
-  law("distinguishes a node of another cluster from no response", async ({ start }) => {
+  law("distinguishes a node in another cluster from an unreachable one", async ({ start }) => {
     const n1 = await start("n1");
     const n2 = await start("n2", { clusterName: "c-2" });
     await assertRejects(identify(n1, n2), "QUORATE_CLUSTER_MISMATCH", "identify");
   });
 
-  law("resolves the address of a node to itself", async ({ connect }) => {
+  law("resolves a node's address to that same address", async ({ connect }) => {
     const [n1, n2] = await connect();
-    assertEqual(await discoveryOf(n1).resolve(n2.address), [n2.address], "the addresses");
+    assertEqual(await discoveryOf(n1).resolve(n2.address), [n2.address], "the resolved addresses");
   });
 
-  law("settles a request in flight at close, and rejects later ones", async ({ connect }) => {
+  law("close() settles in-flight requests and rejects later ones", async ({ connect }) => {
     const [n1, n2] = await connect();
     const inFlight = failureOf(identify(n1, n2));
     await n1.close();
-    await withDeadline(inFlight, "the request in flight settles");
+    await withDeadline(inFlight, "the in-flight request settles");
     await assertRejects(identify(n1, n2), "QUORATE_CLOSED", "identify");
     await assertRejects(discoveryOf(n1).resolve(n2.address), "QUORATE_CLOSED", "resolve");
   });
 }
 
 export function discoveryOf({ transport }: TestNode): Discovery {
-  assertThat(transport.discovery !== undefined, "the transport has discovery, as its setup says");
+  assertThat(
+    transport.discovery !== undefined,
+    "the transport has a `discovery` property, as the suite's options say it should",
+  );
   return transport.discovery;
 }

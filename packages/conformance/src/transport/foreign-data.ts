@@ -17,10 +17,10 @@ export const noises: readonly Uint8Array[] = [
 
 export function declareForeignData({ lawUnless, options }: TransportSuite): void {
   const noiseLaw = lawUnless(options.sendNoise === undefined ? options.hasNoWire : undefined);
-  noiseLaw("reports invalid data, delivers nothing of it, and continues", async (session) => {
+  noiseLaw("reports invalid data, doesn't deliver it, and keeps working", async (session) => {
     assertThat(
       options.sendNoise !== undefined || whyNoTcp(options) === undefined,
-      "the setup has sendNoise, because the transport listens on no TCP port",
+      "the `sendNoise` option is set, because the transport doesn't listen on a TCP port",
     );
     const [n1, n2] = await session.connect();
     for (const noise of noises) {
@@ -28,16 +28,16 @@ export function declareForeignData({ lawUnless, options }: TransportSuite): void
     }
     await eventually(
       () => n2.countEvents("garbageReceived") > 0,
-      "invalid data is reported with the event garbageReceived",
+      "invalid data is reported with a `garbageReceived` event",
     );
-    await n1.reach(n2, "after invalid data");
-    assertOnlyMarkers(n2, "no message is delivered from invalid data");
+    await n1.reach(n2, "after the receiver was sent invalid data");
+    assertOnlyMarkers(n2, "invalid data is never delivered as a message");
   });
 
   // Without these events, a peer with the wrong codec looks the same as a dead one. The node would
   // then advise the operator to recover the cluster, which can lose writes.
   const codecLaw = lawUnless(options.hasNoWire);
-  codecLaw("names the codec if a peer uses another one", async ({ add }) => {
+  codecLaw("names the codec when a peer uses a different one", async ({ add }) => {
     const n1 = await add("n1", { codec: exclusiveCodec("codec-1", 1) }).start();
     const n2 = await add("n2", { codec: exclusiveCodec("codec-2", 2) }).start();
     const isReported = (): boolean => {
@@ -48,11 +48,15 @@ export function declareForeignData({ lawUnless, options }: TransportSuite): void
     };
     await eventually(
       () => isReported() || n1.messages.length > 0,
-      "another codec is reported again and again as garbageReceived, with the code and the " +
-        "message of the codec's error; or as peerUnreachable, with isRejection and the name " +
-        "of a codec",
+      "a codec mismatch is reported either as repeated `garbageReceived` events with the code " +
+        "and message from the codec's error, or as a `peerUnreachable` event that sets " +
+        "`isRejection` and names a codec",
     );
-    assertEqual(n1.messages.length, 0, "messages that the codec from the suite cannot decode");
+    assertEqual(
+      n1.messages.length,
+      0,
+      "the number of messages delivered that the suite's codec can't decode",
+    );
   });
 }
 

@@ -6,7 +6,7 @@ import type { TransportSuite } from "./session.ts";
 import { whyNoAddresses } from "./setup.ts";
 
 export const connected = { type: "peerConnected", peer: "n2" } as const;
-export const REDIAL_RULE = "a transport reconnects without traffic, and reports peerConnected";
+export const REDIAL_RULE = "the transport reconnects while idle and emits `peerConnected`";
 const OUTAGE_MS = 1000;
 /**
  * Enough restarts that a 50 ms backoff would exceed the test's deadline if it doubled each time and
@@ -16,56 +16,66 @@ const RESTARTS = 8;
 
 export function declareLinks({ lawUnless, options }: TransportSuite): void {
   const law = lawUnless(options.hasNoPeerLinks);
-  law("reports peerConnected for every new link to a peer", async ({ start }) => {
+  law("emits peerConnected for every new connection to a peer", async ({ start }) => {
     const n1 = await start("n1");
     n1.setPeers([]);
     const n2 = await start("n2");
-    const onAdding = "a transport dials an added peer without traffic, and reports peerConnected";
+    const onAdding =
+      "the transport connects to a new peer without waiting for a message to send, and emits " +
+      "`peerConnected`";
     await n1.expectEvent(connected, onAdding, () => n1.setPeers(["n2"]));
     await n2.close();
-    await n1.expectEvent(connected, `${REDIAL_RULE}, after a restart`, () => start("n2"));
+    await n1.expectEvent(connected, `${REDIAL_RULE} after the peer restarts`, () => start("n2"));
     n1.setPeers([]);
     await n1.expectEvent(connected, onAdding, () => n1.setPeers(["n2"]));
     assertThat(
       n1.events.every((event) => event.type !== "peerConnected" || event.peer === "n2"),
-      "every event peerConnected names the peer",
+      "every `peerConnected` event names the correct peer",
     );
   });
 
-  law("reconnects as soon after many restarts of a peer as after the first", async ({ start }) => {
+  law("reconnects just as quickly after a peer has restarted many times", async ({ start }) => {
     const n1 = await start("n1");
     let n2 = await start("n2");
     await n1.reach(n2);
     for (const count of range(1, RESTARTS)) {
       await n2.close();
       n2 = await start("n2");
-      await n1.reach(n2, `after restart ${count}: a success resets the pause between attempts`);
+      await n1.reach(n2, `after restart ${count} (a successful connection must reset the backoff)`);
     }
   });
 
   const moveLaw = lawUnless(options.hasNoPeerLinks ?? whyNoAddresses(options));
-  moveLaw("reports peerConnected after a peer has moved", async ({ add, connect, sockets }) => {
-    const [n1] = await connect();
-    const moved = await add("n2", { address: sockets.newAddress() }).start();
-    const rule = "a transport dials a new address without traffic, and reports peerConnected";
-    await n1.expectEvent(connected, rule, () => n1.setAddresses({ n2: moved.address }));
-  });
+  moveLaw(
+    "emits peerConnected after a peer's address changes",
+    async ({ add, connect, sockets }) => {
+      const [n1] = await connect();
+      const moved = await add("n2", { address: sockets.newAddress() }).start();
+      const rule =
+        "the transport connects to a new address without waiting for a message to send, and " +
+        "emits `peerConnected`";
+      await n1.expectEvent(connected, rule, () => n1.setAddresses({ n2: moved.address }));
+    },
+  );
 
   const outageLaw = lawUnless(options.hasNoPeerLinks ?? options.hasNoWire);
-  outageLaw("reports an outage, and redials after failed attempts", async ({ start }) => {
+  outageLaw("reports an outage and keeps trying to reconnect", async ({ start }) => {
     const n1 = await start("n1");
     n1.setPeers([]);
     const n2 = await start("n2");
-    await n1.expectEvent(connected, "an event peerConnected", () => n1.setPeers(["n2"]));
+    await n1.expectEvent(connected, "the transport emits `peerConnected`", () =>
+      n1.setPeers(["n2"]),
+    );
     const stopPeer = () =>
       n1.expectEvent(
         { type: "peerDisconnected", peer: "n2" },
-        "the end of a connection is reported with the event peerDisconnected",
+        "the transport emits `peerDisconnected` when a connection closes",
         () => n2.close(),
       );
     await n1.expectEvent(
       { type: "peerUnreachable", peer: "n2" },
-      "a transport reconnects without traffic, and reports a failed attempt as peerUnreachable",
+      "the transport tries to reconnect while idle, and emits `peerUnreachable` when the " +
+        "attempt fails",
       stopPeer,
     );
     // Later retries don't emit events, so the only way to catch a transport that gives up is to
@@ -73,7 +83,7 @@ export function declareLinks({ lawUnless, options }: TransportSuite): void {
     await new Promise((resolve) => {
       setTimeout(resolve, OUTAGE_MS);
     });
-    await n1.expectEvent(connected, `${REDIAL_RULE}, after any number of failures`, () =>
+    await n1.expectEvent(connected, `${REDIAL_RULE}, no matter how many attempts have failed`, () =>
       start("n2"),
     );
   });

@@ -87,7 +87,10 @@ function createSession(parts: {
     return node;
   };
   const start: TransportSession["start"] = (nodeId, identity) =>
-    withDeadline(add(nodeId).start(identity), "start resolves, and close has released the address");
+    withDeadline(
+      add(nodeId).start(identity),
+      "`start` resolves, which requires any earlier `close` to have released the address",
+    );
   const connect: TransportSession["connect"] = async () => {
     const n1 = await start("n1");
     const n2 = await start("n2");

@@ -91,7 +91,8 @@ export type TransportConformance = {
 
 /** Returns the reason why the transport doesn't use addresses, or undefined if it does. */
 export function whyNoAddresses(setup: TransportConformance): string | undefined {
-  const ofBroker = setup.usesBroker === true ? "a broker needs no addresses of peers" : undefined;
+  const ofBroker =
+    setup.usesBroker === true ? "broker-based transports don't use peer addresses" : undefined;
   return setup.hasNoAddresses ?? ofBroker;
 }
 

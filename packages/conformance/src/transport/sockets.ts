@@ -37,13 +37,15 @@ export class Sockets {
       await Promise.all(probes.filter((probe) => probe !== undefined).map(stopListening));
       if (!probes.includes(undefined)) return;
     }
-    throw new Error(`The suite finds no free ports on ${HOST}, from ${FIRST_PORT} on`);
+    throw new Error(
+      `The suite couldn't find a block of free ports on ${HOST}, starting from port ${FIRST_PORT}`,
+    );
   }
 
   /** Returns an unused address from the reserved block. */
   newAddress(): string {
     const port = this.#freePorts.shift();
-    assertThat(port !== undefined, `a test needs fewer than ${BLOCK_PORTS} addresses`);
+    assertThat(port !== undefined, `each test uses fewer than ${BLOCK_PORTS} addresses`);
     return `${HOST}:${port}`;
   }
 
@@ -51,7 +53,7 @@ export class Sockets {
   async listen(onConnection: (socket: Socket) => void): Promise<string> {
     const address = this.newAddress();
     const server = await tryListening(portOf(address));
-    assertThat(server !== undefined, `the suite can listen at ${address}`);
+    assertThat(server !== undefined, `the suite can listen on ${address}`);
     server.on("connection", (socket) => onConnection(this.#track(socket)));
     this.#servers.push(server);
     return address;

@@ -53,14 +53,14 @@ export function transportConformance(
   declareSuite(framework, { port: "transport", options, inSession }, (suite) => {
     suite.group("delivery", () => declareDelivery(suite));
     suite.group("size", () => declareSize(suite));
-    suite.group("lifetime", () => declareLifetime(suite));
+    suite.group("lifecycle", () => declareLifetime(suite));
     suite.group("peers", () => declarePeers(suite));
     suite.group("stress", () => declareStress(suite));
-    suite.group("address book", () => declareAddressBook(suite));
+    suite.group("peer list", () => declareAddressBook(suite));
     suite.group("addresses", () => declareAddresses(suite));
-    suite.group("links", () => declareLinks(suite));
+    suite.group("connections", () => declareLinks(suite));
     suite.group("broken connections", () => declareBrokenConnections(suite));
-    suite.group("foreign data", () => declareForeignData(suite));
+    suite.group("invalid data", () => declareForeignData(suite));
     const declare = options.usesBroker === true ? declareBrokerDiscovery : declareDiscovery;
     suite.group("discovery", () => declare(suite));
     if ((options.hasNoPeerLinks ?? options.hasNoWire) === undefined) suite.notChecked(DEAD_MACHINE);
@@ -68,8 +68,9 @@ export function transportConformance(
 }
 
 const DEAD_MACHINE =
-  "a peer whose machine loses power. Its connections never end by themselves, so use pings or\n" +
-  "TCP keep-alive. To check it, let a firewall drop a peer's packets, and wait for the event.";
+  "a peer whose host loses power. Its connections will never close by themselves, so use pings\n" +
+  "or TCP keep-alive. To check this yourself, drop a peer's packets with a firewall and confirm\n" +
+  "that the transport reports the disconnection.";
 
 const optionalReason = schema.optional(schema.text);
 const setupSchema = schema.object({
@@ -96,19 +97,19 @@ const snapshotChunk: Message = {
 };
 
 function declareDelivery({ law, lawUnless, options }: TransportSuite): void {
-  law("delivers in both directions", async ({ connect }) => {
+  law("delivers messages in both directions", async ({ connect }) => {
     const [n1, n2] = await connect();
     await n2.reach(n1);
   });
 
-  law("delivers messages of all lanes unchanged", async ({ connect }) => {
+  law("delivers messages unchanged on every lane", async ({ connect }) => {
     const [n1, n2] = await connect();
     await openAppendLane(n1, n2);
     // Keep resending, because the snapshot lane may drop messages until it's connected.
     await eventually(() => {
       n1.send(snapshotChunk);
       return n2.messages.some((message) => message.type === "snapshotRequest");
-    }, "a message on the snapshot lane");
+    }, "a message arrives on the snapshot lane");
     n2.messages.splice(0);
     const sent = [appendRequest(300), heartbeat({ from: "n1", to: "n2", round: 7 }), snapshotChunk];
     for (const message of sent) n1.send(message);
@@ -124,45 +125,52 @@ function declareDelivery({ law, lawUnless, options }: TransportSuite): void {
     assertEqual(
       [...new Set(n2.incarnations)],
       ["first store"],
-      "the incarnations of the received messages",
+      "the incarnations reported with the received messages",
     );
   });
 
   law(
-    "delivers every message exactly once while there are no failures, in any order",
+    "delivers every message exactly once, in any order, when there are no failures",
     async ({ connect }) => {
       const [n1, n2] = await connect();
       for (const round of range(1, 2000)) {
         n1.sendHeartbeats("n2", round);
         if (round % 200 === 0) await n1.reach(n2);
       }
-      await eventually(() => n2.payload().length >= 2000, "2,000 messages arrive");
+      await eventually(() => n2.payload().length >= 2000, "all 2,000 messages arrive");
       const inOrder = n2.rounds().toSorted((left, right) => left - right);
-      assertEqual(inOrder.slice(0, n2.payload().length), range(1, 2000), "the rounds that arrived");
+      assertEqual(
+        inOrder.slice(0, n2.payload().length),
+        range(1, 2000),
+        "the heartbeat rounds that arrived",
+      );
     },
   );
 
   // Connectionless transports are exempt, because a burst can overflow the receiver's socket
   // buffer.
   const burstLaw = lawUnless(options.hasNoPeerLinks);
-  burstLaw("delivers the end of a burst without later traffic", async ({ connect }) => {
+  burstLaw("delivers the end of a burst without waiting for more traffic", async ({ connect }) => {
     const [n1, n2] = await connect();
     n1.sendHeartbeats("n2", ...range(1, 5000));
     await eventually(
       () => n2.payload().length === 5000 || n1.countEvents("messagesDropped") > 0,
-      "a receiver delivers every message that it has read, even if no further one arrives",
+      "the receiver delivers every message it has read, even if no more data arrives",
     );
   });
 
-  law("never delivers inside a call of send", async ({ connect }) => {
+  law("never delivers a message synchronously from send()", async ({ connect }) => {
     const [n1, n2] = await connect();
     const known = n2.messages.length;
     n1.sendHeartbeats("n2", 1);
-    assertThat(n2.messages.length === known, "the receiver is called after send has returned");
+    assertThat(
+      n2.messages.length === known,
+      "the receiver's `onMessage` isn't called until `send` has returned",
+    );
     await eventually(() => n2.rounds().includes(1), "the message arrives");
   });
 
-  law("can respond from inside a delivery", async ({ start }) => {
+  law("allows send() to be called from onMessage", async ({ start }) => {
     const n1 = await start("n1");
     const n2 = await start("n2");
     n2.onMessage = () => n2.sendHeartbeats("n1", 1);
@@ -175,7 +183,7 @@ function declareDelivery({ law, lawUnless, options }: TransportSuite): void {
 
 function declareSize({ law, lawUnless, options }: TransportSuite): void {
   law(
-    "delivers a message of the declared maximum size, and control messages after it",
+    "delivers a message of the declared maximum size, followed by control messages",
     async ({ connect }) => {
       const [n1, n2] = await connect();
       const large = appendRequest(
@@ -195,7 +203,7 @@ function declareSize({ law, lawUnless, options }: TransportSuite): void {
 
   const limitLaw = lawUnless(options.hasNoSizeLimit);
   limitLaw(
-    "drops and reports a message that is too large, and delivers the next one",
+    "drops and reports an oversized message, then delivers the next one",
     async ({ connect }) => {
       const [n1, n2] = await connect();
       await openAppendLane(n1, n2);
@@ -203,28 +211,30 @@ function declareSize({ law, lawUnless, options }: TransportSuite): void {
       await untilDropped(n1, "tooLarge");
       await n1.reach(n2);
       await openAppendLane(n1, n2);
-      assertThat(countLarge(n2) === 0, "the large message is not delivered");
+      assertThat(countLarge(n2) === 0, "the oversized message isn't delivered");
     },
   );
 
-  const hasOwnSize = options.largestDataBytes === undefined ? undefined : "largestDataBytes is set";
+  const hasOwnSize =
+    options.largestDataBytes === undefined ? undefined : "the `largestDataBytes` option is set";
   const exactLaw = lawUnless(options.hasNoSizeLimit ?? hasOwnSize);
   exactLaw("delivers a message of exactly maxMessageBytes", async ({ connect }) => {
     const [n1, n2] = await connect();
     const largest = largestMessage(n1);
     await openAppendLane(n1, n2);
     n1.send(largest);
-    const rule = "the sender and the receiver both permit a message of exactly maxMessageBytes";
+    const rule = "both the sender and the receiver accept a message of exactly `maxMessageBytes`";
     await eventually(() => findLike(n2, largest) !== undefined, rule, 10_000);
   });
 
   limitLaw(
-    "exposes its codec, and delivers the largest messages that a node builds for it",
+    "exposes its codec and delivers the largest messages a node can build with it",
     async ({ connect }) => {
       const [n1, n2] = await connect();
       assertThat(
         n1.transport.codec !== undefined,
-        "the property codec is set, so that a node accepts only commands that fit",
+        "the transport has a `codec` property, which the node needs to reject commands that " +
+          "won't fit",
       );
       const capacity = measureCapacity(n1.transport, 100_000);
       const content = new Uint8Array(capacity.dataBytes).fill(255);
@@ -240,16 +250,16 @@ function declareSize({ law, lawUnless, options }: TransportSuite): void {
 }
 
 function declareLifetime({ law }: TransportSuite): void {
-  law("ignores messages sent before start", async ({ add, start }) => {
+  law("ignores messages sent before start()", async ({ add, start }) => {
     const n2 = await start("n2");
     const n1 = add("n1");
     n1.sendHeartbeats("n2", 1);
     await n1.start();
     await n1.reach(n2);
-    assertOnlyMarkers(n2, "messages sent before start are not delivered");
+    assertOnlyMarkers(n2, "messages sent before `start` aren't delivered");
   });
 
-  law("ignores messages sent after close, and delivers none", async ({ connect, start }) => {
+  law("doesn't send or deliver messages after close()", async ({ connect, start }) => {
     const [n1, n2] = await connect();
     const n3 = await start("n3");
     await n3.reach(n1);
@@ -259,18 +269,21 @@ function declareLifetime({ law }: TransportSuite): void {
     n1.sendHeartbeats("n2", 1);
     n3.sendHeartbeats("n1", ...range(1, 50));
     await n3.reach(n2);
-    assertOnlyMarkers(n2, "messages sent after close are not delivered");
-    assertEqual(received(), known, "messages and events of a closed transport");
+    assertOnlyMarkers(n2, "messages sent after `close` aren't delivered");
+    assertEqual(received(), known, "the message and event counts after `close`");
   });
 
   law(
-    "can be closed twice, at the same time, and without having been started",
+    "close() can be called repeatedly, concurrently or before start()",
     async ({ add, start }) => {
       const n1 = await start("n1");
       const n2 = add("n2");
       const closing = [n1, n1, n2, n2].map(({ transport }) => transport.close());
-      await withDeadline(Promise.all(closing), "all four calls of close resolve");
-      await withDeadline(n1.transport.close(), "close resolves once more");
+      await withDeadline(Promise.all(closing), "all four calls to `close` resolve");
+      await withDeadline(
+        n1.transport.close(),
+        "`close` resolves when the transport is already closed",
+      );
     },
   );
 
@@ -288,60 +301,69 @@ function declareLifetime({ law }: TransportSuite): void {
 }
 
 function declarePeers({ law, lawUnless, options }: TransportSuite): void {
-  law("reaches a peer that starts later, and one that was restarted", async ({ start }) => {
+  law("connects to a peer that starts late or restarts", async ({ start }) => {
     const n1 = await start("n1");
     n1.setPeers(["n2"]);
     n1.sendHeartbeats("n2", 1);
     const n2 = await start("n2");
-    await reachEachOther(n1, n2, "after a late start: a transport repeats a failed attempt");
+    await reachEachOther(
+      n1,
+      n2,
+      "after the peer starts late (the transport must retry failed connections)",
+    );
     await n2.close();
     n1.sendHeartbeats("n2", ...range(1, 100));
     const restarted = await start("n2", { incarnation: "new store" });
     await reachEachOther(
       n1,
       restarted,
-      "after a restart in the same place: a transport reconnects",
+      "after the peer restarts at the same address (the transport must reconnect)",
     );
-    assertEqual(n1.incarnations.at(-1), "new store", "the incarnation of the restarted peer");
+    assertEqual(n1.incarnations.at(-1), "new store", "the restarted peer's incarnation");
   });
 
-  law("ignores a message to an unknown node", async ({ start }) => {
+  law("ignores messages addressed to an unknown node", async ({ start }) => {
     const n1 = await start("n1");
     const n2 = await start("n2");
     n1.sendHeartbeats("n9", ...range(1, 100));
     await n1.reach(n2);
-    assertOnlyMarkers(n2, "a message for another node does not arrive here");
+    assertOnlyMarkers(
+      n2,
+      "a message addressed to an unknown node isn't delivered to a different one",
+    );
   });
 
-  law("does not deliver a message to its sender", async ({ start }) => {
+  law("ignores messages that a node addresses to itself", async ({ start }) => {
     const n1 = await start("n1");
     const n2 = await start("n2");
     n1.sendHeartbeats("n1", 1);
     await reachEachOther(n1, n2);
-    assertOnlyMarkers(n1, "a message to oneself is not delivered");
-    assertOnlyMarkers(n2, "a message to oneself is not delivered to another node");
+    assertOnlyMarkers(n1, "a self-addressed message isn't delivered to its sender");
+    assertOnlyMarkers(n2, "a self-addressed message isn't delivered to another node");
   });
 
-  law("bounds the queue of an unreachable peer", async ({ start }) => {
+  law("limits the send queue for an unreachable peer", async ({ start }) => {
     const n1 = await start("n1");
     n1.setPeers(["n2"]);
     await assertBoundedQueue(n1, () => start("n2"));
   });
 
   const outageLaw = lawUnless(options.hasNoPeerLinks ?? options.hasNoWire);
-  outageLaw("bounds the queue of a peer between two attempts", async ({ start }) => {
+  outageLaw("limits the send queue between reconnection attempts", async ({ start }) => {
     const n1 = await start("n1");
     n1.setPeers([]);
     const n2 = await start("n2");
     // Wait for the event rather than for a delivery, because a link made up of several connections
     // can deliver messages before it's fully established.
-    await n1.expectEvent(connected, "an event peerConnected", () => n1.setPeers(["n2"]));
-    const rule = "the end of a connection is reported with the event peerDisconnected";
+    await n1.expectEvent(connected, "the transport emits `peerConnected`", () =>
+      n1.setPeers(["n2"]),
+    );
+    const rule = "the transport emits `peerDisconnected` when a connection closes";
     await n1.expectEvent({ type: "peerDisconnected", peer: "n2" }, rule, () => n2.close());
     await assertBoundedQueue(n1, () => start("n2"));
   });
 
-  law("keeps two clusters apart", async ({ start }) => {
+  law("doesn't deliver messages between different clusters", async ({ start }) => {
     const n1 = await start("n1");
     const n2 = await start("n2", { clusterName: "c-2" });
     const n3 = await start("n3");
@@ -350,15 +372,15 @@ function declarePeers({ law, lawUnless, options }: TransportSuite): void {
       n2.sendHeartbeats("n1", round);
       await n1.reach(n3);
     }
-    assertEqual(n2.messages.length, 0, "messages delivered to the other cluster");
-    assertOnlyMarkers(n1, "nothing arrives from the other cluster");
+    assertEqual(n2.messages.length, 0, "the number of messages delivered to the other cluster");
+    assertOnlyMarkers(n1, "no messages arrive from the other cluster");
   });
 }
 
 function declareStress({ lawUnless, lawWith, options }: TransportSuite): void {
   const limitLaw = lawUnless(options.hasNoSizeLimit);
   limitLaw(
-    "drops and counts messages that exceed its queue, and continues",
+    "drops and reports messages when its queue is full, and keeps working",
     async ({ connect }) => {
       const [n1, n2] = await connect();
       const dataBytes = Math.floor(Math.min(2 ** 20, n1.transport.maxMessageBytes / 2));
@@ -370,18 +392,24 @@ function declareStress({ lawUnless, lawWith, options }: TransportSuite): void {
       await n1.reach(n2);
       assertThat(
         countLarge(n2) < sent,
-        `of ${sent} messages of ${dataBytes} bytes, some are dropped`,
+        `some of the ${sent} messages (${dataBytes} bytes each) are dropped`,
       );
     },
   );
 
   const usualHandles = whyNoTcp(options) === undefined ? countTcpHandles : undefined;
-  const handlesLaw = lawWith(options.openHandles ?? usualHandles, "openHandles is not set");
-  handlesLaw("leaves nothing open when it is closed", async (openHandles) => {
+  const handlesLaw = lawWith(
+    options.openHandles ?? usualHandles,
+    "the `openHandles` option isn't set",
+  );
+  handlesLaw("close() doesn't leak sockets or timers", async (openHandles) => {
     // Take the lowest of several samples, because handles from earlier tests may need a few event
     // loop iterations to close.
     const counts: number[] = [];
-    await eventually(() => counts.push(openHandles()) >= 10, "ten counts of the open handles");
+    await eventually(
+      () => counts.push(openHandles()) >= 10,
+      "the open handles can be counted ten times",
+    );
     const before = Math.min(...counts);
     await sessionsOf(options)(async ({ connect }) => {
       const [n1, n2] = await connect();
@@ -394,11 +422,14 @@ function declareStress({ lawUnless, lawWith, options }: TransportSuite): void {
       await n1.reach(n2);
       n1.setPeers(["n2", "n9"]);
       await n1.reach(n2);
-      assertThat(openHandles() > before, "openHandles counts the handles of running transports");
+      assertThat(
+        openHandles() > before,
+        "`openHandles` includes the handles of running transports",
+      );
     });
     await eventually(
       () => openHandles() <= before,
-      `close releases all sockets and timers, and leaves the ${before} handles from before`,
+      `\`close\` releases all sockets and timers, bringing the open handle count back to ${before}`,
     );
   });
 }
@@ -415,7 +446,7 @@ async function assertBoundedQueue(n1: TestNode, startPeer: () => Promise<TestNod
   await openAppendLane(n1, n2);
   assertThat(
     countLarge(n2) <= 64,
-    `at most 64 of 200 large messages were kept, not ${countLarge(n2)}`,
+    `at most 64 of the 200 large messages are queued, but ${countLarge(n2)} were delivered`,
   );
 }
 
@@ -446,13 +477,13 @@ async function openAppendLane(n1: TestNode, n2: TestNode): Promise<void> {
   await eventually(() => {
     n1.send(appendRequest(1));
     return countSmall() > known;
-  }, "a message on the append lane from n1 to n2");
+  }, 'a message from "n1" reaches "n2" on the append lane');
 }
 
 function untilDropped({ events }: TestNode, reason: DropReason): Promise<void> {
   const isReported = () =>
     events.some((one) => one.type === "messagesDropped" && one.reason === reason && one.count > 0);
-  return eventually(isReported, `an event messagesDropped with the reason ${reason}`);
+  return eventually(isReported, `the transport emits \`messagesDropped\` with reason "${reason}"`);
 }
 
 /**

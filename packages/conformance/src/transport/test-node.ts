@@ -79,7 +79,10 @@ export class TestNode {
   }
 
   close(): Promise<void> {
-    return withDeadline(this.transport.close(), "close resolves while peers are still connected");
+    return withDeadline(
+      this.transport.close(),
+      "`close` resolves even though peers are still connected",
+    );
   }
 
   /** Returns the round numbers of the heartbeats received so far, in arrival order. */
@@ -147,13 +150,13 @@ export class TestNode {
   async reach(peer: TestNode, circumstance?: string): Promise<void> {
     const first = nextMarker;
     const hasAddress = this.#around.addressOf(peer.nodeId) !== undefined;
-    const usual = hasAddress ? "at the address that setPeers gave" : "by its node id";
+    const usual = hasAddress ? "at the address passed to `setPeers`" : "by node ID";
     const sendAndCheck = (): boolean => {
       this.sendHeartbeats(peer.nodeId, nextMarker);
       nextMarker += 1;
       return peer.rounds().some((round) => round >= first);
     };
-    const what = `a message from ${this.nodeId} reaches ${peer.nodeId} ${circumstance ?? usual}`;
+    const what = `a message from "${this.nodeId}" reaches "${peer.nodeId}" ${circumstance ?? usual}`;
     await this.#around.untilDelivered(sendAndCheck, what);
   }
 
@@ -184,7 +187,7 @@ function assertReturns(method: string, call: () => void): void {
   try {
     call();
   } catch (cause) {
-    const message = `Expected: ${method} never throws, but it threw: ${messageOf(cause)}`;
+    const message = `Expected: \`${method}\` never throws, but it threw: ${messageOf(cause)}`;
     throw new Error(message, { cause });
   }
 }

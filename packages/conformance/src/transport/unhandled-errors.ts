@@ -45,7 +45,7 @@ function replaceListeners(event: string): () => void {
 
 function unhandled(cause: unknown): Error {
   const message =
-    "Expected: a transport handles every error of its sockets and promises, " +
-    `but this unhandled error would end the process: ${messageOf(cause)}`;
+    "Expected: the transport handles all socket errors and promise rejections, but this " +
+    `unhandled error would have crashed the process: ${messageOf(cause)}`;
   return new Error(message, { cause });
 }

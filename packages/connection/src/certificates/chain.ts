@@ -146,12 +146,12 @@ export class PeerTrust {
    */
   rejectionOf(socket: TLSSocket): string | undefined {
     const presented = this.#presentedBy(socket);
-    if (presented === undefined) return "it presented no certificate";
+    if (presented === undefined) return "it didn't present a certificate";
     const nowMs = this.#wallClock();
     if (!socket.authorized) {
       const invalid = this.#invalidAuthorityOf(presented, nowMs);
       const cause = invalid === undefined ? "" : ` (${invalid})`;
-      return `its certificate is not accepted: ${reasonOf(socket)}${cause}`;
+      return `its certificate was rejected: ${reasonOf(socket)}${cause}`;
     }
     const chains = this.#buildChains(presented);
     const isUsable = ({ links, isTrusted }: Chain): boolean =>
@@ -162,9 +162,9 @@ export class PeerTrust {
       if (reason === undefined) continue;
       const isOwn = link.subject === presented.certificate.subject;
       const subject = formatDistinguishedName(link.subject);
-      return isOwn ? `its certificate ${reason}` : `the certificate ${subject} ${reason}`;
+      return isOwn ? `its certificate ${reason}` : `certificate ${subject} ${reason}`;
     }
-    return "its certificate is signed by an authority that is not trusted here";
+    return "its certificate is signed by an untrusted CA";
   }
 
   /**
@@ -207,13 +207,13 @@ export class PeerTrust {
     );
     const reasons = issuers.map((authority) => whyInvalid(authority, nowMs));
     if (issuers.length === 0 || reasons.includes(undefined)) return undefined;
-    return `the authority ${formatDistinguishedName(issuers[0]?.subject)} ${reasons[0]}`;
+    return `CA certificate ${formatDistinguishedName(issuers[0]?.subject)} ${reasons[0]}`;
   }
 }
 
 function whyInvalid({ validFrom, validTo }: X509Certificate, nowMs: number): string | undefined {
   if (Date.parse(validTo) < nowMs) return `expired on ${validTo}`;
-  if (Date.parse(validFrom) > nowMs) return `is not valid before ${validFrom}: compare the clocks`;
+  if (Date.parse(validFrom) > nowMs) return `isn't valid until ${validFrom}; check for clock skew`;
   return undefined;
 }
 
@@ -235,7 +235,7 @@ function reasonOf(socket: TLSSocket): string {
   const reason = messageOf(socket.authorizationError);
   if (reason !== "INVALID_PURPOSE") return reason;
   return (
-    "INVALID_PURPOSE, it needs the key usage digitalSignature " +
-    "and the extended key usages serverAuth and clientAuth, or none"
+    "INVALID_PURPOSE (if key usages are set, they must include digitalSignature, serverAuth " +
+    "and clientAuth)"
   );
 }

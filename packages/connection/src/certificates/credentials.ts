@@ -100,7 +100,7 @@ export function createCredentials(
   const arranged = arranger.at(nowMs);
   const { ca, cert = "", key = "" } = arranged;
   const [own, ...intermediates] = readAll(cert, sources.cert);
-  if (own === undefined) throw unusable(sources.cert, "there is no certificate in it");
+  if (own === undefined) throw unusable(sources.cert, "it doesn't contain a certificate");
   checkUses(own, uses, sources.cert);
   // Disable session tickets for mutual TLS, because a peer that resumes a session doesn't present a
   // certificate chain for us to verify.
@@ -132,8 +132,8 @@ function contextOf(options: Credentials["tlsOptions"], sources: CertificateSet):
   } catch (error) {
     const isMismatch = codeOf(error) === "ERR_OSSL_X509_KEY_VALUES_MISMATCH";
     const reason = isMismatch
-      ? `it is not the key of the certificate in ${sources.cert}`
-      : "it cannot be read";
+      ? `the key doesn't match the certificate in ${sources.cert}`
+      : "it can't be parsed";
     throw unusable(sources.key, reason, error);
   }
 }
@@ -143,7 +143,7 @@ function readAll(text: string, source: string): readonly X509Certificate[] {
     try {
       return new X509Certificate(pem);
     } catch (error) {
-      throw unusable(source, `certificate ${index + 1} in it cannot be read`, error);
+      throw unusable(source, `certificate ${index + 1} can't be parsed`, error);
     }
   });
 }
@@ -161,7 +161,7 @@ function checkUses(own: X509Certificate, uses: readonly CertificateUse[], source
   const lacking = missing.join(" and ");
   throw unusable(
     source,
-    `its certificate lacks the extended key usage ${lacking}; ${needed} is required`,
+    `the certificate's extended key usage must include ${needed}, but is missing ${lacking}`,
   );
 }
 

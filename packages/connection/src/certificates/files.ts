@@ -176,7 +176,7 @@ export class CertificateFiles {
       this.#warn({
         code: "QUORATE_TLS_FAILED",
         reason: "unusable",
-        detail: `${problem} The files read before stay in use.`,
+        detail: `${problem} The previously loaded files are still in use.`,
       });
     }
     this.#suspected = problem;
@@ -188,7 +188,7 @@ export class CertificateFiles {
     const { subject, validUntilMs } = this.#inUse.credentials.firstToExpire;
     const leftMs = validUntilMs - wallClock();
     if (!(leftMs <= expiryWarningDays * dayMs)) return;
-    const which = `the certificate ${subject}, in the chain of ${this.#sources.cert},`;
+    const which = `certificate ${subject} in the chain for ${this.#sources.cert}`;
     const date = new Date(validUntilMs).toISOString();
     if (leftMs <= 0) {
       this.#warn({ code: "QUORATE_CERTIFICATE_EXPIRED", detail: `${which} expired on ${date}` });
@@ -208,6 +208,6 @@ async function read(path: string, source: string): Promise<string> {
   try {
     return await readFile(path, "utf8");
   } catch (error) {
-    throw unusable(source, `it cannot be read: ${codeOf(error) ?? String(error)}`, error);
+    throw unusable(source, `the file can't be read (${codeOf(error) ?? String(error)})`, error);
   }
 }

@@ -44,8 +44,8 @@ function segment(name: string): string {
   if (name === "" || !name.isWellFormed()) {
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
-      message: `The name ${JSON.stringify(name)} cannot be part of a certificate's identity.`,
-      hint: "Give clusters and nodes names that are not empty.",
+      message: `The name ${JSON.stringify(name)} can't be used in a certificate identity.`,
+      hint: "Cluster names and node IDs must be non-empty, valid Unicode strings.",
     });
   }
   return encodeURIComponent(name).replaceAll(

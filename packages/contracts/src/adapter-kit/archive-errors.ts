@@ -18,13 +18,13 @@ export type ArchiveFailure = {
 
 /** Validates an object key, so that a key such as `../x` can't escape from the archive. */
 export const archiveKey: Schema = /* @__PURE__ */ is(
-  "a key such as folder/name, whose names do not begin with a dot",
+  'a key such as "folder/name" in which no segment starts with a dot',
   (value) => typeof value === "string" && isFolder(`${value}/`),
 );
 
 /** Validates the `folder` argument to `Archive.list`. */
 export const archiveFolder: Schema = /* @__PURE__ */ is(
-  "an empty string, or a folder with a slash at its end",
+  "an empty string or a folder path ending in a slash",
   (value) => typeof value === "string" && isFolder(value),
 );
 
@@ -33,11 +33,11 @@ export function archiveFailed(failure: ArchiveFailure): QuorateError {
   const reasons = oneOf("unreachable", "denied", "missing");
   checkArgument(object({ archive: text, key: string, reason: reasons }), "failure", failure);
   const { archive, action, key, reason, cause, hint } = failure;
-  const why = reason === "missing" ? "there is no such object" : messageOf(cause ?? reason);
+  const why = reason === "missing" ? "object not found" : messageOf(cause ?? reason);
   // Don't name the folder when a listing fails. It may not exist, and an operator would waste time
   // looking for it.
-  const subject = action === "list" ? "the objects" : key;
-  const message = `cannot ${action} ${subject} in the archive ${archive}: ${why}`;
+  const subject = action === "list" ? "objects" : `"${key}"`;
+  const message = `cannot ${action} ${subject} in archive "${archive}": ${why}`;
   const details = { archive, key };
   return new QuorateError({
     code: "QUORATE_ARCHIVE_FAILED",

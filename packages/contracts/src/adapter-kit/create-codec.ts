@@ -59,7 +59,7 @@ const optionsSchema: Schema = exactObject<CodecOptions>({
  */
 export function createCodec(format: CodecFormat, options: CodecOptions = {}): Codec {
   checkArgument(port("a format", "write", "read"), "format", format);
-  const hint = "Omit maxBytes, or set it to the transport's maxMessageBytes.";
+  const hint = "Omit `maxBytes`, or set it to the transport's `maxMessageBytes`.";
   check(optionsSchema, { name: "", value: options, hint });
   const { maxBytes = defaultMaxBytes } = options;
   return {
@@ -76,7 +76,7 @@ export function createCodec(format: CodecFormat, options: CodecOptions = {}): Co
     },
     decode(bytes) {
       if (bytes.length > maxBytes) {
-        throw decodeFailed(`${bytes.length} bytes, more than the limit of ${maxBytes}`, {
+        throw decodeFailed(`${bytes.length} bytes exceeds the ${maxBytes}-byte limit`, {
           sizeBytes: bytes.length,
         });
       }
@@ -105,8 +105,12 @@ export function checkCodecLimit(codec: Codec, maxMessageBytes: number): void {
   if (maxBytes >= maxMessageBytes) return;
   throw new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
-    message: `codec.maxBytes is ${maxBytes}, but the transport sends up to ${maxMessageBytes} bytes.`,
-    hint: "Raise maxBytes of the codec on every node. To limit a write, set maxCommandBytes.",
+    message:
+      `\`codec.maxBytes\` is ${maxBytes}, but the transport sends messages of up to ` +
+      `${maxMessageBytes} bytes.`,
+    hint:
+      "Raise the codec's `maxBytes` on every node. To limit the size of writes, set " +
+      "`maxCommandBytes` instead.",
   });
 }
 
@@ -151,7 +155,7 @@ function read(format: CodecFormat, bytes: Uint8Array): unknown {
 function withCodecName({ name }: CodecFormat, error: QuorateError): QuorateError {
   const { message, details, cause } = error;
   const code = "QUORATE_DECODE_FAILED";
-  return new QuorateError({ code, message: `Codec ${name}: ${message}`, details, cause });
+  return new QuorateError({ code, message: `Codec "${name}": ${message}`, details, cause });
 }
 
 /**
@@ -164,7 +168,7 @@ function checkHeader(envelope: Envelope): void {
   throw new QuorateError({
     code: "QUORATE_ARGUMENT_INVALID",
     reason: "notEncodable",
-    message: `A message cannot be written: ${malformed.field} ${malformed.problem}.`,
+    message: `Cannot encode message: \`${malformed.field}\` ${malformed.problem}.`,
     details: { field: malformed.field },
   });
 }
@@ -176,8 +180,8 @@ function tooLarge(
   const { sizeBytes, maxBytes } = sizes;
   return new QuorateError({
     code: "QUORATE_TOO_LARGE",
-    message: `A message of type ${type} has ${sizeBytes} bytes; the limit is ${maxBytes}.`,
-    hint: "Send fewer or smaller entries in one message, or raise maxBytes on every node.",
+    message: `The ${type} message is ${sizeBytes} bytes, which exceeds the ${maxBytes}-byte limit.`,
+    hint: "Send fewer or smaller entries per message, or raise `maxBytes` on every node.",
     details: sizes,
   });
 }

@@ -49,7 +49,7 @@ export function createLogStorage(
 ): LogStorage {
   schema.checkArgument(schema.port("a disk", "load", "store"), "disk", disk);
   schema.checkArgument(schema.object({ durable: schema.flag }), "supports", supports);
-  const lifecycle = new StoreLifecycle<LogContent>("the disk of the log");
+  const lifecycle = new StoreLifecycle<LogContent>("log storage");
   const waiting: LogChange[] = [];
   /**
    * The upcoming `store` call that will persist the queued changes, or undefined if nothing is

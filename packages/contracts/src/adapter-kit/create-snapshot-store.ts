@@ -169,7 +169,7 @@ class DiskSnapshotStore implements SnapshotStore {
     const commit: SnapshotWriter["commit"] = async (expected) => {
       const stored = { ...position, sizeBytes: blocks.sizeBytes, checksum: blocks.checksum };
       if (expected !== undefined && describe(expected) !== describe(stored)) {
-        const file = `The snapshot at index ${position.index} for ${this.#path}`;
+        const file = `The snapshot at index ${position.index} for "${this.#path}"`;
         throw snapshotCorrupt({ file, expected: describe(expected), found: describe(stored) });
       }
       await this.#orFail(blocks.flush().then(() => draft.finish?.(stored)));
@@ -211,7 +211,7 @@ class DiskSnapshotStore implements SnapshotStore {
       this.#lifecycle.use();
       if (closing !== undefined) throw storeClosed(this.#path);
       if (!isCount(offsetBytes) || !isCount(lengthBytes)) {
-        throw outOfRange(`${lengthBytes} bytes from ${offsetBytes} on of a snapshot`);
+        throw outOfRange(`${lengthBytes} bytes at snapshot offset ${offsetBytes}`);
       }
       const inside = Math.min(lengthBytes, snapshot.sizeBytes - offsetBytes);
       if (inside <= 0) return new Uint8Array(0);
@@ -239,7 +239,7 @@ class DiskSnapshotStore implements SnapshotStore {
     if (index > latestIndex) return;
     throw new QuorateError({
       code: "QUORATE_SNAPSHOT_STALE",
-      message: `The latest snapshot, at index ${latestIndex}, already includes index ${index}.`,
+      message: `Index ${index} is already covered by the latest snapshot, at index ${latestIndex}.`,
       details: { index, latestIndex },
     });
   }
@@ -296,13 +296,13 @@ class Blocks {
 
 function checkPosition({ clusterId, index, term, configuration }: SnapshotPosition): void {
   if (typeof clusterId !== "string" || clusterId === "" || clusterId.length > maxIdLength) {
-    throw writeRejected(`a snapshot without a cluster id of 1 to ${maxIdLength} characters`);
+    throw writeRejected(`a snapshot's cluster ID must be 1 to ${maxIdLength} characters long`);
   }
   if (!Number.isSafeInteger(index) || !isCount(term)) {
-    throw writeRejected(`a snapshot at index ${index} of term ${term}`);
+    throw writeRejected(`index ${index}, term ${term} is not a valid snapshot position`);
   }
   if (new TextEncoder().encode(JSON.stringify(configuration)).length > maxConfigurationBytes) {
-    throw writeRejected(`a configuration of more than ${maxConfigurationBytes} bytes`);
+    throw writeRejected(`the configuration is larger than ${maxConfigurationBytes} bytes`);
   }
 }
 

@@ -9,7 +9,7 @@ import * as schema from "./schema.ts";
 const RETRY_MS = 50;
 
 export const descriptorRemedy: string =
-  "Close unused connections and files of this process, or raise its limit (ulimit -n).";
+  "Close unused connections and files in this process, or raise its open file limit (`ulimit -n`).";
 
 /** Returns true if `error` means that the process or the system has run out of file descriptors. */
 export function lacksDescriptor(error: unknown): boolean {

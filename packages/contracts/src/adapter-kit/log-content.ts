@@ -108,7 +108,7 @@ export type LogBounds = {
   termAt(index: number): number | undefined;
 };
 
-const boundsSchema = schema.port("the bounds of a log", "termAt");
+const boundsSchema = schema.port("a LogBounds object", "termAt");
 
 /**
  * Checks that a write is a valid continuation of the log, and throws
@@ -123,7 +123,7 @@ export function checkWrite(log: LogBounds, write: LogWrite): void {
     truncateFrom <= log.base.index ||
     truncateFrom > log.lastIndex + 1
   ) {
-    throw writeRejected(`a truncation from ${truncateFrom} in ${describe(log)}`);
+    throw writeRejected(`cannot truncate from index ${truncateFrom} in ${describe(log)}`);
   }
   let last: EntryId = {
     index: truncateFrom - 1,
@@ -131,16 +131,20 @@ export function checkWrite(log: LogBounds, write: LogWrite): void {
   };
   for (const entry of entries) {
     const { index, term } = entry;
-    if (index !== last.index + 1) throw writeRejected(`entry ${index} after entry ${last.index}`);
+    if (index !== last.index + 1) {
+      throw writeRejected(`entry ${index} cannot follow entry ${last.index}`);
+    }
     if (!isCount(term) || term < last.term) {
-      throw writeRejected(`entry ${index} of term ${term} after one of term ${last.term}`);
+      throw writeRejected(
+        `entry ${index} with term ${term} cannot follow an entry with term ${last.term}`,
+      );
     }
     last = entry;
   }
   if (hardState === undefined) return;
-  if (!isCount(hardState.term)) throw writeRejected(`term ${hardState.term}`);
+  if (!isCount(hardState.term)) throw writeRejected(`${hardState.term} is not a valid term`);
   const { length } = new TextEncoder().encode(hardState.votedFor ?? "");
-  if (length > maxVotedForBytes) throw writeRejected(`a vote for a name of ${length} bytes`);
+  if (length > maxVotedForBytes) throw writeRejected(`\`votedFor\` is too long (${length} bytes)`);
 }
 
 /**
@@ -151,7 +155,7 @@ export function checkBase(base: EntryId): void {
   schema.checkArgument(schema.anyObject, "base", base);
   const { index, term } = base;
   if (!isCount(index) || !isCount(term)) {
-    throw writeRejected(`a base of index ${index} and term ${term}`);
+    throw writeRejected(`index ${index}, term ${term} is not a valid log base`);
   }
 }
 
@@ -163,11 +167,11 @@ export function checkRange(log: LogBounds, range: LogRange): void {
   const isInside =
     firstIndex > log.base.index && firstIndex <= lastIndex && lastIndex <= log.lastIndex;
   if (isInside && isCount(firstIndex) && isCount(lastIndex)) return;
-  throw outOfRange(`entries ${firstIndex} to ${lastIndex} of ${describe(log)}`);
+  throw outOfRange(`cannot read entries ${firstIndex} to ${lastIndex} from ${describe(log)}`);
 }
 
 function describe({ base, lastIndex }: LogBounds): string {
-  return `a log of ${base.index + 1} to ${lastIndex}`;
+  return `a log with entries ${base.index + 1} to ${lastIndex}`;
 }
 
 function applyWrite(content: LogContent, change: LogWrite): void {

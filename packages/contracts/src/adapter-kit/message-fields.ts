@@ -58,7 +58,7 @@ export function findMalformed(envelope: unknown): Malformed | undefined {
 export function findMalformedHeader(envelope: Envelope): Malformed | undefined {
   const { message } = envelope;
   if (!Object.hasOwn(messageFields, message.type)) {
-    return { field: "type", problem: "is not a known type of message" };
+    return { field: "type", problem: "is not a known message type" };
   }
   return findMismatch(envelope, envelopeFields) ?? findMismatch(message, headerFields);
 }

@@ -63,7 +63,7 @@ export function isInUse(report: unknown): boolean {
 function waitingFor({ code, message, hint }: QuorateError): Incident {
   return {
     code,
-    detail: `${message} The start waits up to ${MAX_WAIT_MS / 1000} s for its release`,
-    hint: `Nothing during a deploy. Otherwise: ${hint}`,
+    detail: `${message} Waiting up to ${MAX_WAIT_MS / 1000} s for it to be released`,
+    hint: `This is normal during a deploy. Otherwise: ${hint}`,
   };
 }

@@ -49,8 +49,8 @@ export function check(schema: Schema, checked: Checked): void {
   const mismatch = schema(value, name);
   if (mismatch === undefined) return;
   const { path, expected } = mismatch;
-  const part = path || "the argument with the options";
-  const subject = mismatch.isName ? `a property of ${part}` : part;
+  const part = path || "the options argument";
+  const subject = mismatch.isName ? `property names in ${part}` : part;
   throw new QuorateError({
     code,
     message: `${subject} must be ${expected}, not ${describeValue(mismatch.value)}.`,
@@ -70,7 +70,7 @@ export function checkArgument(schema: Schema, name: string, value: unknown): voi
   check(schema, {
     name,
     value,
-    hint: "correct the call; it had no effect",
+    hint: "fix the argument; the call had no effect",
     code: "QUORATE_ARGUMENT_INVALID",
   });
 }
@@ -84,7 +84,7 @@ export function is(expected: string, accepts: (value: unknown) => boolean): Sche
 }
 
 export const text: Schema = is(
-  "a string that is not empty",
+  "a non-empty string",
   (value) => typeof value === "string" && value !== "",
 );
 
@@ -112,7 +112,7 @@ export const bytes: Schema = is(
 
 /** Accepts a non-negative number of milliseconds, including fractions and `Infinity`. */
 export const duration: Schema = is(
-  "a number of milliseconds, 0 or more",
+  "a non-negative number of milliseconds",
   (value) => typeof value === "number" && value >= 0,
 );
 
@@ -243,14 +243,14 @@ function describeValue(value: unknown): string {
   if (typeof value === "string") {
     // Don't echo anything that looks like a URL with credentials, since it could leak a password or
     // token.
-    if (value.includes("@") && value.includes(":")) return "a string that may contain a login";
+    if (value.includes("@") && value.includes(":")) return "a string that may contain credentials";
     return value.length > 40 ? `a string of ${value.length} characters` : JSON.stringify(value);
   }
   if (typeof value === "function") {
     return value.constructor.name.startsWith("Async") ? "an async function" : "a function";
   }
   if (!isObject(value)) return String(value);
-  if (Array.isArray(value)) return `an array of ${value.length}`;
+  if (Array.isArray(value)) return `an array of length ${value.length}`;
   const name: unknown = value.constructor?.name;
   return typeof name === "string" && name !== "Object" ? `an object of type ${name}` : "an object";
 }

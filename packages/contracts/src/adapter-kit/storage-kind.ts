@@ -58,12 +58,13 @@ export function checkStorageKind(options: StorageDirectory): void {
     throw new QuorateError({
       code: "QUORATE_STORAGE_MISMATCH",
       message:
-        `${directory} holds a log of the storage "${storage}" (${file}), ` +
-        `which the storage "${kind}" cannot read.`,
+        `Directory "${directory}" contains a log written by the "${storage}" storage adapter ` +
+        `(${file}), which the "${kind}" adapter cannot read.`,
       hint:
-        `Nothing was changed. Open the directory with the storage "${storage}". ` +
-        "To change the storage of a node, move the directory aside while a majority runs, " +
-        "or restore a backup with --storage, which loses all later writes.",
+        `Nothing was changed. Open the directory with the "${storage}" adapter. To switch a ` +
+        "node to a different adapter, move the directory aside while a majority of nodes is " +
+        "running, or restore a backup with `--storage`, which loses all writes made since the " +
+        "backup.",
       details: { directory, file, storage },
     });
   }

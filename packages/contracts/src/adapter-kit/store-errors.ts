@@ -35,40 +35,40 @@ export type CorruptionDetails = {
 };
 
 const grantPermission =
-  "Give the user that runs the node read and write permission " +
-  "on the directory and the files in it.";
+  "Give the user that runs the node read and write access to the directory and its files.";
 
 /** Default hints, keyed by system error code. */
 const remedies: Readonly<Record<string, string>> = {
   ENOSPC:
-    "Free space on the disk that holds the directory, then restart the node. " +
-    "No acknowledged data is lost.",
-  EDQUOT: "Raise the disk quota of the node's user or free space, then restart the node.",
+    "Free up space on the disk that contains the directory, then restart the node. No " +
+    "acknowledged data has been lost.",
+  EDQUOT:
+    "Free up space or raise the disk quota for the user that runs the node, then restart the node.",
   EACCES: grantPermission,
   EPERM: grantPermission,
   EROFS:
-    "Mount the file system writable, or choose a directory on another file system. " +
-    "Under systemd, add the directory to ReadWritePaths of the unit.",
-  ENOTDIR: "Choose another directory: a part of this path is a file.",
-  EISDIR: "Remove or rename the directory that has the name of this file.",
-  EMFILE: "Raise the limit of open files (ulimit -n), then restart the node.",
-  ENFILE: "Raise the system's limit of open files, then restart the node.",
+    "Remount the file system read-write, or use a directory on another file system. Under " +
+    "systemd, add the directory to the unit's `ReadWritePaths`.",
+  ENOTDIR: "Part of this path is a file rather than a directory. Choose a different path.",
+  EISDIR: "A directory exists where this file should be. Remove or rename the directory.",
+  EMFILE: "Raise the open file limit (`ulimit -n`), then restart the node.",
+  ENFILE: "Raise the system-wide open file limit, then restart the node.",
   EIO:
-    "Check the disk: the system could not complete the operation. " +
-    "Replace the disk or the machine if it is failing.",
+    "The operating system reported an I/O error. Check the disk, and replace the disk or the " +
+    "host if it is failing.",
   ERR_ACCESS_DENIED:
-    "Node's permission model forbids operations that a store needs, such as flushing files. " +
-    "Start the node without --permission, and remove that flag from NODE_OPTIONS.",
+    "The Node.js permission model blocks operations that the store needs, such as fsync. Start " +
+    "the node without `--permission`, and make sure that flag isn't in `NODE_OPTIONS`.",
 };
 
-const freeSpace = "Free space on the disk that holds the directory, or raise its quota.";
+const freeSpace = "Free up space on the disk that contains the directory, or raise the disk quota.";
 
 /** Hints for resource shortages that the node can recover from without a restart. */
 const shortageRemedies: Readonly<Record<string, string>> = {
   ENOSPC: freeSpace,
   EDQUOT: freeSpace,
   EMFILE: descriptorRemedy,
-  ENFILE: "Close unused connections and files, or raise the system's limit of open files.",
+  ENFILE: "Close unused connections and files, or raise the system-wide open file limit.",
 };
 
 /**
@@ -80,15 +80,15 @@ export function storageFailed(details: FailureDetails): QuorateError {
   const remedy =
     details.remedy ??
     remedies[reason] ??
-    "Repair the disk or the directory according to the cause, then restart the node.";
+    "Fix the underlying problem with the disk or directory, then restart the node.";
   // An unfamiliar code, such as a database error code, means little on its own, so include the
   // cause's message as well.
   const isUnknownCode = reason === codeOf(cause) && remedies[reason] === undefined;
   const explanation = isUnknownCode ? ` (${messageOf(cause)})` : "";
   return new QuorateError({
     code: "QUORATE_STORAGE_FAILED",
-    message: `Could not ${action} ${path}: ${reason}${explanation}.`,
-    hint: `${remedy} The store rejects all further calls until it is opened again.`,
+    message: `Could not ${action} "${path}": ${reason}${explanation}.`,
+    hint: `${remedy} The store will reject all calls until it is reopened.`,
     details: { action, path, reason },
     cause,
   });
@@ -106,7 +106,7 @@ export function creationFailed(creation: FailureDetails): QuorateError {
   const { message, details, cause } = failure;
   const remedy = shortageRemedies[String(details["reason"])];
   if (remedy === undefined) return failure;
-  const hint = `${remedy} Nothing was changed. A restart is not necessary.`;
+  const hint = `${remedy} Nothing was changed, and you don't need to restart the node.`;
   return new QuorateError({ code: "QUORATE_STORAGE_FULL", message, hint, details, cause });
 }
 
@@ -141,8 +141,8 @@ export function formatUnsupported(
   details: Readonly<{ file: string; version: number; supported: number }>,
 ): QuorateError {
   const message =
-    `${details.file} has format version ${details.version}; ` +
-    `this program supports version ${details.supported}.`;
+    `${details.file} uses format version ${details.version}, but this release supports version ` +
+    `${details.supported}.`;
   return new QuorateError({ code: "QUORATE_VERSION_MISMATCH", reason: "files", message, details });
 }
 
@@ -159,16 +159,16 @@ export function dataLocked(details: {
   // `process` isn't defined in browsers.
   const ownId = (globalThis as { readonly process?: { readonly pid: number } }).process?.pid;
   if (holder !== `process ${ownId}`) {
-    const message = `The directory ${directory} is in use by ${holder}.`;
+    const message = `Directory "${directory}" is in use by ${holder}.`;
     return new QuorateError({ code, message, details });
   }
   // The lock is probably held by this very process. However, processes in different containers can
   // have the same ID, so the hint covers both cases.
-  const message = `The directory ${directory} is in use by ${holder}, the id of this process.`;
+  const message = `Directory "${directory}" is in use by ${holder}, which is this process's own ID.`;
   const hint =
-    "This process has probably started a node twice, as after a hot reload: " +
-    "close the first node, or keep it in globalThis and reuse it. " +
-    "In containers, give each container its own volume.";
+    "This process probably started the same node twice, for example after a hot reload. Close " +
+    "the first node, or store it in `globalThis` and reuse it. If you use containers, give " +
+    "each one its own volume.";
   return new QuorateError({ code, message, hint, details });
 }
 
@@ -178,7 +178,7 @@ export function dataLocked(details: {
  */
 export function alreadyInitialised(identity: StoreIdentity): QuorateError {
   const { clusterName, nodeId, incarnation } = identity;
-  const message = `The store belongs to node ${nodeId} of cluster ${clusterName}.`;
+  const message = `The store already belongs to node "${nodeId}" in cluster "${clusterName}".`;
   const details = { clusterName, nodeId, incarnation };
   return new QuorateError({
     code: "QUORATE_STORAGE_REJECTED",
@@ -189,10 +189,11 @@ export function alreadyInitialised(identity: StoreIdentity): QuorateError {
 }
 
 /**
- * Creates a `QUORATE_STORAGE_REJECTED/invalidWrite` error for an invalid write that had no effect.
+ * Creates a `QUORATE_STORAGE_REJECTED/invalidWrite` error for a write that the store refused
+ * without changing anything. `reason` should complete the sentence "The write was rejected: …".
  */
 export function writeRejected(reason: string): QuorateError {
-  const message = `The write does not match the log: ${reason}.`;
+  const message = `The write was rejected: ${reason}.`;
   return new QuorateError({ code: "QUORATE_STORAGE_REJECTED", reason: "invalidWrite", message });
 }
 
@@ -203,7 +204,7 @@ export function writeTooLarge(details: {
 }): QuorateError {
   const { bytes, maxBytes } = details;
   const message = `A write of ${bytes} bytes exceeds the limit of ${maxBytes} bytes.`;
-  const hint = "Nothing was changed. Split the write.";
+  const hint = "Nothing was changed. Split the write into smaller ones.";
   return new QuorateError({ code: "QUORATE_TOO_LARGE", message, hint, details });
 }
 
@@ -216,7 +217,8 @@ export function queueFull(details: {
     `${details.queuedBytes} bytes are waiting to be written to disk; ` +
     `the limit is ${details.maxQueuedBytes}.`;
   const hint =
-    "Nothing was changed. Wait for writes in flight before sending more, or raise maxQueuedBytes.";
+    "Nothing was changed. Wait for in-flight writes to finish before sending more, or raise " +
+    "`maxQueuedBytes`.";
   return new QuorateError({ code: "QUORATE_BUSY", message, hint, details });
 }
 
@@ -230,7 +232,7 @@ export function outOfRange(range: string): QuorateError {
  * closed.
  */
 export function storeClosed(path: string): QuorateError {
-  const message = `The store on ${path}, or this writer or reader of it, has been closed.`;
+  const message = `The store "${path}", or this reader or writer, has been closed.`;
   return new QuorateError({ code: "QUORATE_CLOSED", message, outcome: "none" });
 }
 

@@ -101,8 +101,8 @@ export class StoreLifecycle<Loaded> {
 
   #notLoaded(): QuorateError {
     const message =
-      `The store on ${this.#path} was used before load had resolved, ` +
-      "or load was called twice.";
+      `The store "${this.#path}" was used before \`load()\` resolved, or \`load()\` was called ` +
+      "twice.";
     return new QuorateError({ code: "QUORATE_STORAGE_REJECTED", reason: "notLoaded", message });
   }
 }

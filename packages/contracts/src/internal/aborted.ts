@@ -6,7 +6,7 @@ import { QuorateError } from "../errors.ts";
 /** Creates the `QUORATE_ABORTED` error for a call whose signal was aborted. */
 export function aborted(reason: unknown, outcome: Outcome): QuorateError {
   const message =
-    outcome === "unknown" ? "the call was aborted; the outcome is unknown" : "the call was aborted";
-  const hint = outcome === "none" ? "The call had no effect, and can be repeated." : undefined;
+    outcome === "unknown" ? "the call was aborted; its outcome is unknown" : "the call was aborted";
+  const hint = outcome === "none" ? "The call had no effect, so it is safe to retry." : undefined;
   return new QuorateError({ code: "QUORATE_ABORTED", message, hint, outcome, cause: reason });
 }

@@ -12,9 +12,9 @@ const MAX_QUOTED = 3;
 const MAX_QUOTED_BYTES = 60;
 
 const HINT =
-  "every node applies this command, so every node of the cluster stops here, " +
-  "even after a restart: deploy a state machine to all nodes that returns a result " +
-  "for this command, for example an error value";
+  "every node applies this command, so they will all stop here, even after a restart; fix the " +
+  "state machine so that it returns a result for this command (such as an error value), and " +
+  "deploy it to all nodes";
 
 /**
  * Errors that `apply` could get from calling a node. Their default hints suggest retrying, which
@@ -36,8 +36,9 @@ const CALL_ERRORS = new Set([
 ]);
 
 const CALL_HINT =
-  "apply must not await a call of a node: that call may wait for apply, and ends differently on " +
-  "each node. Make the call after propose has resolved, and deploy that change to all nodes";
+  "`apply()` must not await a call to a node, because that call may be waiting for `apply()` " +
+  "and can have a different result on each node. Make the call after `propose()` resolves " +
+  "instead, and deploy the fix to all nodes";
 
 /**
  * Applies the commands and returns one result per command. Only returns a promise if the state
@@ -86,7 +87,7 @@ function isThenable<Value>(value: Value | Promise<Value>): value is Promise<Valu
  */
 function applyThrew(cause: unknown, commands: readonly CommittedCommand[]): unknown {
   if (isQuorateError(cause) && CALL_ERRORS.has(cause.code)) {
-    const problem = `threw ${cause.code} of a call that it awaited (${cause.message})`;
+    const problem = `threw ${cause.code} from a call that it awaited (${cause.message})`;
     return applyFailed(commands, { problem, hint: CALL_HINT, cause });
   }
   if (isQuorateError(cause)) return cause;
@@ -102,7 +103,9 @@ function checkResults<Result>(
 ): readonly Result[] {
   if (!Array.isArray(results) || results.length !== commands.length) {
     const returned = Array.isArray(results) ? `${results.length} results` : typeof results;
-    const hint = "apply must return an array with one result for each command, undefined included";
+    const hint =
+      "`apply()` must return an array with one result per command, even if that result is " +
+      "undefined";
     throw applyFailed(commands, {
       problem: `returned ${returned} for ${commands.length} commands`,
       hint,
@@ -122,14 +125,13 @@ function applyFailed(
   const quoted = commands
     .slice(0, MAX_QUOTED)
     .map(({ index, data }) => `${index} (${quote(data)})`);
-  const more =
-    commands.length > MAX_QUOTED ? ` and the ${commands.length - MAX_QUOTED} after them` : "";
+  const more = commands.length > MAX_QUOTED ? ` and ${commands.length - MAX_QUOTED} more` : "";
   const noun = commands.length === 1 ? "the command" : "the commands";
   return new QuorateError({
     code: "QUORATE_APPLY_FAILED",
     message:
-      `apply of the state machine ${problem}; ` +
-      `it received ${noun} at index ${quoted.join(", ")}${more}`,
+      `the state machine's \`apply()\` ${problem}; it was given ${noun} at index ` +
+      `${quoted.join(", ")}${more}`,
     hint,
     details: { firstIndex: commands[0]?.index, lastIndex: commands.at(-1)?.index },
     cause,
@@ -152,5 +154,5 @@ function quote(data: Uint8Array): string {
   const isWhole = isText
     ? data.byteLength <= MAX_QUOTED_BYTES
     : data.byteLength <= MAX_QUOTED_BYTES / 2;
-  return isWhole ? shown : `${shown}… of ${data.byteLength} bytes`;
+  return isWhole ? shown : `${shown}…, ${data.byteLength} bytes in total`;
 }

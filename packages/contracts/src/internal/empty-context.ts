@@ -103,8 +103,8 @@ function checkClearing(hooks: AsyncHooks): void {
   if (leaked === undefined) return;
   throw new QuorateError({
     code: "QUORATE_RUNTIME_UNSUPPORTED",
-    message: "in this version of Node, commands could read the AsyncLocalStorage of another caller",
-    hint: "Update Quorate, or use an earlier version of Node.",
+    message: "this version of Node.js would let commands read another caller's `AsyncLocalStorage`",
+    hint: "Upgrade Quorate, or use an earlier version of Node.js.",
   });
 }
 

@@ -125,8 +125,10 @@ async function restoreWhole(
   // Fail here, or the node would apply the next commands to the old state.
   throw new QuorateError({
     code: "QUORATE_SNAPSHOT_FAILED",
-    message: "restore of the state machine ended before it had read the snapshot",
-    hint: 'make restore async, and await its chunks, such as with buffer of "node:stream/consumers"',
+    message: "the state machine's `restore()` finished without reading the snapshot",
+    hint:
+      "make `restore()` async and await its chunks, for example with `buffer()` from " +
+      '"node:stream/consumers"',
   });
 }
 

@@ -15,8 +15,8 @@ export function checkFinished(commandResult: unknown): void {
   ignoreRejection(commandResult);
   throw new QuorateError({
     code: "QUORATE_APPLY_FAILED",
-    message: "apply of the state machine returned a promise or an iterator as a command's result",
-    hint: "return finished values. For asynchronous work, make apply itself async",
+    message: "the state machine's `apply()` returned a promise or iterator as a command's result",
+    hint: "return plain values; if you need to do asynchronous work, make `apply()` itself async",
   });
 }
 
@@ -32,7 +32,7 @@ export function copyCommandResult<Result>(result: Result, command: CommittedComm
     throw new QuorateError({
       code: "QUORATE_STATE_INVALID",
       reason: "result",
-      message: `the command at index ${index} has taken effect, but ${notCopied("apply", cause)}`,
+      message: `the command at index ${index} took effect, but ${notCopied("apply", cause)}`,
       details: { index, term },
       cause,
     });
@@ -48,8 +48,8 @@ export function copyQueryResult<Result>(result: Result): Result {
     ignoreRejection(result);
     throw new QuorateError({
       code: "QUORATE_STATE_INVALID",
-      message: "query of the state machine returned a promise or an iterator",
-      hint: "return a finished value, such as [...map.keys()], without async",
+      message: "the state machine's `query()` returned a promise or iterator",
+      hint: "make `query()` synchronous and return a plain value, such as `[...map.keys()]`",
     });
   }
   try {
@@ -86,7 +86,7 @@ function copyWhole<Result>(result: Result): Result {
 }
 
 function notCopied(method: "apply" | "query", cause: unknown): string {
-  const problem = `${method} of the state machine returned a result that cannot be copied`;
+  const problem = `the state machine's \`${method}()\` returned a result that cannot be copied`;
   return `${problem}: ${messageOf(cause)}`;
 }
 

@@ -75,7 +75,7 @@ export function measureCapacity(
   }
   const commandBytes = Math.max(0, dataBytes - CALL_HEADER_BYTES);
   const wantedAppendBytes = Math.min(commandBytes, defaultLimits.maxAppendBytes);
-  const encoding = codec === undefined ? "" : `, as the codec "${codec.name}" encodes them`;
+  const encoding = codec === undefined ? "" : `, after encoding with the "${codec.name}" codec`;
   return {
     dataBytes,
     commandBytes,
@@ -84,7 +84,7 @@ export function measureCapacity(
       upToBytes: dataBytes,
       limitBytes: controlLimitBytes,
     }),
-    origin: `the transport carries messages of at most ${limitBytes} bytes${encoding}`,
+    origin: `the transport limits messages to ${limitBytes} bytes${encoding}`,
   };
 }
 
@@ -175,8 +175,8 @@ class CodecGauge {
       const { type } = envelope.message;
       throw new QuorateError({
         code: "QUORATE_OPTIONS_INVALID",
-        message: `the codec "${name}" cannot encode a large ${type}: ${messageOf(cause)}`,
-        hint: "correct the codec until it passes codecConformance of @quorate/conformance",
+        message: `the "${name}" codec failed to encode a large ${type} message: ${messageOf(cause)}`,
+        hint: "fix the codec so that it passes `codecConformance` from `@quorate/conformance`",
         cause,
       });
     }

@@ -66,15 +66,15 @@ export type OptionRow = {
  * example, writing `peer` instead of `peers` would make every node start its own cluster.
  */
 export function copyOptions<T extends object>(caller: string, options: T, table: OptionTable): T {
-  check(object({}), { name: "", value: options, hint: `pass an object to ${caller}` });
+  check(object({}), { name: "", value: options, hint: `pass an options object to \`${caller}\`` });
   const checkGroup = (values: object, rows: OptionTable, prefix: string): void => {
     const unknown = Object.keys(values).find((name) => !Object.hasOwn(rows, name));
     if (unknown !== undefined) {
       const offered = Object.keys(rows).filter((name) => rows[name]?.isInternal !== true);
       throw new QuorateError({
         code: "QUORATE_OPTIONS_INVALID",
-        message: `${caller} has no option ${prefix}${unknown}`,
-        hint: `use one of ${offered.toSorted().join(", ")}`,
+        message: `unknown option \`${prefix}${unknown}\` passed to \`${caller}\``,
+        hint: `the valid options are ${offered.toSorted().join(", ")}`,
         details: { option: prefix + unknown },
       });
     }
@@ -98,7 +98,7 @@ export function copyOptions<T extends object>(caller: string, options: T, table:
 export function checkOptionValues(
   table: OptionTable,
   options: object,
-  { prefix = "", hint = "correct this option" } = {},
+  { prefix = "", hint = "fix this option's value" } = {},
 ): void {
   for (const [key, row] of Object.entries(table)) {
     const value: unknown = Reflect.get(options, key);
@@ -117,14 +117,14 @@ export function checkOptionValues(
 function hintForString({ json }: OptionRow, value: unknown): string | undefined {
   if (typeof value !== "string") return undefined;
   if (value === "") {
-    return "give it a value; if an environment variable sets it, fill or unset that";
+    return "provide a value; if it comes from an environment variable, fill in the variable or unset it";
   }
   if (json?.type === "boolean" && ["true", "false"].includes(value)) {
-    return 'remove the quotes, or compare the string: value === "true"';
+    return 'remove the quotes, or convert the string with `value === "true"`';
   }
   const isNumber = json?.type === "integer" || json?.type === "number";
   if (isNumber && !Number.isNaN(Number(value))) {
-    return "remove the quotes, or convert the string: Number(value)";
+    return "remove the quotes, or convert the string with `Number(value)`";
   }
   return undefined;
 }

@@ -13,7 +13,7 @@ const MIN_SLOTS = 16;
  */
 const KEPT_SLOTS = 16_384;
 /**
- * Marks a slot that has never been used. It can't be a valid key, or `get` would miss that key's
+ * Marks a slot that has never been used. It must not be a valid key, or `get` would miss that key's
  * value in the displaced map.
  */
 const NO_KEY = -1;

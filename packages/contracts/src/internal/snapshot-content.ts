@@ -47,9 +47,11 @@ export function snapshotBytes(content: SnapshotContent): Uint8Array {
 
 function checkContent(expected: Schema, part: string, value: unknown): void {
   check(expected, {
-    name: `${part} of the state machine's snapshot()`,
+    name: `${part} of the state machine's \`snapshot()\``,
     value,
     code: "QUORATE_SNAPSHOT_FAILED",
-    hint: "return bytes without async, such as new TextEncoder().encode(JSON.stringify(state))",
+    hint:
+      "make `snapshot()` synchronous and return bytes, such as `new " +
+      "TextEncoder().encode(JSON.stringify(state))`",
   });
 }

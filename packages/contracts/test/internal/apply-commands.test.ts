@@ -32,10 +32,8 @@ test("a machine that throws is reported with the command, its index and the erro
   expect(() => applyCommands(machine(apply), batchOf("{bad"))).toThrow(
     expect.objectContaining({
       code: "QUORATE_APPLY_FAILED",
-      message:
-        "apply of the state machine threw: cannot count; " +
-        'it received the command at index 7 ("{bad")',
-      hint: expect.stringContaining("every node of the cluster stops"),
+      message: expect.stringMatching(/threw: cannot count.* command at index 7 \("\{bad"\)/),
+      hint: expect.stringContaining("they will all stop"),
       details: { firstIndex: 7, lastIndex: 7 },
       cause,
     }),
@@ -58,10 +56,10 @@ test.each<[string, () => unknown]>([
 });
 
 test.each<[string, string | Uint8Array]>([
-  [`"${"x".repeat(60)}"… of 1000 bytes`, "x".repeat(1000)],
-  [`"${"x".repeat(59)}"… of 61 bytes`, `${"x".repeat(59)}ü`],
+  [`"${"x".repeat(60)}"…, 1000 bytes in total`, "x".repeat(1000)],
+  [`"${"x".repeat(59)}"…, 61 bytes in total`, `${"x".repeat(59)}ü`],
   ["0xff0001", Uint8Array.of(255, 0, 1)],
-  [`0x${"00".repeat(30)}… of 31 bytes`, new Uint8Array(31)],
+  [`0x${"00".repeat(30)}…, 31 bytes in total`, new Uint8Array(31)],
   ['""', ""],
 ])("an error quotes %s", (quoted, command) => {
   expect(() =>
@@ -78,7 +76,7 @@ test("an error quotes a few commands of a large batch", () => {
       machine(() => []),
       batchOf("a", "b", "c", "d", "e"),
     ),
-  ).toThrow('the commands at index 7 ("a"), 8 ("b"), 9 ("c") and the 2 after them');
+  ).toThrow('the commands at index 7 ("a"), 8 ("b"), 9 ("c") and 2 more');
 });
 
 test("the error of a wrapper that applies commands one by one is kept, since it names the one that failed", () => {
@@ -88,6 +86,6 @@ test("the error of a wrapper that applies commands one by one is kept, since it 
       batch.flatMap((one) => applyCommands(inner, [one])),
   };
   expect(() => applyCommands(wrapper, batchOf("a", "b"))).toThrow(
-    'it received the command at index 7 ("a")',
+    'the command at index 7 ("a")',
   );
 });

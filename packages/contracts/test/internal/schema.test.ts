@@ -34,13 +34,13 @@ test.each(accepted)("%s accepts matching values", (_name, one, values) => {
 });
 
 const rejected: readonly [string, schema.Schema, unknown][] = [
-  ['it must be a string that is not empty, not "".', schema.text, ""],
+  ['it must be a non-empty string, not "".', schema.text, ""],
   ["it must be true or false, not 1.", schema.flag, 1],
   ["it must be a function, not null.", schema.callback, null],
   ['it must be a Uint8Array, not "hello".', schema.bytes, "hello"],
   ["it must be a Uint8Array, not an object of type Uint16Array.", schema.bytes, new Uint16Array(1)],
   ["it must be a Uint8Array, not an object of type Promise.", schema.bytes, Promise.resolve()],
-  ["it must be a number of milliseconds, 0 or more, not NaN.", schema.duration, Number.NaN],
+  ["it must be a non-negative number of milliseconds, not NaN.", schema.duration, Number.NaN],
   [
     "it must be an AbortSignal, not an object of type AbortController.",
     schema.signal,
@@ -60,13 +60,13 @@ const rejected: readonly [string, schema.Schema, unknown][] = [
     { load() {} },
   ],
   ["it must be an array, not 5.", schema.listOf(schema.text), 5],
-  ["it[1] must be a string that is not empty, not 5.", schema.listOf(schema.text), ["a", 5]],
+  ["it[1] must be a non-empty string, not 5.", schema.listOf(schema.text), ["a", 5]],
   [
     "it.a must be true or false, not undefined.",
     schema.object<{ a: boolean }>({ a: schema.flag }),
     {},
   ],
-  ["it must be an object, not an array of 0.", schema.object({}), []],
+  ["it must be an object, not an array of length 0.", schema.object({}), []],
 ];
 
 test.each(rejected)("%s", (message, one, value) => {
@@ -80,8 +80,8 @@ test("options are named without the object that they are in", () => {
     raft: schema.object<{ heartbeatMs: number }>({ heartbeatMs: schema.duration }),
   });
   const rejectionOf = (value: unknown) => () => check(options, { name: "", value, hint });
-  expect(rejectionOf({ raft: { heartbeatMs: -1 } })).toThrow("raft.heartbeatMs must be a number");
-  expect(rejectionOf(5)).toThrow("the argument with the options must be an object, not 5.");
+  expect(rejectionOf({ raft: { heartbeatMs: -1 } })).toThrow(/^raft\.heartbeatMs must be .*, not -1/);
+  expect(rejectionOf(5)).toThrow("the options argument must be an object, not 5.");
 });
 
 test("a single whole number is checked by its bounds", () => {

@@ -67,7 +67,8 @@ export class AdaptiveTimeouts {
     if (changeMs === 0) return;
     // Shift the deadline rather than restarting the timer. A restart would wait all over again for
     // any pause that the leader has announced.
-    const movedTo = required(server.electionDeadline, "the timeout of a follower") + changeMs;
+    const movedTo =
+      required(server.electionDeadline, "the follower's election deadline") + changeMs;
     server.electionDeadline = Math.max(movedTo, server.now + server.minTimeoutMs);
   }
 

@@ -129,7 +129,10 @@ export class LeaderPace {
 /** Throws a `RaftOptionsError` unless `ms` is a finite, non-negative duration. */
 export function checkPause(ms: number): void {
   if (Number.isFinite(ms) && ms >= 0) return;
-  throw invalid(`the expected pause is ${ms}`, "pass a number of milliseconds, 0 or more");
+  throw invalid(
+    `invalid pause duration: ${ms}`,
+    "pass a finite, non-negative number of milliseconds",
+  );
 }
 
 function idleIntervalMs({ options }: ServerView): number {

@@ -26,7 +26,10 @@ export function votersOf({ voters, outgoing = [] }: Configuration): readonly Nod
 /** Encodes a configuration as ASCII-only JSON, for use as the data of a log entry. */
 export function encodeConfiguration(configuration: Configuration): Uint8Array {
   if (!Array.isArray(configuration?.voters)) {
-    throw invalid("the argument is not a configuration", 'pass { voters: ["n1"], learners: [] }');
+    throw invalid(
+      "the argument is not a valid configuration",
+      'pass { voters: ["n1"], learners: [] }',
+    );
   }
   const ascii = JSON.stringify(configuration).replaceAll(
     /[^\x20-\x7e]/g,
@@ -38,7 +41,10 @@ export function encodeConfiguration(configuration: Configuration): Uint8Array {
 /** Decodes the configuration stored in a log entry. Returns undefined if the data is invalid. */
 export function decodeConfiguration(entry: Pick<Entry, "data">): Configuration | undefined {
   if (!ArrayBuffer.isView(entry?.data)) {
-    throw invalid("the argument is not an entry", "pass { data: Uint8Array }");
+    throw invalid(
+      "the argument is not a log entry",
+      "pass an object of the form `{ data: Uint8Array }`",
+    );
   }
   try {
     const parsed: unknown = JSON.parse(decodeAscii(entry.data));

@@ -141,14 +141,15 @@ export type Malformed = { readonly field: string; readonly problem: string };
 /** The maximum length of an ID, in UTF-16 code units. */
 export const maxNameLength = 256;
 /** Describes what `isId` accepts, for use in error messages. */
-export const idRule = "text of 1 to 256 characters without U+FEFF, U+FFFD or half a surrogate pair";
+export const idRule =
+  "a string of 1 to 256 characters without U+FEFF, U+FFFD or unpaired surrogates";
 const expectations: Readonly<Record<FieldKind, string>> = {
   name: idRule,
   "name?": idRule,
-  count: "a whole number from 0 to 2^53 - 1",
-  "count?": "a whole number from 0 to 2^53 - 1",
-  flag: "true or false",
-  bytes: "bytes",
+  count: "an integer from 0 to 2^53 - 1",
+  "count?": "an integer from 0 to 2^53 - 1",
+  flag: "a boolean",
+  bytes: "a byte array",
   entries: "an array",
   "rejection?": `one of ${voteRejections.join(", ")}`,
 };
@@ -167,14 +168,14 @@ export function findMalformedField(
   const values = message as Readonly<Record<string, unknown>>;
   const { type } = values;
   const fields = typeof type === "string" && Object.hasOwn(table, type) ? table[type] : undefined;
-  if (fields === undefined) return { field: "type", problem: "is not a known type of message" };
+  if (fields === undefined) return { field: "type", problem: "is not a known message type" };
   const wrong = findMismatch(values, header) ?? findMismatch(values, fields);
   if (wrong !== undefined) return wrong;
   // This cast is safe because the message's fields were just checked against its type.
   if (type === "appendRequest") return findMalformedEntry(message as AppendRequest);
   const isContradiction = values["granted"] === true && values["reason"] !== undefined;
   return isContradiction
-    ? { field: "reason", problem: "is set although the vote is granted" }
+    ? { field: "reason", problem: "is set even though the vote was granted" }
     : undefined;
 }
 
@@ -253,7 +254,7 @@ function findMalformedEntry(request: AppendRequest): Malformed | undefined {
   for (let position = 0; position < entries.length; position += 1) {
     const entry: Partial<Entry> | null | undefined = entries[position];
     if (typeof entry !== "object" || entry === null) {
-      return malformedEntry(position, "", "is not an entry");
+      return malformedEntry(position, "", "is not a log entry");
     }
     const { index, term, kind, data } = entry;
     const expected = prevLogIndex + 1 + position;
@@ -261,11 +262,15 @@ function findMalformedEntry(request: AppendRequest): Malformed | undefined {
     // other value and make the error message megabytes long.
     if (!isCount(index)) return malformedEntry(position, ".index", `is not ${expectations.count}`);
     if (index !== expected) {
-      return malformedEntry(position, ".index", `is ${index} where ${expected} must follow`);
+      return malformedEntry(position, ".index", `is ${index}, but should be ${expected}`);
     }
     if (!isCount(term)) return malformedEntry(position, ".term", `is not ${expectations.count}`);
     if (term < previousTerm) {
-      return malformedEntry(position, ".term", `is ${term} after term ${previousTerm}`);
+      return malformedEntry(
+        position,
+        ".term",
+        `is ${term}, which is lower than the preceding term ${previousTerm}`,
+      );
     }
     if (kind === undefined || !entryKinds.includes(kind)) {
       return malformedEntry(position, ".kind", `is not one of ${entryKinds.join(", ")}`);
@@ -274,7 +279,11 @@ function findMalformedEntry(request: AppendRequest): Malformed | undefined {
       return malformedEntry(position, ".data", `is not ${expectations.bytes}`);
     }
     if (kind === "empty" && data.length > 0) {
-      return malformedEntry(position, ".data", `has ${data.length} bytes in an empty entry`);
+      return malformedEntry(
+        position,
+        ".data",
+        `has ${data.length} bytes, but the entry's kind is "empty"`,
+      );
     }
     previousTerm = term;
   }

@@ -55,8 +55,8 @@ const timingRules: Rules<TimingOptions> = {
     default: [150, 300],
     isValid: isRange,
     hint:
-      "use [minimum, maximum] with 0 < minimum < maximum, for example [150, 300]: " +
-      "equal bounds would split every vote",
+      "use [minimum, maximum] with 0 < minimum < maximum, for example [150, 300]; equal bounds " +
+      "would cause a split vote in every election",
   },
   heartbeatMs: {
     default: 50,
@@ -114,7 +114,7 @@ const readRules: Rules<ReadOptions> = {
   maxClockDrift: {
     default: 0.1,
     isValid: (value) => typeof value === "number" && value >= 0 && value < 1,
-    hint: "use a fraction of elapsed time from 0 to below 1, such as 0.1",
+    hint: "use a fraction of elapsed time that is at least 0 and less than 1, for example 0.1",
   },
 };
 
@@ -299,7 +299,7 @@ function completeGroup<Group>(
     const value = given?.[name];
     if (value !== undefined && !rule.isValid(value)) {
       const shown = Array.isArray(value) ? `[${value.join(", ")}]` : String(value);
-      throw invalid(`${name} is ${shown}`, rule.hint);
+      throw invalid(`invalid value for the \`${name}\` option: ${shown}`, rule.hint);
     }
     group[name] = value ?? rule.default;
   }
@@ -313,10 +313,10 @@ function checkCombinations({ timing }: Pick<CompleteOptions, GroupName>): void {
   if (min < 3 * heartbeatMs) {
     throw new RaftOptionsError(
       "QUORATE_OPTIONS_INVALID",
-      `minimum election timeout ${min} ms is less than 3 heartbeats of ${heartbeatMs} ms: ` +
-        "one lost heartbeat could cause an election",
-      `use heartbeatMs ${Math.floor(min / 3)} or less, ` +
-        `or electionTimeoutMs [${3 * heartbeatMs}, ${6 * heartbeatMs}] or more`,
+      `the minimum election timeout (${min} ms) is less than 3 times the heartbeat interval ` +
+        `(${heartbeatMs} ms), so a single lost heartbeat could trigger an election`,
+      `lower \`heartbeatMs\` to ${Math.floor(min / 3)} or less, or raise \`electionTimeoutMs\` ` +
+        `to at least [${3 * heartbeatMs}, ${6 * heartbeatMs}]`,
       { reason: "timeouts" },
     );
   }
@@ -325,11 +325,13 @@ function checkCombinations({ timing }: Pick<CompleteOptions, GroupName>): void {
 function checkRequired(options: Partial<RaftOptions> | undefined): void {
   const { id, incarnation = id, configuration, random } = options ?? {};
   if (!isId(id) || !isId(incarnation)) {
-    throw invalid("the id or incarnation is invalid", `use ${idRule}`);
+    throw invalid("the `id` or `incarnation` option is invalid", `use ${idRule}`);
   }
-  if (typeof random !== "function") throw invalid("random is not a function", "pass Math.random");
+  if (typeof random !== "function") {
+    throw invalid("the `random` option must be a function", "pass `Math.random`");
+  }
   if (!configuration) {
-    throw invalid("the configuration is missing", 'use { voters: ["n1"], learners: [] }');
+    throw invalid("the `configuration` option is missing", 'use { voters: ["n1"], learners: [] }');
   }
 }
 
@@ -338,36 +340,48 @@ export function checkConfiguration(configuration: Configuration): void {
   const { voters, learners, outgoing, ticket, records = [] } = configuration ?? {};
   if (!Array.isArray(voters) || !Array.isArray(learners)) {
     throw invalid(
-      "the configuration has no lists of voters and learners",
+      "the configuration must have `voters` and `learners` arrays",
       'use { voters: ["n1"], learners: [] }',
     );
   }
   if (outgoing !== undefined) {
     throw invalid(
-      "the configuration is a joint one",
-      "bootstrap a cluster with voters and learners",
+      "the initial configuration can't be a joint configuration",
+      "remove `outgoing`, and bootstrap the cluster with just `voters` and `learners`",
     );
   }
   if (ticket !== undefined) {
-    throw invalid("the configuration has a ticket", "pass it to offerTicket of the leader");
+    throw invalid(
+      "the initial configuration can't include a ticket",
+      "pass the ticket to `offerTicket` on the leader instead",
+    );
   }
   if (voters.length === 0) {
-    throw invalid("the configuration has no voters", "name at least one voter");
+    throw invalid(
+      "the configuration doesn't have any voters",
+      "add at least one server to `voters`",
+    );
   }
   const all = [...voters, ...learners];
   const twice = all.find((id, position) => all.indexOf(id) !== position);
   if (twice !== undefined) {
-    throw invalid(`"${twice}" is named twice in the configuration`, "name each server once");
+    throw invalid(
+      `server "${twice}" appears more than once in the configuration`,
+      "list each server only once",
+    );
   }
   if (all.includes("")) {
-    throw invalid("the configuration has a server with an empty id", "give each server a name");
+    throw invalid(
+      "the configuration contains an empty server ID",
+      "give every server a non-empty ID",
+    );
   }
   // This configuration becomes the first log entry, so every server must be able to decode it.
   if (isConfiguration({ voters, learners, records })) return;
   throw invalid(
-    "the configuration has an invalid id or record, " +
-      `or an address of more than ${MAX_ADDRESS_LENGTH} characters`,
-    `use at most one record for each member, and ids that are ${idRule}`,
+    "the configuration contains an invalid ID, an invalid record, or an address longer than " +
+      `${MAX_ADDRESS_LENGTH} characters`,
+    `use at most one record per member, and make sure that each ID is ${idRule}`,
   );
 }
 
@@ -378,7 +392,7 @@ function flag(byDefault: boolean): Rule<boolean> {
 
 function limit(byDefault: number): Rule<number> {
   const isValid = (value: unknown) => Number.isSafeInteger(value) && isPositive(value);
-  return { default: byDefault, isValid, hint: "limits are positive integers" };
+  return { default: byDefault, isValid, hint: "use a positive integer" };
 }
 
 function isPositive(value: unknown): value is number {

@@ -59,7 +59,7 @@ export function commitUpTo(server: Server, index: number): void {
   if (index <= server.commitIndex) return;
   assert(
     index <= server.log.lastIndex,
-    () => `commit of ${index}, but the log ends at ${server.log.lastIndex}`,
+    () => `can't commit index ${index} because the log ends at index ${server.log.lastIndex}`,
   );
   const previous = server.commitIndex;
   server.commitIndex = index;
@@ -116,7 +116,7 @@ export function takeCommitted(server: Server): readonly Entry[] {
     return [];
   }
   server.fetchedForApply = [];
-  server.applyingIndex = required(entries.at(-1), "a committed entry").index;
+  server.applyingIndex = required(entries.at(-1), "the next committed entry").index;
   return entries;
 }
 

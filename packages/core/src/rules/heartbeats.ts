@@ -129,10 +129,14 @@ export function onLeaderTick(server: Server, leader: Leader): void {
   if (server.now >= leader.leases.deadline) advanceCommit(server, leader);
   if (server.now >= quorumDeadline(server, leader)) {
     const silentMs = Math.round(server.now - quorumContact(server, leader));
-    server.stepDown(leader, "quorumLost", `no contact with a majority for ${silentMs} ms`);
+    server.stepDown(
+      leader,
+      "quorumLost",
+      `no response from a majority of voters for ${silentMs} ms`,
+    );
   } else if (server.disk.hasStalled(server)) {
     const stallMs = Math.round(server.disk.stallMs(server));
-    server.stepDown(leader, "diskStalled", `no write completed for ${stallMs} ms`);
+    server.stepDown(leader, "diskStalled", `the disk hasn't completed a write for ${stallMs} ms`);
   } else if (server.now >= leader.heartbeatDue) {
     sendDueHeartbeats(server, leader);
   }

@@ -39,7 +39,9 @@ export function checkState(server: Server): void {
   checkOrderOfIndexes(server);
   assert(
     server.log.lastTerm <= server.term,
-    () => `log ends in term ${server.log.lastTerm}, term is ${server.term}`,
+    () =>
+      `the last log entry has term ${server.log.lastTerm}, which is higher than the current ` +
+      `term ${server.term}`,
   );
   checkRole(server);
   checkConfiguration(server);
@@ -57,8 +59,8 @@ function checkConfiguration({ configurations, log }: Server): void {
   assert(
     isLast,
     () =>
-      `the configuration of index ${index} is in use, ` +
-      `the last one in the log is ${last ?? "older"}`,
+      `the current configuration is from index ${index}, but the last one in the log is at ` +
+      `${last ?? "an index that is no longer cached"}`,
   );
 }
 
@@ -72,7 +74,9 @@ function checkCommit(server: Server, leader: Leader): void {
   const isDue = stored > server.commitIndex && stored >= leader.termStartIndex;
   assert(
     !isDue,
-    () => `a majority has stored entry ${stored}, committed up to ${server.commitIndex}`,
+    () =>
+      `entry ${stored} is durable on a majority, but the commit index is only ` +
+      `${server.commitIndex}`,
   );
 }
 
@@ -80,39 +84,48 @@ function checkOrderOfIndexes(server: Server): void {
   const { commitIndex, lastApplied, applyingIndex, log, durability } = server;
   assert(
     log.base.index <= lastApplied,
-    () => `compacted up to ${log.base.index}, applied up to ${lastApplied}`,
+    () =>
+      `the log is compacted up to index ${log.base.index}, but only applied up to index ` +
+      `${lastApplied}`,
   );
   assert(
     lastApplied <= applyingIndex,
-    () => `applied up to ${lastApplied}, handed over up to ${applyingIndex}`,
+    () =>
+      `the applied index is ${lastApplied}, but the driver was only given entries up to index ` +
+      `${applyingIndex}`,
   );
   assert(
     applyingIndex <= commitIndex,
-    () => `handed over up to ${applyingIndex}, committed up to ${commitIndex}`,
+    () =>
+      `the driver was given entries to apply up to index ${applyingIndex}, but the commit ` +
+      `index is only ${commitIndex}`,
   );
   assert(
     commitIndex <= log.lastIndex,
-    () => `committed up to ${commitIndex}, log ends at ${log.lastIndex}`,
+    () => `the commit index is ${commitIndex}, but the log ends at index ${log.lastIndex}`,
   );
   const { durableIndex } = durability;
   assert(
     durableIndex <= log.lastIndex,
-    () => `durable up to ${durableIndex}, log ends at ${log.lastIndex}`,
+    () => `the durable index is ${durableIndex}, but the log ends at index ${log.lastIndex}`,
   );
 }
 
 function checkRole({ id, role, votedFor, log }: Server): void {
   if (role.name === "follower" || role.name === "preCandidate") return;
-  assert(votedFor === id, () => `${role.name} ${id} has voted for ${votedFor}`);
+  assert(votedFor === id, () => `${role.name} "${id}" voted for "${votedFor}" instead of itself`);
   if (role.name !== "leader") return;
   for (const [peer, { matchIndex, nextIndex }] of role.peers) {
     assert(
       matchIndex < nextIndex,
-      () => `${peer}: matchIndex ${matchIndex}, nextIndex ${nextIndex}`,
+      () =>
+        `peer "${peer}" has matchIndex ${matchIndex}, which is not below its nextIndex ` +
+        `${nextIndex}`,
     );
     assert(
       matchIndex <= log.lastIndex,
-      () => `${peer}: matchIndex ${matchIndex}, log ends at ${log.lastIndex}`,
+      () =>
+        `peer "${peer}" has matchIndex ${matchIndex}, but the log ends at index ${log.lastIndex}`,
     );
   }
 }
@@ -120,37 +133,40 @@ function checkRole({ id, role, votedFor, log }: Server): void {
 /** Asserts that the transition from `before` to `after` is one that Raft allows. */
 export function checkStep(before: Observation, after: Observation, log: RaftLog): void {
   const { term, votedFor, leaderId, commitIndex } = after;
-  assert(before.term <= term, () => `term fell from ${before.term} to ${term}`);
+  assert(before.term <= term, () => `the term decreased from ${before.term} to ${term}`);
   if (before.term === term && before.votedFor !== undefined) {
-    assert(before.votedFor === votedFor, () => `vote of term ${term} moved to ${votedFor}`);
+    assert(
+      before.votedFor === votedFor,
+      () => `the vote in term ${term} changed to "${votedFor}" after it was cast`,
+    );
   }
   if (before.term === term && before.leaderId !== undefined && leaderId !== undefined) {
     assert(
       before.leaderId === leaderId,
-      () => `${before.leaderId} and ${leaderId} lead term ${term}`,
+      () => `term ${term} has two leaders, "${before.leaderId}" and "${leaderId}"`,
     );
   }
   assert(
     before.commitIndex <= commitIndex,
-    () => `commit index fell from ${before.commitIndex} to ${commitIndex}`,
+    () => `the commit index decreased from ${before.commitIndex} to ${commitIndex}`,
   );
   assert(
     before.lastApplied <= after.lastApplied,
-    () => `applied index fell to ${after.lastApplied}`,
+    () => `the applied index decreased to ${after.lastApplied}`,
   );
   // State Machine Safety depends on committed entries never changing.
   if (before.commitIndex >= log.base.index) {
     const commitTerm = log.termAt(before.commitIndex);
     assert(
       commitTerm === before.commitTerm,
-      () => `committed entry ${before.commitIndex} changed its term to ${commitTerm}`,
+      () => `the term of committed entry ${before.commitIndex} changed to ${commitTerm}`,
     );
   }
   // Leader Append-Only: a leader never removes entries from its own log (thesis figure 3.2).
   if (before.role === "leader" && after.role === "leader" && before.term === term) {
     assert(
       before.lastIndex <= after.lastIndex,
-      () => `leader removed entries from ${after.lastIndex + 1}`,
+      () => `the leader removed entries from its own log, starting at index ${after.lastIndex + 1}`,
     );
   }
 }

@@ -139,7 +139,7 @@ export function concludeChange(server: Server, leader: Leader): void {
   if (configuration.voters.includes(server.id)) return;
   const successor = mostUpToDateVoter(server, leader);
   if (successor !== undefined) server.send({ type: "timeoutNow", ...server.headerTo(successor) });
-  const detail = `${server.id} is not a voter of the configuration at index ${index}`;
+  const detail = `node "${server.id}" is not a voter in the configuration at index ${index}`;
   server.stepDown(leader, "removed", detail);
 }
 

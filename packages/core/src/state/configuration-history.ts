@@ -15,7 +15,7 @@ export class ConfigurationHistory {
 
   /** The latest configuration, which is the one in effect. */
   get current(): PlacedConfiguration {
-    return required(this.#placed.at(-1), "the configuration of the log");
+    return required(this.#placed.at(-1), "the current configuration");
   }
 
   /** Returns the configuration that was in effect at `index`. */
@@ -85,7 +85,7 @@ function placed(entry: Entry): PlacedConfiguration {
   const configuration = decodeConfiguration(entry);
   assert(
     configuration !== undefined,
-    () => `entry ${entry.index} of kind configuration does not contain one`,
+    () => `configuration entry ${entry.index} doesn't contain a valid configuration`,
   );
   return { index: entry.index, configuration };
 }

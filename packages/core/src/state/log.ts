@@ -120,11 +120,11 @@ export class RaftLog {
     for (const entry of entries) {
       assert(
         entry.index === this.#lastIndex + 1,
-        () => `append of index ${entry.index} after ${this.#lastIndex}`,
+        () => `can't append entry ${entry.index} because the log ends at index ${this.#lastIndex}`,
       );
       assert(
         entry.term >= this.lastTerm,
-        () => `append of term ${entry.term} after term ${this.lastTerm}`,
+        () => `can't append an entry from term ${entry.term} after one from term ${this.lastTerm}`,
       );
       if (entry.term !== this.#runs.at(-1)?.term) {
         this.#runs.push({ firstIndex: entry.index, term: entry.term });
@@ -139,7 +139,7 @@ export class RaftLog {
   truncateFrom(index: number): void {
     assert(
       index > this.#base.index,
-      () => `truncation from ${index}, but the log begins at ${this.firstIndex}`,
+      () => `can't truncate from index ${index} because the log starts at index ${this.firstIndex}`,
     );
     const kept = Math.max(0, this.#cache.length - (this.#lastIndex - index + 1));
     for (const entry of this.#cache.splice(kept)) this.#cacheBytes -= sizeOf(entry);

@@ -211,7 +211,7 @@ export class Progress {
   #enter(mode: ReplicationMode, nextIndex: number): void {
     assert(
       nextIndex > this.matchIndex,
-      () => `nextIndex ${nextIndex} is not above matchIndex ${this.matchIndex}`,
+      () => `nextIndex ${nextIndex} must be greater than matchIndex ${this.matchIndex}`,
     );
     this.mode = mode;
     this.nextIndex = nextIndex;

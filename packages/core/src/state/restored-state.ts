@@ -33,16 +33,20 @@ export function checkRestoredState(restored: RestoredState): void {
  */
 function checkSavedTerm({ hardState }: RestoredState, { lastTerm }: RaftLog): void {
   if (lastTerm <= hardState.term) return;
-  throw corrupt(`the last entry has term ${lastTerm}, but the saved term is ${hardState.term}`);
+  throw corrupt(
+    `the last log entry has term ${lastTerm}, but the saved term is only ${hardState.term}`,
+  );
 }
 
 /**
  * Checks that the applied index is within the log, so that the state machine can resume from it.
  */
 function checkApplied({ applied }: RestoredState, { base, lastIndex }: RaftLog): void {
-  const fact = `the state machine has applied entry ${applied}`;
+  const fact = `the state machine has applied entries up to index ${applied}`;
   if (applied > lastIndex) throw corrupt(`${fact}, but the log ends at index ${lastIndex}`);
-  if (applied < base.index) throw corrupt(`${fact}, but the log begins after index ${base.index}`);
+  if (applied < base.index) {
+    throw corrupt(`${fact}, but the log is compacted up to index ${base.index}`);
+  }
 }
 
 /**
@@ -51,10 +55,12 @@ function checkApplied({ applied }: RestoredState, { base, lastIndex }: RaftLog):
  */
 function checkLog({ base, lastIndex, termRuns }: LogSummary): void {
   if ((base.index === 0) !== (base.term === 0)) {
-    throw corrupt(`the log is not valid: its base has index ${base.index} and term ${base.term}`);
+    throw corrupt(`the log's base is invalid (index ${base.index}, term ${base.term})`);
   }
   if (lastIndex < base.index) {
-    throw corrupt(`the log ends at index ${lastIndex}, before its base ${base.index}`);
+    throw corrupt(
+      `the log ends at index ${lastIndex}, which is before its base index ${base.index}`,
+    );
   }
   if (lastIndex > base.index && (termRuns[0]?.firstIndex ?? Infinity) > base.index + 1) {
     throw corrupt(`the term of entry ${base.index + 1} is missing`);
@@ -64,10 +70,14 @@ function checkLog({ base, lastIndex, termRuns }: LogSummary): void {
     const { firstIndex, term } = run;
     if (firstIndex <= previous.firstIndex || firstIndex > lastIndex) {
       const range = `${previous.firstIndex + 1} to ${lastIndex}`;
-      throw corrupt(`term ${term} begins at index ${firstIndex}, outside of ${range}`);
+      throw corrupt(
+        `term ${term} starts at index ${firstIndex}, which is outside the expected range ${range}`,
+      );
     }
     if (term === 0 || term < previous.term) {
-      throw corrupt(`entry ${firstIndex} has term ${term}, after term ${previous.term}`);
+      throw corrupt(
+        `entry ${firstIndex} has term ${term}, which can't follow term ${previous.term}`,
+      );
     }
     previous = run;
   }
@@ -79,22 +89,24 @@ function checkLog({ base, lastIndex, termRuns }: LogSummary): void {
  */
 function checkConfigurations({ configuration, configurations }: RestoredState, log: RaftLog): void {
   if (configuration !== undefined && !isConfiguration(configuration)) {
-    throw corrupt("the configuration is not valid");
+    throw corrupt("the snapshot's configuration is invalid");
   }
   let previousIndex = 0;
   for (const entry of configurations) {
     const { index, term, kind, data } = entry;
     if (index < log.firstIndex || !log.contains(entry)) {
-      throw corrupt(`the configuration entry ${index} of term ${term} is not in the log`);
+      throw corrupt(`configuration entry ${index} from term ${term} is not in the log`);
     }
     if (index <= previousIndex) {
-      throw corrupt(`the configuration entry ${index} follows entry ${previousIndex}`);
+      throw corrupt(
+        `configuration entry ${index} is out of order: it's listed after entry ${previousIndex}`,
+      );
     }
     if (kind !== "configuration") {
-      throw corrupt(`the configuration entry ${index} is of kind ${kind}`);
+      throw corrupt(`entry ${index} is listed as a configuration, but its kind is "${kind}"`);
     }
     if (!ArrayBuffer.isView(data) || decodeConfiguration(entry) === undefined) {
-      throw corrupt(`entry ${index} of kind configuration does not contain one`);
+      throw corrupt(`configuration entry ${index} doesn't contain a valid configuration`);
     }
     previousIndex = index;
   }
@@ -108,7 +120,7 @@ function checkTypes(restored: Partial<RestoredState> | null): void {
   const { hardState, log, configurations, applied } = restored ?? {};
   checkWholeNumber("hardState.term", hardState?.term);
   if (hardState?.votedFor !== undefined && !isId(hardState.votedFor)) {
-    throw corrupt("hardState.votedFor is not an id");
+    throw corrupt("hardState.votedFor is not a valid ID");
   }
   checkWholeNumber("log.base.index", log?.base?.index);
   checkWholeNumber("log.base.term", log?.base?.term);
@@ -119,7 +131,7 @@ function checkTypes(restored: Partial<RestoredState> | null): void {
 }
 
 function checkList(name: string, list: unknown, numberFields: readonly string[]): void {
-  if (!Array.isArray(list)) throw corrupt(`${name} is not a list`);
+  if (!Array.isArray(list)) throw corrupt(`${name} is not an array`);
   for (const [position, item] of list.entries()) {
     for (const field of numberFields) {
       checkWholeNumber(`${name}[${position}].${field}`, Reflect.get(Object(item), field));
@@ -129,13 +141,13 @@ function checkList(name: string, list: unknown, numberFields: readonly string[])
 
 function checkWholeNumber(name: string, value: unknown): void {
   if (Number.isSafeInteger(value) && Number(value) >= 0) return;
-  throw corrupt(`${name} is ${String(value)}, not a whole number`);
+  throw corrupt(`${name} must be a non-negative integer, but is ${String(value)}`);
 }
 
 function corrupt(reason: string): RaftOptionsError {
   const hint =
-    "pass the state exactly as it was stored; if the store is corrupted, move it aside, and start " +
-    "with a new incarnation. That needs an intact majority; otherwise restore a backup, " +
-    "which loses all later writes";
+    "pass the state exactly as it was stored. If the store really is corrupt and a majority of " +
+    "the cluster is intact, move the store aside and restart with a new incarnation. Without " +
+    "an intact majority, restore from a backup, which loses all writes made since the backup";
   return new RaftOptionsError("QUORATE_LOG_CORRUPT", `corrupt store: ${reason}`, hint);
 }

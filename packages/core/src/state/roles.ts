@@ -85,5 +85,5 @@ export function newLeader(server: ServerView, peers: readonly NodeId[]): Leader 
 
 /** Returns the replication progress of a peer, which must be in the current configuration. */
 export function progressOf(leader: Leader, member: NodeId): Progress {
-  return required(leader.peers.get(member), "the progress of a member");
+  return required(leader.peers.get(member), "a member's replication progress");
 }

@@ -154,7 +154,7 @@ export class Server {
    */
   adoptTerm(term: number): void {
     if (this.role.name === "leader") {
-      const detail = `another server is in term ${term}, this leader was in term ${this.term}`;
+      const detail = `another node is in term ${term}, which is newer than this leader's term ${this.term}`;
       this.stepDown(this.role, "higherTerm", detail);
     }
     this.enterTerm(term);

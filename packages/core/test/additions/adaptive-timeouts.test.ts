@@ -25,7 +25,7 @@ function follower(gapsMs: readonly number[] = [], nextWithinMs = 50): LoneServer
   return server;
 }
 
-describe("the extension", () => {
+describe("the timeout extension", () => {
   type Delay = readonly [ms: number, endedAt: number];
 
   function extensionAt(now: number, delays: readonly Delay[], adaptive = true): number {
@@ -41,30 +41,30 @@ describe("the extension", () => {
   const delay = (ms: number, endedAt: number): Delay => [ms, endedAt];
   const twoDelays = [delay(100, 1000), delay(100, 2000)];
 
-  test("makes the minimum timeout eight times the second longest delay", () => {
+  test("raises the minimum timeout to eight times the second-longest delay", () => {
     const delays = [delay(100, 1000), delay(200, 2000), delay(30, 3000), delay(50, 4000)];
     expect(extensionAt(4000, delays)).toBe(8 * 100 - 150);
   });
 
-  test("is 0 with fixed timing", () => {
+  test("is 0 when timing is fixed", () => {
     expect(extensionAt(2000, twoDelays, false)).toBe(0);
   });
 
-  test("ends ten seconds after the earlier of two delays", () => {
+  test("expires ten seconds after the earlier of two delays", () => {
     expect(extensionAt(10_999, twoDelays)).toBe(650);
     expect(extensionAt(11_000, twoDelays)).toBe(0);
   });
 
-  test("counts two delays as one if they overlap, but not if they only touch", () => {
+  test("counts two delays as one if they overlap, but not if they're back to back", () => {
     expect(extensionAt(1099, [delay(100, 1000), delay(100, 1099)])).toBe(0);
     expect(extensionAt(1100, [delay(100, 1000), delay(100, 1100)])).toBe(650);
   });
 
-  test("uses the longer of two delays that overlap", () => {
+  test("uses the longer of two overlapping delays", () => {
     expect(extensionAt(2010, [delay(200, 1000), delay(100, 2000), delay(50, 2010)])).toBe(650);
   });
 
-  test("is not prolonged by a delay that the usual timeout covers", () => {
+  test("isn't prolonged by a delay that fits within the normal timeout", () => {
     const delays = [delay(100, 1000), delay(10, 1005), delay(100, 2000)];
     expect(extensionAt(11_000, delays)).toBe(0);
   });
@@ -72,19 +72,19 @@ describe("the extension", () => {
   test.each([
     [14, 250],
     [15, 0],
-  ])("remembers sixteen delays: after %i long and 2 short ones, %i ms remain", (count, ms) => {
+  ])("remembers sixteen delays: after %i long and 2 short ones, it is %i ms", (count, ms) => {
     const long = Array.from({ length: count }, (_, position) => delay(100, 100 * position));
     expect(extensionAt(12_000, [...long, delay(50, 5000), delay(50, 6000)])).toBe(ms);
   });
 
-  test("does not apply to a pre-candidate", () => {
+  test("doesn't apply to a pre-candidate", () => {
     const server = follower([150, 150]);
     expire(server);
     expect(server.raft.status().role).toBe("preCandidate");
     expect(timeoutOf(server)).toBe(225);
   });
 
-  test("does not grow with the time between two leaders", () => {
+  test("doesn't count the gap between two leaders as a delay", () => {
     const server = follower();
     for (const term of [2, 3]) {
       server.now += 200;
@@ -93,7 +93,7 @@ describe("the extension", () => {
     expect(timeoutOf(server)).toBe(225);
   });
 
-  test("of a leader grows if a majority responds late twice", () => {
+  test("grows on a leader if a majority responds late twice", () => {
     const server = new LoneServer({ timing });
     server.elect();
     for (const round of [1, 2]) {
@@ -105,25 +105,25 @@ describe("the extension", () => {
   });
 });
 
-describe("the time that a leader announces", () => {
-  test("is not a delay", () => {
+describe("the heartbeat interval that a leader announces", () => {
+  test("doesn't count as a delay", () => {
     expect(follower([250, 250], 250).raft.status().contactTimeoutMs).toBe(300 + 200);
   });
 
-  test("ends with the leader's term", () => {
+  test("stops applying when the leader's term ends", () => {
     const server = follower([], 250);
     const log = { lastLogIndex: 1, lastLogTerm: 1 };
     server.tell({ type: "voteRequest", from: "n3", term: 2, ...log, isTransfer: true });
     expect(timeoutOf(server)).toBe(225);
   });
 
-  test("does not extend the timeouts of its successor", () => {
+  test("doesn't extend the next leader's timeouts", () => {
     const { raft } = follower([], 250);
     electByHand(raft, raft.nextDeadline());
     expect(raft.status()).toMatchObject({ role: "leader", contactTimeoutMs: 300 });
   });
 
-  test("remains when a candidate whose log is behind ends the extension", () => {
+  test("still applies after a candidate with an outdated log cancels the extension", () => {
     const server = follower([400, 400], 250);
     server.now += 350;
     server.tell({ ...preVote, ...emptyLog });
@@ -131,7 +131,7 @@ describe("the time that a leader announces", () => {
   });
 });
 
-test("a candidate whose log is behind does not start the timer before the first tick", () => {
+test("a candidate with an outdated log doesn't start a voter's timer before the first tick", () => {
   const configuration = { voters: ["n1", "n2", "n3"], learners: [] };
   const options = { id: "n1", configuration, random: () => 0.5 };
   const raft = new Raft(options, restoredFrom(logOf(1), 1));
@@ -145,13 +145,13 @@ describe("a late election timer", () => {
   test.each([
     [50, "preCandidate"],
     [51, "follower"],
-  ])("shows a pause only beyond one heartbeat: %i ms late, the server is a %s", (lateMs, role) => {
+  ])("implies a pause if over a heartbeat late: at %i ms, the server is a %s", (lateMs, role) => {
     const server = follower();
     expire(server, lateMs);
     expect(server.raft.status().role).toBe(role);
   });
 
-  test("starts an election if there is no leader to wait for", () => {
+  test("starts an election if there's no leader to wait for", () => {
     const server = new LoneServer({ timing });
     expire(server, 1000);
     expect(server.raft.status().role).toBe("preCandidate");
@@ -164,14 +164,14 @@ describe("a closed connection to the leader", () => {
     return server.ready().events.find(({ type }) => type === "electionStarted");
   }
 
-  test("is named as the cause of the first election only", () => {
+  test("is reported as the cause of the first election only", () => {
     const server = follower();
     server.raft.reportDisconnect("n2", 0);
     expect(nextElection(server)).toHaveProperty("isDisconnected", true);
     expect(nextElection(server)).not.toHaveProperty("isDisconnected");
   });
 
-  test("is not named as the cause if the leader only fell silent", () => {
+  test("isn't reported as the cause if the leader merely stopped sending", () => {
     const event = { type: "electionStarted", term: 2, preVote: true, waitedMs: 225 };
     expect(nextElection(follower())).toEqual(event);
   });
@@ -179,7 +179,7 @@ describe("a closed connection to the leader", () => {
   test.each([
     ["n1", 10],
     ["n3", 60],
-  ])("leaves %s two heartbeats, and n2 waits %i ms more for its turn", (leaderId, staggerMs) => {
+  ])("gives %s two heartbeats to return, and n2 staggers by %i ms more", (leaderId, staggerMs) => {
     const server = new LoneServer({ id: "n2", timing });
     server.tell({ ...heartbeat, from: leaderId });
     server.now = 140;
@@ -188,10 +188,13 @@ describe("a closed connection to the leader", () => {
   });
 });
 
-test.each([true, false])("a response is awaited only if adaptive is on: %s", (adaptive) => {
-  const silence = new PeerSilence();
-  silence.onHeartbeatSent(bareServer({ timing: { adaptive } }));
-  expect(silence.isAwaited).toBe(adaptive);
-  silence.onResponse();
-  expect(silence.isAwaited).toBe(false);
-});
+test.each([true, false])(
+  "a leader only waits for a response if timing is adaptive: %s",
+  (adaptive) => {
+    const silence = new PeerSilence();
+    silence.onHeartbeatSent(bareServer({ timing: { adaptive } }));
+    expect(silence.isAwaited).toBe(adaptive);
+    silence.onResponse();
+    expect(silence.isAwaited).toBe(false);
+  },
+);

@@ -8,7 +8,7 @@ test.each([
   { gapMs: 50, sizeBytes: 16_383, isDue: true },
   { gapMs: 50, sizeBytes: 16_384, isDue: false },
 ])(
-  "the notice of $sizeBytes bytes, $gapMs ms after the last commit, is due at once: $isDue",
+  "a commit of $sizeBytes bytes, $gapMs ms after the last, is announced immediately: $isDue",
   ({ gapMs, sizeBytes, isDue }) => {
     const server = bareServer();
     server.commitNotices.onCommit(server, 1);

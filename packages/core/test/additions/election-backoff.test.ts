@@ -35,8 +35,8 @@ function postponedMs(server: LoneServer, message: Parameters<LoneServer["tell"]>
   return timeoutOf(server) - before;
 }
 
-describe("the backoff", () => {
-  test("grows with the write of the candidate's own vote", () => {
+describe("the election backoff", () => {
+  test("grows if the candidate is slow to persist its own vote", () => {
     const server = candidate();
     expire(server);
     server.ready();
@@ -48,21 +48,21 @@ describe("the backoff", () => {
   test.each([
     ["alreadyVoted", 150],
     ["hearsLeader", 0],
-  ] as const)("after a late rejection with the reason %s is %i ms", (reason, backoffMs) => {
+  ] as const)("after a late %s rejection is %i ms", (reason, backoffMs) => {
     const server = candidate();
     server.now += 200;
     server.tell({ ...vote, granted: false, reason });
     expect(backoffOf(server)).toBe(backoffMs);
   });
 
-  test("at most triples the timeout with which the election began", () => {
+  test("at most triples the timeout that the election started with", () => {
     const server = candidate(300);
     server.now += 10_000;
     server.tell(vote);
     expect(backoffOf(server)).toBe(3 * (150 + 300) - 150);
   });
 
-  test("ignores a vote for a term in which this server did not campaign", () => {
+  test("ignores a vote for a term in which this server didn't campaign", () => {
     const server = candidate();
     server.now += 200;
     server.tell({ ...vote, term: 2 });
@@ -79,7 +79,7 @@ describe("the backoff", () => {
     expect(backoffOf(server)).toBe(0);
   });
 
-  test("measures a vote from the oldest of the last sixteen elections at most", () => {
+  test("only remembers the start times of the last sixteen elections", () => {
     const server = bareServer();
     for (server.term = 1; server.term <= 17; server.term += 1) {
       server.now = 10 * server.term;
@@ -93,14 +93,14 @@ describe("the backoff", () => {
   test.each([
     [0, undefined],
     [300, 300],
-  ])("of %i ms appears in a request for votes as %s", (backoffMs, sent) => {
+  ])("of %i ms is sent in a vote request as %s", (backoffMs, sent) => {
     const server = candidate(backoffMs);
     expire(server);
     const expected = { ...request, from: "n2", to: "n1", term: 4, backoffMs: sent };
     expect(server.messages()[0]).toEqual(expected);
   });
 
-  test("does not delay the next request for pre-votes", () => {
+  test("doesn't delay the next pre-vote", () => {
     const server = new LoneServer({ id: "n2" });
     server.tell({ ...request, backoffMs: 300 });
     expire(server);
@@ -108,7 +108,7 @@ describe("the backoff", () => {
     expect(timeoutOf(server)).toBe(225);
   });
 
-  test("does not extend the wait for a known leader", () => {
+  test("doesn't extend the timeout while the leader is known", () => {
     const server = candidate(300);
     server.tell({ type: "heartbeatRequest", from: "n1", term: 3, commitIndex: 0, round: 1 });
     expect(backoffOf(server)).toBe(300);
@@ -116,8 +116,8 @@ describe("the backoff", () => {
   });
 });
 
-describe("a candidate whose log is behind", () => {
-  test("waits for a maximum timeout and three backoffs more, once in each election", () => {
+describe("a candidate with an outdated log", () => {
+  test("waits an extra maximum timeout plus three backoffs, once per election", () => {
     const server = candidate(300);
     expect(postponedMs(server, logBehind)).toBe(300 + 900);
     expect(postponedMs(server, { ...logBehind, from: "n1" })).toBe(0);
@@ -126,14 +126,14 @@ describe("a candidate whose log is behind", () => {
     expect(postponedMs(server, { ...logBehind, term: 4 })).toBe(300 + 900);
   });
 
-  test("waits longer even if it has met a rival while votes were fast", () => {
+  test("waits longer even if it has already seen a rival while votes were fast", () => {
     const server = candidate();
     expect(postponedMs(server, request)).toBe(0);
     expect(postponedMs(server, logBehind)).toBe(300);
   });
 });
 
-describe("while votes are slow", () => {
+describe("when votes are slow", () => {
   test.each([
     ["n1", 2, 2, 900],
     ["n3", 2, 2, 0],
@@ -145,7 +145,7 @@ describe("while votes are slow", () => {
     expect(postponedMs(candidate(300), rival)).toBe(ms);
   });
 
-  test("a voter does not wait longer because of a second candidate", () => {
+  test("a second candidate doesn't make a voter wait longer", () => {
     const server = new LoneServer({ id: "n2" });
     server.tell({ ...request, from: "n3", backoffMs: 300 });
     expect(postponedMs(server, request)).toBe(0);

@@ -29,15 +29,15 @@ test.each([
   ["n1 a", { handled: false, reason: "lostEntries" }],
   ["n1 b", { handled: true }],
   [undefined, { handled: true }],
-])("only the recorded store can have lost committed entries: %s", (incarnation, result) => {
+])("only the recorded store reports lost committed entries: %s", (incarnation, result) => {
   const { raft } = new LoneServer(incarnation === undefined ? {} : { incarnation, configuration });
   const header = { from: "n2", to: "n1", term: 1 };
   const heartbeat = { type: "heartbeatRequest", ...header, commitIndex: 1, round: 1 } as const;
   expect(raft.step(heartbeat, 0)).toEqual(result);
 });
 
-describe("a response from another store of a voter", () => {
-  test("is ignored each time, and reported once", () => {
+describe("a voter's response from an unexpected store", () => {
+  test("is ignored every time, but only reported once", () => {
     const { raft, now } = leader();
     const respond = () => raft.step({ ...echo("n2"), incarnation: "n2 b" }, now);
     const ignored = { handled: false, reason: "incarnationMismatch" };
@@ -47,24 +47,24 @@ describe("a response from another store of a voter", () => {
     ]);
   });
 
-  test("stays in the status, but replaces nothing, if the recorded store responds too", () => {
+  test("shows in the status, but isn't a replacement if the recorded store responds", () => {
     const server = leader();
     server.now += 1;
     server.tell(echo("n2"), "n2 b");
-    expect(server.raft.explain()).toContain("n2 restarted with another store");
+    expect(server.raft.explain()).toMatch(/"n2" .* different store/);
     server.tell(echo("n2"), "n2 a");
-    expect(server.raft.explain()).not.toContain("another store");
+    expect(server.raft.explain()).not.toContain("different store");
     expect(peerOf(server, "n2")?.mismatchedIncarnation).toBe("n2 b");
   });
 
-  test("replaces nothing if it names no store", () => {
+  test("isn't treated as a replacement if it has no incarnation", () => {
     const server = leader();
     server.now += 1;
     server.tell(echo("n2"));
-    expect(server.raft.explain()).not.toContain("another store");
+    expect(server.raft.explain()).not.toContain("different store");
   });
 
-  test("does not make an unrelated change forget the voter's progress", () => {
+  test("doesn't cause an unrelated membership change to reset the voter's progress", () => {
     const server = leader();
     server.tell(echo("n2"), "n2 b");
     server.raft.proposeConfiguration({ changes: [{ type: "addLearner", id: "n5" }] });
@@ -78,7 +78,7 @@ describe("a response from another store of a voter", () => {
     { silentMs: 399, pauseMs: 100, isVoter: true },
     { silentMs: 400, pauseMs: 100, isVoter: false },
   ])(
-    "after a silence of $silentMs ms and a pause of $pauseMs ms leaves a voter: $isVoter",
+    "after $silentMs ms of silence and a $pauseMs ms pause leaves it a voter: $isVoter",
     ({ silentMs, pauseMs, isVoter }) => {
       const server = leader();
       server.raft.expectPause(pauseMs, server.now);
@@ -90,7 +90,7 @@ describe("a response from another store of a voter", () => {
   );
 });
 
-test("a store that is readmitted before its first response starts without entries", () => {
+test("a store that is readmitted before its first response is assumed to have no entries", () => {
   const server = leader();
   const readmission = { type: "readmit", id: "n2", incarnation: "n2 b" } as const;
   server.raft.proposeConfiguration({ changes: [readmission] });
@@ -115,26 +115,26 @@ describe("a learner without a recorded store", () => {
     return server;
   }
 
-  test("keeps its place in the log when it first names its store", () => {
+  test("keeps its position in the log when it first reports its incarnation", () => {
     const server = leader();
     const probe = { type: "appendRequest", to: "n4", prevLogIndex: 0 };
     expect(server.tell(echo("n4"), "n4 a")).toMatchObject([probe]);
   });
 
-  test("keeps its progress when its promotion records its store", () => {
+  test("keeps its progress when it's promoted and its store is recorded", () => {
     const server = leaderOfLearner();
     server.raft.proposeConfiguration({ changes: [{ type: "promote", id: "n4" }] });
     expect(server.raft.status().configuration.voters).toContain("n4");
     expect(peerOf(server, "n4")?.matchIndex).toBe(1);
   });
 
-  test("stays as silent as it was when another member is added", () => {
+  test("keeps its last contact time when another member is added", () => {
     const server = leaderOfLearner();
     server.raft.proposeConfiguration({ changes: [{ type: "addLearner", id: "n5" }] });
     expect(peerOf(server, "n4")?.lastContactMs).toBe(50);
   });
 
-  test("starts again if another store responds to a new round", () => {
+  test("has its progress reset if a different store responds to a new round", () => {
     const server = leaderOfLearner();
     expect(peerOf(server, "n4")?.matchIndex).toBe(1);
     server.tell(echo("n4", 2), "n4 b");
@@ -142,23 +142,23 @@ describe("a learner without a recorded store", () => {
   });
 
   test.each([
-    ["is confirmed already", 1],
-    ["has not begun", 3],
-  ])("keeps its progress if another store responds to a round that %s", (_, round) => {
+    ["is already confirmed", 1],
+    ["hasn't started", 3],
+  ])("keeps its progress if a different store responds to a round that %s", (_, round) => {
     const server = leaderOfLearner();
     const response = { ...echo("n4", round), incarnation: "n4 b" };
     expect(server.raft.step(response, server.now)).toEqual(stale);
     expect(peerOf(server, "n4")?.matchIndex).toBe(1);
   });
 
-  test("cannot respond to a round from before it was added", () => {
+  test("can't respond to a round that started before it was added", () => {
     const { raft, now } = leader();
     raft.proposeConfiguration({ changes: [{ type: "addLearner", id: "n5" }] });
     expect(raft.step({ ...echo("n5"), incarnation: "n5 a" }, now)).toEqual(stale);
   });
 });
 
-test("a demoted leader that promotes itself before it steps down records its own store", () => {
+test("a demoted leader that promotes itself before stepping down records its own store", () => {
   const server = new LoneServer({ incarnation: "n1 a", log: logOf(1), term: 1 });
   const { raft } = server;
   const store = (matchIndex: number) => {
@@ -175,7 +175,7 @@ test("a demoted leader that promotes itself before it steps down records its own
   expect(raft.status().configuration.records).toEqual([{ id: "n1", incarnation: "n1 a" }]);
 });
 
-test("a heartbeat names the store of its receiver only after that store has responded", () => {
+test("a heartbeat only includes the recipient's incarnation once that store has responded", () => {
   const server = leader();
   const heartbeats = server.wait(server.raft.nextDeadline() - server.now);
   const named = heartbeats.filter((heartbeat) => "matchIncarnation" in heartbeat);

@@ -9,7 +9,7 @@ const vote = { type: "voteResponse", from: "n2", term: 1, granted: true } as con
 const preVote = { ...vote, type: "preVoteResponse", term: 0, campaignTerm: 1 } as const;
 const recordFor = (id: string) => ({ id, incarnation: `${id} a` });
 
-test("a majority elects a server whose log records no stores", () => {
+test("a majority is enough to elect a server whose log doesn't record any incarnations", () => {
   const server = new LoneServer({ incarnation: "n1 a", log: logOf(1), term: 1 });
   expire(server);
   server.tell({ ...preVote, term: 1, campaignTerm: 2 }, "n2 a");
@@ -17,7 +17,7 @@ test("a majority elects a server whose log records no stores", () => {
   expect(server.raft.isLeader).toBe(true);
 });
 
-test("a pre-vote from before bootstrapping began vouches for no store", () => {
+test("a pre-vote response from before bootstrapping began doesn't vouch for a store", () => {
   const initialVoters = { voters: ["n1", "n2"], learners: [] };
   const configuration = { ...initialVoters, records: [recordFor("n1")] };
   const server = new LoneServer({ incarnation: "n1 a", configuration });
@@ -30,7 +30,7 @@ test("a pre-vote from before bootstrapping began vouches for no store", () => {
 });
 
 describe("the first entry", () => {
-  test("records no store of a server that is no longer an initial voter", () => {
+  test("doesn't record the store of a server that is no longer an initial voter", () => {
     const server = new LoneServer({ incarnation: "n1 a" });
     expire(server);
     server.tell({ ...preVote, from: "n3" }, "n3 a");
@@ -39,7 +39,7 @@ describe("the first entry", () => {
     expect(server.raft.status().configuration.records).toEqual(["n1", "n2"].map(recordFor));
   });
 
-  test("keeps the record of an initial voter that names no store", () => {
+  test("keeps the record of an initial voter that doesn't report an incarnation", () => {
     const record = { id: "n2", address: "host:2" };
     const configuration = { voters: ["n1", "n2"], learners: [], records: [record] };
     const server = new LoneServer({ incarnation: "n1 a", configuration });
@@ -73,20 +73,20 @@ describe("a leader", () => {
     return result.accepted ? "accepted" : result.reason;
   }
 
-  test("readmits initial voters only while the other voters stay short of a majority", () => {
+  test("only readmits initial voters while the other voters remain a minority", () => {
     expect(verdict(five, three.voters, readmit("n2"))).toBe("accepted");
     expect(verdict(five, three.voters, readmit("n2"), readmit("n3"))).toBe("listsTooFew");
   });
 
-  test("readmits a voter although a list was too short before", () => {
+  test("readmits a voter even if a list of initial voters was already too short", () => {
     expect(verdict(five, ["n1"], readmit("n2"))).toBe("accepted");
   });
 
-  test("makes no other change of voters together with such a readmission", () => {
+  test("won't combine other voter changes with a readmission while a list is too short", () => {
     expect(verdict(five, ["n1"], readmit("n2"), { type: "demote", id: "n3" })).toBe("listsTooFew");
   });
 
-  test("checks the lists if one voter replaces another", () => {
+  test("checks the lists of initial voters when one voter replaces another", () => {
     const swap = [
       { type: "demote", id: "n3" },
       { type: "promote", id: "n4" },
@@ -94,7 +94,7 @@ describe("a leader", () => {
     expect(verdict({ ...three, learners: ["n4"] }, ["n1", "n3"], ...swap)).toBe("listsTooFew");
   });
 
-  test("counts a listed learner only if it waits for its promotion", () => {
+  test("only counts a listed learner if it's waiting to be promoted", () => {
     const configuration = { voters: ["n1", "n3", "n4"], learners: ["n2", "n5"] };
     const waiting = { ...configuration, records: [promised("n2")] };
     const promotion = { type: "promote", id: "n5" } as const;
@@ -102,7 +102,7 @@ describe("a leader", () => {
     expect(verdict(configuration, three.voters, promotion)).toBe("listsTooFew");
   });
 
-  test("never lets unlisted voters become a majority, however many listed learners wait", () => {
+  test("never lets unlisted voters become a majority, even if listed learners are waiting", () => {
     const records = ["n2", "n3"].map(promised);
     const configuration = { voters: ["n1", "n4"], learners: ["n2", "n3", "n5"], records };
     expect(verdict(configuration, three.voters, { type: "promote", id: "n5" })).toBe("listsTooFew");

@@ -25,13 +25,13 @@ function resting(server = bareServer({ timing: { adaptive: true } })) {
 }
 
 describe("an idle leader", () => {
-  test("announces five heartbeat intervals plus its extension", () => {
+  test("announces five heartbeat intervals plus its timeout extension", () => {
     const { announcedMs, continueAt } = resting(delayedServer());
     expect(announcedMs).toBe(250 + 650);
     expect(continueAt(750)).toBe(250 + 650);
   });
 
-  test("starts a round if its timer is more than a heartbeat late", () => {
+  test("starts a new round if its timer fires more than one heartbeat late", () => {
     expect(resting().continueAt(750 + 50)).toBe(250);
     expect(resting().continueAt(750 + 51)).toBeUndefined();
   });
@@ -39,24 +39,27 @@ describe("an idle leader", () => {
   test.each([
     [875, 250],
     [876, undefined],
-  ])("starts a round after three and a half intervals: %i ms", (passedMs, nextWithinMs) => {
+  ])("starts a new round after three and a half intervals: %i ms", (passedMs, nextWithinMs) => {
     const { leader, continueAt } = resting();
     leader.heartbeatDue = 500 + passedMs;
     expect(continueAt(500 + passedMs)).toBe(nextWithinMs);
   });
 
-  test.each([500, 501])("that had work at %i rests again only after a new round", (wokenAt) => {
-    const { server, pace, leader, continueAt } = resting();
-    server.now = wokenAt;
-    pace.wake(server, leader);
-    leader.heartbeatDue = wokenAt + 500;
-    expect(continueAt(wokenAt + 500)).toBeUndefined();
-  });
+  test.each([500, 501])(
+    "that was woken at %i needs a new round before it rests again",
+    (wokenAt) => {
+      const { server, pace, leader, continueAt } = resting();
+      server.now = wokenAt;
+      pace.wake(server, leader);
+      leader.heartbeatDue = wokenAt + 500;
+      expect(continueAt(wokenAt + 500)).toBeUndefined();
+    },
+  );
 
   test.each([
     [750 + 299, 300 + 250],
     [750 + 300, 300],
-  ])("adds its rest to the contact timeout for one timeout: at %i it is %i ms", (now, ms) => {
+  ])("briefly adds its idle time to the contact timeout: at %i, it is %i ms", (now, ms) => {
     const { server, pace } = resting();
     server.now = now;
     expect(pace.includeRest(server, 300)).toBe(ms);
@@ -64,7 +67,7 @@ describe("an idle leader", () => {
 });
 
 describe("an expected pause", () => {
-  test("causes no further heartbeat if it is announced already", () => {
+  test("doesn't trigger another heartbeat if it has already been announced", () => {
     const server = new LoneServer();
     server.elect();
     server.raft.expectPause(1000, server.now);
@@ -77,8 +80,8 @@ describe("an expected pause", () => {
     expect(() => new LoneServer().raft.expectPause(ms, 0)).toThrow(
       expect.objectContaining({
         code: "QUORATE_OPTIONS_INVALID",
-        message: `the expected pause is ${ms}`,
-        hint: "pass a number of milliseconds, 0 or more",
+        message: expect.stringContaining(`pause duration: ${ms}`),
+        hint: expect.stringContaining("non-negative"),
       }),
     );
   });

@@ -35,24 +35,24 @@ function reportWrites(peer: Progress, slowWriteMs: number): void {
   peer.onHeartbeatResponse({ type: "heartbeatResponse", ...header, round: 1, slowWriteMs }, 0);
 }
 
-describe("a voter of higher priority", () => {
-  test("receives an offer ten timeouts after the election", () => {
+describe("a higher-priority voter", () => {
+  test("gets an offer ten timeouts after the election", () => {
     const { offersAt } = leader(1);
     expect([offersAt(2999), offersAt(3000)]).toEqual([false, true]);
   });
 
-  test("receives it as soon as it has been silent for less than the minimum timeout", () => {
+  test("gets an offer as soon as it has responded within the minimum timeout", () => {
     const { offersAt } = leader(1);
     expect([offersAt(3000, 150), offersAt(3001, 149)]).toEqual([false, true]);
   });
 
-  test("receives none while it lacks a committed entry", () => {
+  test("doesn't get an offer while it's missing a committed entry", () => {
     const { server, offersAt } = leader(1);
     server.commitIndex = 1;
     expect(offersAt(3000)).toBe(false);
   });
 
-  test("receives none while it waits for a snapshot", () => {
+  test("doesn't get an offer while it's waiting for a snapshot", () => {
     const { peer, offersAt } = leader(1);
     peer.awaitSnapshot();
     expect(offersAt(3000)).toBe(false);
@@ -63,7 +63,7 @@ describe("a voter of higher priority", () => {
     [100, 200, true],
     [100, 201, false],
   ])(
-    "may be half as fast: with writes of %i and %i ms, an offer is %s",
+    "may be up to twice as slow: with writes of %i and %i ms, it gets an offer: %s",
     (ownMs, peerMs, isMade) => {
       const { server, peer, offersAt } = leader(1);
       performWrites(server, [ownMs, ownMs, ownMs]);
@@ -74,7 +74,7 @@ describe("a voter of higher priority", () => {
 });
 
 describe("after a failed offer", () => {
-  test("the wait doubles, at most six times", () => {
+  test("the wait doubles, up to six times", () => {
     const { offersAt } = leader(1);
     let now = 0;
     for (const factor of [1, 2, 4, 8, 16, 32, 64, 64]) {
@@ -86,7 +86,7 @@ describe("after a failed offer", () => {
   test.each([
     [299, false],
     [300, true],
-  ])("an outage of %i ms ends the longer wait: %s", (silentMs, isEnded) => {
+  ])("an outage of %i ms resets the wait: %s", (silentMs, isEnded) => {
     const { offersAt } = leader(1);
     offersAt(3000);
     offersAt(6000, silentMs);
@@ -94,7 +94,7 @@ describe("after a failed offer", () => {
   });
 });
 
-describe("a leader whose followers commit before its own disk", () => {
+describe("a leader whose followers commit entries before it has persisted them", () => {
   /** Returns a leader whose writes have taken 100 ms each since `slowSince`. */
   function heldUp(slowSince: number) {
     const held = leader(0);
@@ -110,7 +110,7 @@ describe("a leader whose followers commit before its own disk", () => {
     expect([offersAt(3000), offersAt(3049), offersAt(3050)]).toEqual([false, false, true]);
   });
 
-  test("measures that interval again after its disk has caught up", () => {
+  test("restarts that interval once its disk has caught up", () => {
     const { server, offersAt } = heldUp(0);
     offersAt(3000);
     server.commitIndex = 0;
@@ -127,7 +127,7 @@ describe("a leader whose followers commit before its own disk", () => {
   test.each([
     [49, true],
     [50, false],
-  ])("needs a voter that is more than twice as fast: %i ms is %s", (peerMs, isMade) => {
+  ])("only picks a voter that's over twice as fast (%i ms writes: %s)", (peerMs, isMade) => {
     const { peer, offersAt } = heldUp(0);
     reportWrites(peer, peerMs);
     offersAt(3000);

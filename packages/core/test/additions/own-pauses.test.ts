@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { following } from "../rules/situations.ts";
 
-test("a follower's pause does not count once the connection to its leader has closed", () => {
+test("a follower's expected pause is ignored once its connection to the leader has closed", () => {
   const { raft, now } = following({ timing: { adaptive: true } });
   raft.reportDisconnect("n2", now);
   const deadline = raft.nextDeadline();
@@ -10,7 +10,7 @@ test("a follower's pause does not count once the connection to its leader has cl
   expect(raft.nextDeadline()).toBe(deadline);
 });
 
-test("a follower that repeats its pause does not move its timeout", () => {
+test("a follower that announces the same pause again doesn't postpone its timeout", () => {
   const { raft, now } = following();
   raft.expectPause(5000, now);
   const deadline = raft.nextDeadline();

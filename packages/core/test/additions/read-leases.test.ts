@@ -46,24 +46,22 @@ function commitIndexOf(server: LoneServer): number {
 }
 
 describe("a leader", () => {
-  test("that follows another commits at the end of 25 ms, without a further message", () => {
+  test("that succeeds another commits after 25 ms, without needing another message", () => {
     const server = new LoneServer({ term: 1, log: logOf(1) });
     server.win();
     acknowledge(server, "n2");
     server.wait(24);
     expect(commitIndexOf(server)).toBe(0);
-    expect(server.raft.explain(server.now)).toContain(
-      "A lease for reads delays it by at most 1 ms.",
-    );
+    expect(server.raft.explain(server.now)).toMatch(/read lease .* up to 1 ms/);
     server.wait(1);
     expect(commitIndexOf(server)).toBe(2);
   });
 
-  test("that is the first of its cluster commits at once", () => {
+  test("commits immediately if it's the cluster's first leader", () => {
     expect(commitIndexOf(leader())).toBe(1);
   });
 
-  test("waits for a silent holder for 25 ms after its latest request", () => {
+  test("waits for an unresponsive holder until 25 ms after its last request", () => {
     const server = leader();
     ask(server);
     server.wait(10);
@@ -76,7 +74,7 @@ describe("a leader", () => {
     expect(server.raft.nextDeadline()).toBeGreaterThan(server.now);
   });
 
-  test("commits the entries that a holder has stored, and holds back the others", () => {
+  test("commits the entries that a holder has persisted and holds back the rest", () => {
     const server = leader();
     ask(server);
     server.raft.propose(bytes("x"));
@@ -86,7 +84,7 @@ describe("a leader", () => {
     expect(commitIndexOf(server)).toBe(2);
   });
 
-  test("names no lease as the reason for a commit that lacks only a majority", () => {
+  test("doesn't blame a lease when a commit is only waiting for a majority", () => {
     const server = leader();
     ask(server);
     server.raft.propose(bytes("x"));
@@ -94,7 +92,7 @@ describe("a leader", () => {
     expect(server.raft.explain()).not.toContain("lease");
   });
 
-  test("does not wait again for entries that a new holder has acknowledged before", () => {
+  test("doesn't wait for entries that a new holder has already acknowledged", () => {
     const server = leader();
     server.raft.propose(bytes("x"));
     server.ready();
@@ -113,7 +111,7 @@ describe("a leader", () => {
     expect(commitIndexOf(server)).toBe(2);
   });
 
-  test("grants no lease to a follower that is behind", () => {
+  test("doesn't grant a lease to a follower that is behind", () => {
     const server = leader();
     write(server);
     expect(ask(server)).toBeUndefined();
@@ -121,7 +119,7 @@ describe("a leader", () => {
     expect(ask(server)).toBe(2);
   });
 
-  test("grants a lease when a round confirms the request, but none to a removed member", () => {
+  test("grants a lease once a round confirms the request, unless the member was removed", () => {
     const confirm = (isRemoved: boolean) => {
       const server = leader(["n1", "n2", "n3", "n4", "n5"]);
       server.tell({ type: "readIndexRequest", from: "n3", term: 1, requestId: 1, holderId: 1 });
@@ -134,8 +132,8 @@ describe("a leader", () => {
   });
 });
 
-describe("another process with the id of a holder, such as a clone,", () => {
-  test.each([CLONE, undefined])("releases no commit (its holderId: %s)", (holderId) => {
+describe("another process with a holder's ID, such as a clone,", () => {
+  test.each([CLONE, undefined])("can't unblock a commit (holderId: %s)", (holderId) => {
     const server = leader();
     ask(server);
     write(server);
@@ -143,7 +141,7 @@ describe("another process with the id of a holder, such as a clone,", () => {
     expect(commitIndexOf(server)).toBe(1);
   });
 
-  test("gets a lease only when that of the holder has ended", () => {
+  test("only gets a lease once the holder's lease has expired", () => {
     const server = leader();
     ask(server);
     server.wait(24);
@@ -152,7 +150,7 @@ describe("another process with the id of a holder, such as a clone,", () => {
     expect(ask(server, CLONE)).toBe(1);
   });
 
-  test("does not help a holder that is behind to renew its lease", () => {
+  test("can't help a lagging holder renew its lease", () => {
     const server = leader();
     ask(server);
     write(server);
@@ -188,7 +186,7 @@ describe("a slow follower", () => {
     expect(delays.filter((ms) => ms > 0)).toHaveLength(delayed);
   });
 
-  test("keeps its leases with an average lag of exactly 5 ms", () => {
+  test("still gets leases with an average lag of exactly 5 ms", () => {
     const server = leader();
     for (const lagMs of [25, 18.125]) {
       write(server);
@@ -198,7 +196,7 @@ describe("a slow follower", () => {
     expect(ask(server)).toBeDefined();
   });
 
-  test("gets leases again when it has been fast for some writes", () => {
+  test("gets leases again after several fast writes", () => {
     const server = leader();
     delaysOf(server, times(20, 10));
     delaysOf(server, times(4, 0));
@@ -207,7 +205,7 @@ describe("a slow follower", () => {
     expect(ask(server)).toBeDefined();
   });
 
-  test("recovers just as well if it is now the fastest", () => {
+  test("also recovers if it has become the fastest follower", () => {
     const server = leader();
     delaysOf(server, times(20, 10));
     for (let count = 0; count < 5; count += 1) {
@@ -221,7 +219,7 @@ describe("a slow follower", () => {
     expect(ask(server)).toBeDefined();
   });
 
-  test("is timed from the first entry that it lacks, however many follow", () => {
+  test("is timed from the first entry it's missing, however many come after it", () => {
     const server = leader();
     for (let count = 0; count < 2; count += 1) {
       write(server);
@@ -253,7 +251,7 @@ describe("a slow follower", () => {
     return server;
   }
 
-  test("that is fast on average gets no lease while it stalls four times a second", () => {
+  test("is refused a lease while it stalls four times a second, even if fast on average", () => {
     const server = stallFourTimes(20);
     server.wait(249);
     expect(ask(server)).toBeUndefined();
@@ -261,11 +259,11 @@ describe("a slow follower", () => {
     expect(ask(server)).toBeDefined();
   });
 
-  test("that is fast on average keeps its leases if its stalls are short", () => {
+  test("still gets leases if it's fast on average and its stalls are short", () => {
     expect(ask(stallFourTimes(19))).toBeDefined();
   });
 
-  test("may try again after 10 s without a write", () => {
+  test("gets another chance after 10 s without a write", () => {
     const server = leader();
     delaysOf(server, times(20, 10));
     server.wait(10_000 - 26);
@@ -296,7 +294,7 @@ describe("a follower", () => {
     server.tell({ ...response, requestId, ...(leaseIndex !== undefined && { leaseIndex }) });
   }
 
-  test("asks for a lease if one read of the request wants it, and always under the same name", () => {
+  test("requests a lease if any read in a batch wants one, always with the same holder ID", () => {
     const server = follower();
     const requests = [[false], [true, false], [false], [true]].map((leases) => {
       const sent = request(server, ...leases);
@@ -314,7 +312,7 @@ describe("a follower", () => {
     expect(server.raft.lease, "none was granted").toBeUndefined();
   });
 
-  test("names itself in its acknowledgements once it has asked", () => {
+  test("includes its holder ID in acknowledgements once it has requested a lease", () => {
     const server = follower();
     const probe = { from: "n2", term: 1, prevLogIndex: 1, prevLogTerm: 1, leaderCommit: 1 };
     const append = () => server.tell({ type: "appendRequest", ...probe, entries: [] });
@@ -326,7 +324,7 @@ describe("a follower", () => {
   test.each([
     { roundTripMs: 19, asks: true },
     { roundTripMs: 20, asks: false },
-  ])("$roundTripMs ms from its leader asks for 20 ms of lease: $asks", ({ roundTripMs, asks }) => {
+  ])("with a $roundTripMs ms round trip requests a 20 ms lease: $asks", ({ roundTripMs, asks }) => {
     const server = follower({ reads: { maxClockDrift: 0.2 } });
     const first = request(server, true);
     server.wait(roundTripMs);
@@ -334,20 +332,20 @@ describe("a follower", () => {
     expect("holderId" in request(server, true)).toBe(asks);
   });
 
-  test("asks for no lease when it repeats a request", () => {
+  test("doesn't ask for a lease when it retries a request", () => {
     const server = follower();
     const { holderId: _, ...repeated } = request(server, true);
     server.wait(50);
     expect(server.tell({ ...heartbeat, term: 1 })).toEqual([repeated]);
   });
 
-  test("must apply the index of the grant, even if it has stored less", () => {
+  test("must apply up to the granted index, even if its log is shorter", () => {
     const server = follower();
     grant(server, request(server, true), 9);
     expect(server.raft.lease).toEqual({ index: 9, until: 22.5 });
   });
 
-  test("loses its lease in a later term, and takes none of an earlier term", () => {
+  test("loses its lease when the term changes, and ignores grants from earlier terms", () => {
     const server = follower();
     grant(server, request(server, true), 1);
     const pending = request(server, true);
@@ -358,10 +356,10 @@ describe("a follower", () => {
   });
 });
 
-describe("the only voter", () => {
+describe("a sole voter", () => {
   const endless = Number.POSITIVE_INFINITY;
 
-  test("has an endless lease, with learners too", () => {
+  test("has a lease that never expires, even if there are learners", () => {
     const server = leader(["n1"]);
     expect(server.raft.lease).toEqual({ index: 1, until: endless });
     server.raft.proposeConfiguration({ changes: [{ type: "addLearner", id: "n2" }] });
@@ -369,20 +367,20 @@ describe("the only voter", () => {
     expect(server.raft.lease).toEqual({ index: 2, until: endless });
   });
 
-  test("has none before it has committed an entry of its term", () => {
+  test("doesn't have a lease until it has committed an entry in its term", () => {
     const server = new LoneServer({ members: ["n1"], term: 1, log: logOf(1) });
     server.win();
     expect(server.raft.isLeader).toBe(true);
     expect(server.raft.lease).toBeUndefined();
   });
 
-  test("has none once it no longer leads", () => {
+  test("loses its lease when it stops being leader", () => {
     const server = leader(["n1"]);
     server.raft.suspend();
     expect(server.raft.lease).toBeUndefined();
   });
 
-  test("has none while the removal of the other voter is uncommitted", () => {
+  test("doesn't have a lease until the other voter's removal is committed", () => {
     const server = leader(["n1", "n2"]);
     expect(server.raft.lease).toBeUndefined();
     server.raft.proposeConfiguration({ changes: [{ type: "remove", id: "n2" }] });
@@ -392,9 +390,9 @@ describe("the only voter", () => {
   });
 
   test.each([
-    { members: ["n1", "n2", "n3"], removed: ["n2", "n3"], name: "of a joint configuration" },
-    { members: ["n1", "n2"], removed: ["n1"], name: "that is another server" },
-  ])("$name gives the leader none", ({ members, removed }) => {
+    { members: ["n1", "n2", "n3"], removed: ["n2", "n3"], name: "in a joint configuration" },
+    { members: ["n1", "n2"], removed: ["n1"], name: "other than the leader" },
+  ])("$name doesn't give the leader a lease", ({ members, removed }) => {
     const server = leader(members);
     const changes = removed.map((id) => ({ type: "remove", id }) as const);
     server.raft.proposeConfiguration({ changes });

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { encodeConfiguration } from "../../src/index.ts";
 import { entryOf, LoneServer } from "../support/lone-server.ts";
 
-test("a committed removal stays in force when a new leader contacts the server", () => {
+test("a committed removal still applies when a new leader contacts the server", () => {
   const data = encodeConfiguration({ voters: ["n2", "n3"], learners: [] });
   const log = [entryOf(1, 1), { index: 2, term: 1, kind: "configuration", data } as const];
   const server = new LoneServer({ log, term: 1 });
@@ -16,7 +16,7 @@ test("a committed removal stays in force when a new leader contacts the server",
 test.each([
   [0, "voteRequest", 2],
   [2, "preVoteRequest", 1],
-])("a report of removal makes a server without pre-votes use them: %d", (index, type, term) => {
+])("a removal report turns on pre-vote even if it's disabled (index %d)", (index, type, term) => {
   const server = new LoneServer({ log: [entryOf(1, 1)], term: 1, protection: { preVote: false } });
   server.raft.reportRemoval(index);
   const requests = server.wait(server.raft.nextDeadline() - server.now);
@@ -26,7 +26,7 @@ test.each([
   ]);
 });
 
-test("a server accepts a removal that has replaced its own uncommitted configuration", () => {
+test("a server accepts a removal that replaced its own uncommitted configuration", () => {
   const data = encodeConfiguration({ voters: ["n1", "n2", "n3"], learners: ["n4"] });
   const log = [entryOf(1, 1), { index: 2, term: 1, kind: "configuration", data } as const];
   const server = new LoneServer({ log, term: 1, protection: { preVote: false } });

@@ -10,19 +10,19 @@ describe("a disk", () => {
   const fast = (count: number) => Array.from({ length: count }, () => 1);
 
   test.each([
-    ["is not slow after two slow writes", [90, 90], undefined],
-    ["is not slow if its writes take less than a heartbeat", [49, 49, 49], undefined],
-    ["is slow after three writes of a heartbeat", [50, 50, 50], 50],
+    ["isn't slow after only two slow writes", [90, 90], undefined],
+    ["isn't slow if its writes take less than a heartbeat", [49, 49, 49], undefined],
+    ["is slow after three writes that each take a heartbeat", [50, 50, 50], 50],
     ["reports the shortest of its last three slow writes", [60, 90, 70, 80], 70],
     ["is slow if three of its last nine writes were", [90, 90, 90, ...fast(6)], 90],
-    ["is not slow if only two of them were", [90, 90, 90, ...fast(7)], undefined],
+    ["isn't slow if only two of its last nine writes were", [90, 90, 90, ...fast(7)], undefined],
   ])("%s", (_, durationsMs, slowWriteMs) => {
     const server = bareServer();
     performWrites(server, durationsMs);
     expect(server.disk.slowWriteMs(server.now)).toBe(slowWriteMs);
   });
 
-  test("counts as slow from its first slow write until a minute after its last", () => {
+  test("counts as slow from its first slow write until a minute after the last one", () => {
     const server = bareServer();
     performWrites(server, [10, 100, 100, 100]);
     expect(server.disk.slowForMs(310 + 59_999)).toBe(300 + 59_999);
@@ -33,20 +33,20 @@ describe("a disk", () => {
     [true, 400, 1000],
     [true, 800, 1600],
     [false, 800, 1000],
-  ])("with adaptive %s and a last write of %i ms stalls after %i ms", (adaptive, lastMs, ms) => {
+  ])("(adaptive: %s) that last took %i ms stalls after %i ms", (adaptive, lastMs, ms) => {
     const server = bareServer({ timing: { adaptive } });
     performWrites(server, [900, 900, lastMs]);
     expect(server.disk.stallMs(server)).toBe(ms);
   });
 
-  test("stalls later while the timeouts are extended", () => {
+  test("takes longer to count as stalled while timeouts are extended", () => {
     const server = delayedServer();
     beginWrite(server);
     expect(server.disk.stallDeadline(server)).toBe(server.now + 1000 + 650);
   });
 });
 
-describe("a vote that is being written", () => {
+describe("a vote that is being persisted", () => {
   const header = { from: "n2", to: "n1", term: 1 };
   const heartbeat = { type: "heartbeatRequest", ...header, commitIndex: 0, round: 1 } as const;
 
@@ -68,17 +68,17 @@ describe("a vote that is being written", () => {
     return server.raft.nextDeadline();
   }
 
-  test("postpones the election timeout by the duration of the write", () => {
+  test("postpones the election timeout by as long as the write takes", () => {
     expect(deadlineAfterWrite(voter(), 100)).toBe(100 + 225);
   });
 
-  test("does not postpone the wait for a known leader", () => {
+  test("doesn't postpone the timeout once the leader is known", () => {
     const server = voter();
     server.raft.step(heartbeat, 0);
     expect(deadlineAfterWrite(server, 100)).toBe(225);
   });
 
-  test("delays no request for pre-votes after the winner has fallen silent", () => {
+  test("doesn't delay the next pre-vote if the winner stops responding", () => {
     const server = voter();
     server.raft.step(heartbeat, 0);
     expire(server);
@@ -87,7 +87,7 @@ describe("a vote that is being written", () => {
   });
 });
 
-describe("a transfer to a peer", () => {
+describe("a leadership transfer to a peer", () => {
   const response = { type: "heartbeatResponse", from: "n2", to: "n1", term: 1 } as const;
 
   /** Returns a peer that was sent heartbeat round 2 at time 100 and round 3 at time 150. */
@@ -98,20 +98,20 @@ describe("a transfer to a peer", () => {
     return speed;
   }
 
-  test("may take two round trips and two writes longer", () => {
+  test("is given extra time for two round trips and two writes", () => {
     const speed = peer();
     speed.onHeartbeatResponse({ ...response, round: 2, slowWriteMs: 300 }, 180);
     expect(speed.transferDelayMs).toBe(2 * (80 + 300));
   });
 
-  test("is not timed by the response to an earlier round", () => {
+  test("ignores responses to earlier rounds when measuring the round trip", () => {
     const speed = peer();
     speed.onHeartbeatResponse({ ...response, round: 1 }, 160);
     speed.onHeartbeatResponse({ ...response, round: 2 }, 180);
     expect(speed.transferDelayMs).toBe(2 * 80);
   });
 
-  test("is timed by the next heartbeat if one was lost", () => {
+  test("measures the round trip with the next heartbeat if one was lost", () => {
     const speed = peer();
     speed.onHeartbeatResponse({ ...response, round: 3 }, 160);
     expect(speed.transferDelayMs).toBe(0);

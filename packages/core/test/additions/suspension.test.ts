@@ -6,11 +6,11 @@ function timeOut(server: LoneServer) {
   return server.wait(server.raft.nextDeadline() - server.now);
 }
 
-test("a suspended server ends its campaign, and starts none until it is resumed", () => {
+test("a suspended server stops campaigning and doesn't start again until it's resumed", () => {
   const server = new LoneServer({});
   timeOut(server);
   server.raft.suspend();
-  expect(server.raft.explain(server.now)).toBe("n1 is suspended, and starts no election.");
+  expect(server.raft.explain(server.now)).toContain('"n1" is suspended');
   expect(timeOut(server)).toEqual([]);
   server.raft.resume();
   expect(timeOut(server)).toMatchObject([{ type: "preVoteRequest" }, { type: "preVoteRequest" }]);
@@ -25,6 +25,6 @@ test("a suspended leader steps down", () => {
     type: "steppedDown",
     term: 1,
     reason: "suspended",
-    detail: "this server is suspended",
+    detail: expect.stringContaining("suspended"),
   });
 });

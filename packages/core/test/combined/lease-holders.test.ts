@@ -25,7 +25,7 @@ const roles: Role[] = [
   { name: "a voter that is being removed", isLearner: false, change: "remove" },
 ];
 
-describe.each(roles)("a commit waits until $name has the entry or its lease ends", (role) => {
+describe.each(roles)("a commit waits until $name has the entry or its lease expires", (role) => {
   test.each([
     ["as the only holder", [role]],
     ["as the first of two holders", [role, voter]],
@@ -49,11 +49,11 @@ describe.each(roles)("a commit waits until $name has the entry or its lease ends
 const lags: [string, (message: Message) => boolean][] = [
   ["receives everything", () => false],
   ["receives only entries", ({ type }) => type !== "appendRequest"],
-  ["receives all but entries", ({ type }) => type === "appendRequest"],
+  ["receives everything except entries", ({ type }) => type === "appendRequest"],
   ["receives nothing", () => true],
 ];
 
-describe.each(lags)("no server reads an old state while a holder that %s", (_lag, isLost) => {
+describe.each(lags)("no server serves a stale read while a holder that %s", (_lag, isLost) => {
   test.each(roles)("is $name", (role) => {
     const cluster = allHolding(role);
     cluster.loseMessages((message) => message.to === "s3" && isLost(message));
@@ -66,7 +66,7 @@ describe.each(lags)("no server reads an old state while a holder that %s", (_lag
     { name: "a voter", id: "s3", role: voter },
     { name: "a learner", id: "s3", role: learner },
     { name: "the leader", id: "s1", role: voter },
-  ])("was $name of the previous term", ({ id, role }) => {
+  ])("was $name in the previous term", ({ id, role }) => {
     const cluster = allHolding(role);
     cluster.loseMessages((message) => message.to === id && isLost(message));
     cluster.transferLeadership("s1", "s2");

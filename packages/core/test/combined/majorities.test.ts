@@ -53,15 +53,21 @@ const leaderRules: [string, Rule, Options][] = [
 ];
 
 describe.each(leaderRules)("a leader %s", (_name, rule, options) => {
-  test.each(singleSteps)("with a majority of $to once it has proposed to leave $from", (change) => {
-    const start = () => changing(change, options);
-    expect(sufficientSets(start, rule)).toEqual(majoritiesOf(change.to));
-  });
+  test.each(singleSteps)(
+    "with a majority of $to once the change from $from is proposed",
+    (change) => {
+      const start = () => changing(change, options);
+      expect(sufficientSets(start, rule)).toEqual(majoritiesOf(change.to));
+    },
+  );
 
-  test.each(jointSteps)("with majorities of both $from and $to while they are joint", (change) => {
-    const start = () => changing(change, options);
-    expect(sufficientSets(start, rule)).toEqual(majoritiesOf(change.from, change.to));
-  });
+  test.each(jointSteps)(
+    "with majorities of both $from and $to during joint consensus",
+    (change) => {
+      const start = () => changing(change, options);
+      expect(sufficientSets(start, rule)).toEqual(majoritiesOf(change.from, change.to));
+    },
+  );
 
   test.each(jointSteps)("with a majority of $to once it has dropped $from", (change) => {
     const start = () => acknowledgedByAll(changing(change, options));
@@ -69,7 +75,7 @@ describe.each(leaderRules)("a leader %s", (_name, rule, options) => {
   });
 });
 
-describe.each(servers.slice(1))("a leader confirms a read of %s", (reader) => {
+describe.each(servers.slice(1))("a leader confirms a read forwarded by %s", (reader) => {
   const rule: Rule = (server, responding) => confirmsForwardedRead(server, reader, responding);
   /**
    * The leader doesn't need any responses if it and the reader already form a majority of each
@@ -78,13 +84,21 @@ describe.each(servers.slice(1))("a leader confirms a read of %s", (reader) => {
   const expected = (...groups: string[]) =>
     isMajority(["n1", reader], groups) ? setsOfPeers : majoritiesOf(...groups);
 
-  test.each(singleSteps)("with a majority of $to once it has proposed to leave $from", (change) => {
-    expect(sufficientSets(() => changing(change), rule)).toEqual(expected(change.to));
-  });
+  test.each(singleSteps)(
+    "with a majority of $to once the change from $from is proposed",
+    (change) => {
+      expect(sufficientSets(() => changing(change), rule)).toEqual(expected(change.to));
+    },
+  );
 
-  test.each(jointSteps)("with majorities of both $from and $to while they are joint", (change) => {
-    expect(sufficientSets(() => changing(change), rule)).toEqual(expected(change.from, change.to));
-  });
+  test.each(jointSteps)(
+    "with majorities of both $from and $to during joint consensus",
+    (change) => {
+      expect(sufficientSets(() => changing(change), rule)).toEqual(
+        expected(change.from, change.to),
+      );
+    },
+  );
 
   test.each(jointSteps)("with a majority of $to once it has dropped $from", (change) => {
     const start = () => acknowledgedByAll(changing(change));
@@ -92,20 +106,23 @@ describe.each(servers.slice(1))("a leader confirms a read of %s", (reader) => {
   });
 });
 
-test.each(jointSteps)("a leader of $from and $to counts itself only with its disk", (change) => {
-  const withoutOwnDisk: Rule = (server, responding) => {
-    server.raft.propose(bytes("x"));
-    server.ready();
-    for (const peer of responding) step(server, acknowledgement(server, peer));
-    const { commitIndex, lastIndex } = server.raft.status();
-    return commitIndex === lastIndex;
-  };
-  const expected = setsOfPeers.filter((peers) => isMajority(peers, [change.from, change.to]));
-  expect(sufficientSets(() => changing(change), withoutOwnDisk)).toEqual(expected);
-});
+test.each(jointSteps)(
+  "a leader of $from and $to only counts itself after its own write",
+  (change) => {
+    const withoutOwnDisk: Rule = (server, responding) => {
+      server.raft.propose(bytes("x"));
+      server.ready();
+      for (const peer of responding) step(server, acknowledgement(server, peer));
+      const { commitIndex, lastIndex } = server.raft.status();
+      return commitIndex === lastIndex;
+    };
+    const expected = setsOfPeers.filter((peers) => isMajority(peers, [change.from, change.to]));
+    expect(sufficientSets(() => changing(change), withoutOwnDisk)).toEqual(expected);
+  },
+);
 
 // Two concurrent single-server changes could produce two majorities that don't overlap.
-describe.each([false, true])("while a single step is uncommitted (force: %s)", (force) => {
+describe.each([false, true])("while a single-server change is uncommitted (force: %s)", (force) => {
   test.each<MembershipChange>([
     { type: "promote", id: "n5" },
     { type: "demote", id: "n2" },
@@ -120,11 +137,11 @@ describe.each([false, true])("while a single step is uncommitted (force: %s)", (
 const candidateRules: [string, Rule][] = [
   ["a pre-vote", winsPreVote],
   ["an election", winsElection],
-  ["the election of a transfer", winsTransfer],
+  ["a transfer election", winsTransfer],
 ];
 
 describe.each(candidateRules)("a server wins %s", (_name, rule) => {
-  test.each(singleSteps)("with a majority of $to although only $from is committed", (change) => {
+  test.each(singleSteps)("with a majority of $to even though only $from is committed", (change) => {
     const start = () => received(change, configurationOf(change.to), 1);
     expect(sufficientSets(start, rule)).toEqual(majoritiesOf(change.to));
   });

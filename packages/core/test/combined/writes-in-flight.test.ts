@@ -38,7 +38,7 @@ const chunk = {
   sequence: 1,
 } as const;
 
-describe("a follower acknowledges each entry when its own write is complete", () => {
+describe("a follower only acknowledges an entry once that entry's write completes", () => {
   const first = appendOf(1, [entryOf(1, 1)]);
   const second = appendOf(1, [entryOf(2, 1)]);
   const third = appendOf(1, [entryOf(3, 1)]);
@@ -51,7 +51,7 @@ describe("a follower acknowledges each entry when its own write is complete", ()
     ["if an append is repeated", [first, second, second], [[], [1], [2, 2]]],
     ["if appends overlap", [first, appendOf(1, logOf(1, 1))], [[], [1], [2]]],
     ["if the leader probes", [first, second, probe], [[], [1], [2, 2]]],
-    ["if it is committed already", [first, { ...second, leaderCommit: 2 }], [[], [1], [2]]],
+    ["if it's already committed", [first, { ...second, leaderCommit: 2 }], [[], [1], [2]]],
     ["if a snapshot covers it", [first, { ...second, leaderCommit: 2 }, chunk], [[], [1], [2, 2]]],
     [
       "if it replaces entries in flight",
@@ -64,7 +64,7 @@ describe("a follower acknowledges each entry when its own write is complete", ()
     expect(sent.map((messages) => messages.flatMap(matchIndexOf))).toEqual(expected);
   });
 
-  test("if it replaces entries that were durable", () => {
+  test("if it replaces entries that were already durable", () => {
     const server = new LoneServer({ log: logOf(1, 1, 1), term: 1 });
     const replacement = appendOf(2, logOf(1, 2));
     const sent = sentAfterEachWrite(server, [{ ...heartbeat, term: 2 }, replacement, replacement]);
@@ -72,15 +72,15 @@ describe("a follower acknowledges each entry when its own write is complete", ()
   });
 });
 
-describe("a vote leaves when its own write is complete", () => {
+describe("a vote is only sent once its own write completes", () => {
   const rejected = { ...voteRequest, from: "n2", lastLogIndex: 0, lastLogTerm: 0 };
 
   // Each row lists the terms of the votes that are sent immediately, followed by those sent after
   // each write.
   test.each<[string, Input[], number[][]]>([
-    ["behind a write of entries", [appendOf(1, logOf(1, 1)), voteRequest], [[], [], [2]]],
-    ["behind a write of its term", [rejected, voteRequest], [[], [], [2]]],
-    ["behind an earlier vote", [voteRequest, { ...voteRequest, term: 3 }], [[], [2], [3]]],
+    ["when queued behind a log write", [appendOf(1, logOf(1, 1)), voteRequest], [[], [], [2]]],
+    ["when queued behind a term change", [rejected, voteRequest], [[], [], [2]]],
+    ["when queued behind a vote", [voteRequest, { ...voteRequest, term: 3 }], [[], [2], [3]]],
     ["if the request is repeated", [voteRequest, voteRequest], [[], [2, 2]]],
   ])("%s", (_name, inputs, expected) => {
     const sent = sentAfterEachWrite(new LoneServer({ log: logOf(1), term: 1 }), inputs);
@@ -88,16 +88,16 @@ describe("a vote leaves when its own write is complete", () => {
   });
 });
 
-describe("a candidate whose vote waits behind another write", () => {
+describe("a candidate whose vote is queued behind another write", () => {
   const inputs: Input[] = [appendOf(1, logOf(1)), { type: "timeoutNow", from: "n2", term: 1 }];
 
-  test("requests votes after both writes", () => {
+  test("only requests votes after both writes", () => {
     const sent = sentAfterEachWrite(new LoneServer(), inputs);
     const types = sent.map((messages) => messages.map(({ type }) => type));
     expect(types).toEqual([[], ["appendResponse"], ["voteRequest", "voteRequest"]]);
   });
 
-  test("counts that vote after both writes", () => {
+  test("only counts its own vote after both writes", () => {
     const server = new LoneServer({ members: ["n1"] });
     deliver(server, inputs);
     expect(afterEachWrite(server, () => server.raft.isLeader)).toEqual([false, true]);
@@ -110,19 +110,19 @@ describe("a leader with three writes in flight", () => {
     { members: ["n1", "n2"], acknowledging: ["n2"] },
     { members: ["n1", "n2", "n3"], acknowledging: ["n2"] },
     { members: ["n1", "n2", "n3", "n4", "n5"], acknowledging: ["n2", "n3"] },
-  ])("commits one after each, if only $acknowledging of $members has them", (cluster) => {
+  ])("commits one entry per write if only $acknowledging of $members acknowledged", (cluster) => {
     const server = withThreeWrites(cluster.members);
     for (const peer of cluster.acknowledging) step(server, acknowledgement(server, peer));
     expect(afterEachWrite(server, () => server.raft.status().commitIndex)).toEqual([2, 3, 4]);
   });
 
-  test("applies one after each, although its followers have committed them", () => {
+  test("applies one entry per write, even if its followers have committed them all", () => {
     const server = withThreeWrites(["n1", "n2", "n3"]);
     for (const peer of ["n2", "n3"]) step(server, acknowledgement(server, peer));
     expect(afterEachWrite(server, () => indexesToApply(server))).toEqual([[2], [3], [4]]);
   });
 
-  test("takes a repeated acknowledgement for neither a later append nor another follower", () => {
+  test("doesn't mistake a duplicate acknowledgement for a later append or another peer", () => {
     const server = withThreeWrites(["n1", "n2", "n3"]);
     const firstAppend = acknowledgement(server, "n2", 2);
     deliver(server, [firstAppend, firstAppend, firstAppend]);
@@ -130,13 +130,13 @@ describe("a leader with three writes in flight", () => {
     expect(afterEachWrite(server, () => server.raft.status().commitIndex)).toEqual([2, 2, 2]);
   });
 
-  test("does not take them for the entries with which its successor replaces them", () => {
+  test("doesn't count those writes towards the next leader's replacement entries", () => {
     const server = withThreeWrites(["n1", "n2", "n3"]);
     deliver(server, [{ ...appendOf(2, [entryOf(2, 2), entryOf(3, 2)]), leaderCommit: 3 }]);
     expect(afterEachWrite(server, () => indexesToApply(server))).toEqual([[], [], [], [2, 3]]);
   });
 
-  test("does not take them for the entries after a snapshot that replaces its log", () => {
+  test("doesn't count those writes towards entries after a snapshot that replaces its log", () => {
     const server = withThreeWrites(["n1", "n2", "n3"]);
     step(server, { ...heartbeat, term: 2 });
     server.raft.snapshotInstalled({ index: 2, term: 2, configuration: threeVoters });
@@ -145,21 +145,21 @@ describe("a leader with three writes in flight", () => {
   });
 });
 
-test("two truncations before one write remove the entries from the lower index", () => {
+test("two truncations before a single write remove entries from the lower index onwards", () => {
   const server = new LoneServer({ log: logOf(1, 1, 1), term: 1 });
   step(server, appendOf(2, logOf(1, 2, 2)));
   server.tell(appendOf(3, logOf(1, 2, 3)));
   expect(server.disk).toEqual(logOf(1, 2, 3));
 });
 
-test("entries that are replaced while their write is in flight are removed from the disk", () => {
+test("entries that are replaced while their write is in flight are removed from disk", () => {
   const server = new LoneServer();
   deliver(server, [appendOf(1, logOf(1, 1, 1)), appendOf(2, logOf(1, 2))]);
   server.completeWrites();
   expect(server.disk).toEqual(logOf(1, 2));
 });
 
-test("with three rounds in flight, a response confirms only the reads before its round", () => {
+test("with three rounds in flight, a response only confirms reads made before its round", () => {
   const server = leading();
   const rounds = [1, 2, 3].flatMap(() => {
     server.raft.readIndex();

@@ -27,14 +27,14 @@ test("the members are the voters and the learners", () => {
   expect(membersOf(plain)).toEqual(["a", "b", "c"]);
 });
 
-test("a joint configuration also has its outgoing voters, and lists each server once", () => {
+test("a joint configuration includes its outgoing voters and lists each server once", () => {
   expect(isJoint(joint)).toBe(true);
   expect(votersOf(joint)).toEqual(["a", "b", "d"]);
   expect(membersOf(joint)).toEqual(["a", "b", "d", "c"]);
 });
 
 describe("records", () => {
-  test("a member without a record has no incarnation and the priority 0", () => {
+  test("a member without a record has priority 0 and no incarnation", () => {
     const detailsOf = (id: string) =>
       [incarnationOf, priorityOf].map((factOf) => factOf(recorded, id));
     expect(detailsOf("b")).toEqual(["b1", 7]);
@@ -47,24 +47,24 @@ describe("records", () => {
     expect(isBootstrapped(recorded)).toBe(true);
   });
 
-  test("the first fact about a member creates its record", () => {
+  test("setting a member's first field creates its record", () => {
     expect(withRecord(plain, recordOfA)).toStrictEqual({ ...plain, records: [recordOfA] });
   });
 
-  test("an update replaces or removes the given facts, and keeps all others", () => {
+  test("an update replaces or removes the given fields and keeps the rest", () => {
     expect(withRecord(recorded, { id: "b", address: "b:2", priority: undefined })).toStrictEqual({
       ...plain,
       records: [recordOfA, { id: "b", incarnation: "b1", address: "b:2" }],
     });
   });
 
-  test("a record without facts is removed, and so is an empty list of records", () => {
+  test("an empty record is removed, and so is an empty list of records", () => {
     const removal = { id: "a", address: undefined };
     expect(withRecord(recorded, removal)).toStrictEqual({ ...plain, records: [recordOfB] });
     expect(withRecord({ ...plain, records: [recordOfA] }, removal)).toStrictEqual(plain);
   });
 
-  test("a record is stale once its server is not even an outgoing voter", () => {
+  test("a record is stale once its server is neither a member nor an outgoing voter", () => {
     const records = [{ id: "d", priority: 1 }];
     expect(withoutStaleRecords({ ...joint, records })).toStrictEqual({ ...joint, records });
     expect(withoutStaleRecords({ ...plain, records })).toStrictEqual(plain);
@@ -76,15 +76,15 @@ describe("records", () => {
     ["address", [undefined, "x".repeat(1024)], ["x".repeat(1025), ["x"]]],
     ["promotes", [undefined, true, false], [1, null]],
     ["priority", [undefined, 0, 100], [-1, 101, 0.5, "1"]],
-  ])("the %s of a record has a type and bounds", (field, valid, invalid) => {
+  ])("a record's %s must have the right type and be within bounds", (field, valid, invalid) => {
     const isValid = (value: unknown) => isRecord({ id: "a", [field]: value });
     expect(valid.filter(isValid)).toEqual(valid);
     expect(invalid.filter(isValid)).toEqual([]);
   });
 });
 
-describe("the form of a configuration", () => {
-  test("voters, learners and outgoing voters may each have a record", () => {
+describe("configuration validation", () => {
+  test("allows records for voters, learners and outgoing voters", () => {
     expect(isConfiguration(plain)).toBe(true);
     expect(isConfiguration({ ...joint, records: [{ id: "a" }, { id: "c" }, { id: "d" }] })).toBe(
       true,
@@ -99,24 +99,24 @@ describe("the form of a configuration", () => {
     ["an invalid voter", { ...joint, voters: ["a", ""] }],
     ["an invalid learner", { ...joint, learners: ["c", ""] }],
     ["an invalid outgoing voter", { ...joint, outgoing: ["d", ""] }],
-    ["records that are no list", { ...plain, records: recordOfA }],
+    ["records that aren't an array", { ...plain, records: recordOfA }],
     ["an invalid record", { ...plain, records: [recordOfA, { id: "b", priority: -1 }] }],
-    ["a record of another server", { ...plain, records: [recordOfA, { id: "d" }] }],
-    ["two records of one member", { ...plain, records: [recordOfA, recordOfA] }],
+    ["a record for a non-member", { ...plain, records: [recordOfA, { id: "d" }] }],
+    ["two records for one member", { ...plain, records: [recordOfA, recordOfA] }],
   ])("rejects %s", (_, value) => {
     expect(isConfiguration(value)).toBe(false);
   });
 });
 
-describe("the encoding", () => {
-  test("is JSON in printable ASCII", () => {
+describe("configuration encoding", () => {
+  test("produces JSON in printable ASCII", () => {
     const data = encodeConfiguration({ voters: [" ~\x7fé😀"], learners: [] });
     expect(new TextDecoder().decode(data)).toBe(
       String.raw`{"voters":[" ~\u007f\u00e9\ud83d\ude00"],"learners":[]}`,
     );
   });
 
-  test("preserves a configuration of many kilobytes", () => {
+  test("round-trips a configuration that's several kilobytes long", () => {
     const voters = "abcdefghi".split("");
     const records = voters.map((id) => ({ id, address: id.repeat(1024) }));
     const large = { voters, learners: [], records };
@@ -126,7 +126,7 @@ describe("the encoding", () => {
   test.each([undefined, {}, { voters: "a" }])("refuses to encode %j", (value) => {
     expect(() => encodeConfiguration(value as never)).toThrow(
       expect.objectContaining({
-        message: "the argument is not a configuration",
+        message: expect.stringContaining("not a valid configuration"),
         hint: 'pass { voters: ["n1"], learners: [] }',
       }),
     );
@@ -135,8 +135,8 @@ describe("the encoding", () => {
   test.each([undefined, {}, { data: "{}" }])("refuses to decode %j", (value) => {
     expect(() => decodeConfiguration(value as never)).toThrow(
       expect.objectContaining({
-        message: "the argument is not an entry",
-        hint: "pass { data: Uint8Array }",
+        message: expect.stringContaining("not a log entry"),
+        hint: expect.stringContaining("{ data: Uint8Array }"),
       }),
     );
   });

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { assert, invalid, required } from "../../src/data/errors.ts";
 import { InvariantViolation, RaftOptionsError } from "../../src/index.ts";
 
-test("an invalid argument has a code and a hint, and had no effect", () => {
+test("an invalid argument error has a code and a hint, and says that nothing happened", () => {
   const error = invalid("size is 0", "use 1 or more");
   expect(error).toBeInstanceOf(RaftOptionsError);
   expect(error).toMatchObject({
@@ -15,7 +15,7 @@ test("an invalid argument has a code and a hint, and had no effect", () => {
   });
 });
 
-test("a violated invariant has its own name and code", () => {
+test("an invariant violation has its own name and code", () => {
   expect(new InvariantViolation("two leaders")).toMatchObject({
     name: "InvariantViolation",
     code: "QUORATE_INVARIANT_VIOLATED",
@@ -23,12 +23,12 @@ test("a violated invariant has its own name and code", () => {
   });
 });
 
-test("an assertion throws its facts only if its condition is false", () => {
+test("an assertion only throws its message if the condition is false", () => {
   expect(() => assert(true, () => "two leaders")).not.toThrow();
   expect(() => assert(false, () => "two leaders")).toThrow(new InvariantViolation("two leaders"));
 });
 
-test("a required value may be anything but undefined", () => {
+test("a required value can be anything except undefined", () => {
   expect(required(0, "the term")).toBe(0);
   expect(() => required(undefined, "the term")).toThrow(
     new InvariantViolation("the term is missing"),

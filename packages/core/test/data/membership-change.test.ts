@@ -44,7 +44,7 @@ test.each<[MembershipChange, Partial<Configuration>]>([
   [{ type: "move", id: "c", address: "c:2" }, { records: [{ id: "c", address: "c:2" }] }],
   [{ type: "prioritize", id: "a", priority: 1 }, { records: [{ id: "a", priority: 1 }] }],
   [{ type: "prioritize", id: "a", priority: 0 }, {}],
-])("%j changes only %j", (change, changed) => {
+])("%j only changes %j", (change, changed) => {
   expect(applyChanges(plain, [change])).toStrictEqual({ ...plain, ...changed });
 });
 
@@ -53,7 +53,7 @@ test("a removed server loses its record", () => {
   expect(applyChanges(before, [{ type: "remove", id: "c" }])).toEqual({ ...plain, learners: [] });
 });
 
-test("a readmitted learner is still promoted if that was planned", () => {
+test("a readmitted learner keeps its pending promotion", () => {
   const before = recording({ id: "c", incarnation: "c1", promotes: true });
   expect(applyChanges(before, [{ type: "readmit", id: "c", incarnation: "c2" }])).toEqual(
     recording({ id: "c", incarnation: "c2", promotes: true }),
@@ -64,7 +64,7 @@ describe("a promotion in a bootstrapped cluster", () => {
   const promotion = [{ type: "promote", id: "c" }] as const;
   const initialVoter = { id: "a", incarnation: "a1" };
 
-  test("records the incarnation with which the learner last responded", () => {
+  test("records the incarnation from the learner's last response", () => {
     const before = recording(initialVoter, { id: "c", promotes: true });
     expect(applyChanges(before, promotion, (id) => `${id}2`)).toStrictEqual({
       voters: ["a", "b", "c"],
@@ -101,25 +101,25 @@ test.each<[InvalidChangeReason, MembershipChange]>([
   ["malformed", { type: "addVoter" as never, id: "d" }],
   ["malformed", { type: "readmit", id: "a", incarnation: "" }],
   ["malformed", { type: "readmit", id: "a", incarnation: undefined as never }],
-])("the reason is %s for %j", (invalid, change) => {
+])("reports %s for %j", (invalid, change) => {
   const before = recording({ id: "a", incarnation: "a1" });
   expect(applyChanges(before, [change])).toEqual({ invalid, id: change.id });
 });
 
-test("an address has at most 1024 characters", () => {
+test("an address can't be longer than 1024 characters", () => {
   const move = (address: string) => applyChanges(plain, [{ type: "move", id: "a", address }]);
   expect(move("x".repeat(1024))).toEqual(recording({ id: "a", address: "x".repeat(1024) }));
   expect(move("x".repeat(1025))).toEqual({ invalid: "addressTooLong", id: "a" });
 });
 
-describe("several changes", () => {
-  test("must leave a voter, or else the last change is rejected", () => {
+describe("a batch of changes", () => {
+  test("is rejected at its last change if it wouldn't leave any voters", () => {
     const removals = ["a", "b", "c"].map((id) => ({ type: "remove", id }) as const);
     const before = { voters: ["a", "b", "c"], learners: [] };
     expect(applyChanges(before, removals)).toEqual({ invalid: "noVotersLeft", id: "c" });
   });
 
-  test.each(["def", "fed", "efd"])("of one type apply in the order of their ids: %s", (ids) => {
+  test.each(["def", "fed", "efd"])("applies changes of the same type in ID order: %s", (ids) => {
     const additions = ids.split("").map((id) => ({ type: "addLearner", id }) as const);
     expect(applyChanges(plain, additions)).toEqual({ ...plain, learners: ["c", "d", "e", "f"] });
   });
@@ -132,7 +132,7 @@ describe("several changes", () => {
     expect(applyChanges(plain, changes)).toEqual({ ...plain, voters: ["a", "b", "d"] });
   });
 
-  test("with two contradictions are rejected for the change that applies first", () => {
+  test("with two contradictions reports the one that would be applied first", () => {
     const changes = [
       { type: "promote", id: "c" },
       { type: "demote", id: "c" },
@@ -152,7 +152,7 @@ describe("several changes", () => {
     ["move", ["addLearner", "move", "remove"]],
     ["prioritize", ["prioritize", "remove"]],
     ["remove", types],
-  ])("of one server: %s contradicts only %j", (first, expected) => {
+  ])("for a single server: %s only contradicts %j", (first, expected) => {
     const fields = { id: "c", incarnation: "c2", address: "c:2", priority: 1 };
     const contradicting = types.filter((second) => {
       const changes = [first, second].map((type) => ({ type, ...fields }) as MembershipChange);

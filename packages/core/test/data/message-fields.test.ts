@@ -25,7 +25,7 @@ function layoutOf(fields: Fields, flag = true): string {
 }
 
 describe("binary formats", () => {
-  test("the types and their fields keep their order", () => {
+  test("message types and their fields keep their order", () => {
     expect(layoutOf(headerFields)).toBe("from:name to:name term:count");
     const types = Object.entries<Fields>(raftMessageFields);
     expect(types.map(([type, fields]) => `${type} ${layoutOf(fields)}`)).toEqual([
@@ -46,13 +46,13 @@ describe("binary formats", () => {
     ]);
   });
 
-  test("a flag decides which fields follow it", () => {
+  test("a flag determines which fields follow it", () => {
     expect(layoutOf(raftMessageFields.appendResponse, false)).toBe(
       "accepted:flag prevLogIndex:count hintIndex:count hintTerm:count",
     );
   });
 
-  test("rejections and kinds of entries keep their positions", () => {
+  test("rejection reasons and entry kinds keep their positions", () => {
     expect(voteRejections).toEqual(["olderTerm", "logBehind", "alreadyVoted", "hearsLeader"]);
     expect(entryKinds).toEqual(["empty", "command", "configuration"]);
   });
@@ -61,12 +61,12 @@ describe("binary formats", () => {
 const names = {
   valid: ["n", "x".repeat(256), "😀"],
   invalid: ["", "x".repeat(257), "\ud800", "\uFEFFn", "n\uFFFD", ["n"], 1],
-  expectation: "text of 1 to 256 characters without U+FEFF, U+FFFD or half a surrogate pair",
+  expectation: "a string of 1 to 256 characters without U+FEFF, U+FFFD or unpaired surrogates",
 };
 const counts = {
   valid: [0, 1, 2 ** 53 - 1],
   invalid: [-1, -0, 0.5, 2 ** 53, "1"],
-  expectation: "a whole number from 0 to 2^53 - 1",
+  expectation: "an integer from 0 to 2^53 - 1",
 };
 
 describe.each<{ kind: FieldKind; valid: unknown[]; invalid: unknown[]; expectation: string }>([
@@ -74,8 +74,8 @@ describe.each<{ kind: FieldKind; valid: unknown[]; invalid: unknown[]; expectati
   { kind: "name?", ...names },
   { kind: "count", ...counts },
   { kind: "count?", ...counts },
-  { kind: "flag", valid: [true, false], invalid: [0, "true"], expectation: "true or false" },
-  { kind: "bytes", valid: [bytes("")], invalid: [[1], new Uint16Array(1)], expectation: "bytes" },
+  { kind: "flag", valid: [true, false], invalid: [0, "true"], expectation: "a boolean" },
+  { kind: "bytes", valid: [bytes("")], invalid: [[1], new Uint16Array(1)], expectation: "a byte array" },
   { kind: "entries", valid: [[]], invalid: [{ length: 0 }], expectation: "an array" },
   {
     kind: "rejection?",
@@ -86,17 +86,17 @@ describe.each<{ kind: FieldKind; valid: unknown[]; invalid: unknown[]; expectati
 ])("a field of kind $kind", ({ kind, valid, invalid, expectation }) => {
   const check = (value: unknown) => findMismatch({ value }, { value: kind });
 
-  test("accepts the values of its kind", () => {
+  test("accepts valid values", () => {
     for (const value of valid) expect(check(value)).toBeUndefined();
   });
 
-  test("rejects other values, and names what it expects", () => {
+  test("rejects other values and says what it expected", () => {
     for (const value of [...invalid, null]) {
       expect(check(value)).toEqual({ field: "value", problem: `is not ${expectation}` });
     }
   });
 
-  test("may be absent only if its kind has a question mark", () => {
+  test("is only optional if its kind ends in a question mark", () => {
     const missing = { field: "value", problem: "is missing" };
     expect(check(undefined)).toEqual(kind.endsWith("?") ? undefined : missing);
   });
@@ -109,18 +109,18 @@ function problemOf(fields: object): string | undefined {
 
 describe("a message", () => {
   test.each([{}, { type: "gossip" }, { type: "toString" }, { type: ["timeoutNow"] }])(
-    "needs a known type: %j",
+    "must have a known type: %j",
     (fields) => {
-      expect(problemOf(fields)).toBe("type is not a known type of message");
+      expect(problemOf(fields)).toBe("type is not a known message type");
     },
   );
 
-  test("reports a problem of its header before a problem of its other fields", () => {
+  test("has its header validated before its other fields", () => {
     expect(problemOf({ type: "readIndexRequest", to: undefined })).toBe("to is missing");
     expect(problemOf({ type: "readIndexRequest" })).toBe("requestId is missing");
   });
 
-  test("can be checked against another table and header", () => {
+  test("can be validated against a custom table and header", () => {
     const check = (message: object) => findMalformedField(message, { ping: {} }, { id: "count" });
     expect(check({ type: "ping", id: 1 })).toBeUndefined();
     expect(check({ type: "ping" })).toEqual({ field: "id", problem: "is missing" });
@@ -130,12 +130,12 @@ describe("a message", () => {
     [{ accepted: true, matchIndex: 1 }, undefined],
     [{ accepted: true }, "matchIndex is missing"],
     [{ accepted: false, matchIndex: 1 }, "prevLogIndex is missing"],
-    [{ accepted: 1, matchIndex: 1 }, "accepted is not true or false"],
-  ])("needs the fields that its flag selects: %j", (fields, problem) => {
+    [{ accepted: 1, matchIndex: 1 }, "accepted is not a boolean"],
+  ])("must have the fields that its flag selects: %j", (fields, problem) => {
     expect(problemOf({ type: "appendResponse", ...fields })).toBe(problem);
   });
 
-  test("needs the fields after those that a flag selects", () => {
+  test("must also have the fields that follow the ones a flag selects", () => {
     const fields: Fields = { ok: { true: {}, false: {} }, last: "count" };
     expect(findMismatch({ ok: true }, fields)).toEqual({ field: "last", problem: "is missing" });
   });
@@ -143,42 +143,42 @@ describe("a message", () => {
   test.each([
     [{ granted: true }, undefined],
     [{ granted: false, reason: "logBehind" }, undefined],
-    [{ granted: true, reason: "logBehind" }, "reason is set although the vote is granted"],
-  ])("has a reason only if it rejects a vote: %j", (fields, problem) => {
+    [{ granted: true, reason: "logBehind" }, "reason is set even though the vote was granted"],
+  ])("can only have a reason if it rejects a vote: %j", (fields, problem) => {
     expect(problemOf({ type: "voteResponse", ...fields })).toBe(problem);
   });
 });
 
-describe("the entries of an append request", () => {
+describe("the entries in an append request", () => {
   const append = { type: "appendRequest", prevLogIndex: 3, prevLogTerm: 2, leaderCommit: 0 };
   const second = entryOf(5, 3);
 
-  test("are consecutive, and their terms stay or grow", () => {
+  test("have consecutive indexes and non-decreasing terms", () => {
     const entries = [entryOf(4, 2), second, { index: 6, term: 3, kind: "empty", data: bytes("") }];
     expect(problemOf({ ...append, entries })).toBeUndefined();
   });
 
-  test("begin no earlier than the term of the previous entry", () => {
+  test("can't start with a lower term than the previous entry's", () => {
     const entries = [entryOf(4, 1)];
-    expect(problemOf({ ...append, entries })).toBe("entries[0].term is 1 after term 2");
+    expect(problemOf({ ...append, entries })).toMatch(/^entries\[0\]\.term is 1, .* term 2$/);
   });
 
-  test("end at the largest safe index", () => {
+  test("can't go beyond the largest safe index", () => {
     const last = { ...append, prevLogIndex: 2 ** 53 - 1, entries: [entryOf(2 ** 53, 2)] };
-    expect(problemOf(last)).toBe("entries[0].index is not a whole number from 0 to 2^53 - 1");
+    expect(problemOf(last)).toBe("entries[0].index is not an integer from 0 to 2^53 - 1");
   });
 
   test.each<[string, unknown]>([
-    ["entries[1] is not an entry", null],
-    ["entries[1] is not an entry", 5],
-    ["entries[1].index is 6 where 5 must follow", { ...second, index: 6 }],
-    ["entries[1].index is not a whole number from 0 to 2^53 - 1", { ...second, index: [5] }],
-    ["entries[1].term is not a whole number from 0 to 2^53 - 1", { ...second, term: 3.5 }],
-    ["entries[1].term is 2 after term 3", { ...second, term: 2 }],
+    ["entries[1] is not a log entry", null],
+    ["entries[1] is not a log entry", 5],
+    ["entries[1].index is 6, but should be 5", { ...second, index: 6 }],
+    ["entries[1].index is not an integer from 0 to 2^53 - 1", { ...second, index: [5] }],
+    ["entries[1].term is not an integer from 0 to 2^53 - 1", { ...second, term: 3.5 }],
+    ["entries[1].term is 2, which is lower than the preceding term 3", { ...second, term: 2 }],
     ["entries[1].kind is not one of empty, command, configuration", { ...second, kind: "noop" }],
     ["entries[1].kind is not one of empty, command, configuration", { ...second, kind: undefined }],
-    ["entries[1].data is not bytes", { ...second, data: [1] }],
-    ["entries[1].data has 3 bytes in an empty entry", { ...second, kind: "empty" }],
+    ["entries[1].data is not a byte array", { ...second, data: [1] }],
+    [`entries[1].data has 3 bytes, but the entry's kind is "empty"`, { ...second, kind: "empty" }],
   ])("are rejected if %s", (problem, entry) => {
     expect(problemOf({ ...append, entries: [entryOf(4, 3), entry] })).toBe(problem);
   });

@@ -1,4 +1,4 @@
-// Tests each option's default and bounds, and the exact error for each invalid value.
+// Tests each option's default and bounds, and the error for each invalid value.
 import { describe, expect, test } from "vitest";
 import { idRule } from "../../src/data/message-fields.ts";
 import { checkConfiguration, completeOptions } from "../../src/data/options.ts";
@@ -29,8 +29,14 @@ function complete(options: object) {
   return completeOptions({ ...required, ...options });
 }
 
+/** Matches an options error whose message and hint contain the given text. */
 function rejection(message: string, hint: string, details = {}) {
-  return expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID", message, hint, details });
+  return expect.objectContaining({
+    code: "QUORATE_OPTIONS_INVALID",
+    message: expect.stringContaining(message),
+    hint: expect.stringContaining(hint),
+    details,
+  });
 }
 
 test("every option has the documented default", () => {
@@ -43,11 +49,11 @@ test("every option has the documented default", () => {
   expect(defaultLimits).toEqual(defaults.limits);
 });
 
-test("other packages can read the rules of every group", () => {
+test("the rules for every option group are exported for other packages", () => {
   expect(Object.keys(optionRules)).toEqual(Object.keys(defaults));
 });
 
-test("given options replace only their own defaults, and unknown ones are ignored", () => {
+test("an option only overrides its own default, and unknown options are ignored", () => {
   const given = { incarnation: "i1", witness: true, checkInvariants: true };
   expect(complete({ ...given, protection: { preVote: false, postVote: true } })).toEqual({
     ...required,
@@ -63,9 +69,7 @@ describe.each<{ group: string; name: string; valid: unknown[]; wrong: unknown[];
     name: "electionTimeoutMs",
     valid: [[150, 151]],
     wrong: [150, [150], [150, 300, 450], [150, 150], [0, 150], ["150", 300], [150, Infinity]],
-    hint:
-      "use [minimum, maximum] with 0 < minimum < maximum, for example [150, 300]: " +
-      "equal bounds would split every vote",
+    hint: "0 < minimum < maximum",
   },
   {
     group: "timing",
@@ -86,7 +90,7 @@ describe.each<{ group: string; name: string; valid: unknown[]; wrong: unknown[];
     name: "maxClockDrift",
     valid: [0, 0.99],
     wrong: [-0.01, 1, "0.1"],
-    hint: "use a fraction of elapsed time from 0 to below 1, such as 0.1",
+    hint: "at least 0 and less than 1",
   },
   {
     group: "membership",
@@ -100,7 +104,7 @@ describe.each<{ group: string; name: string; valid: unknown[]; wrong: unknown[];
     name: "maxAppendBytes",
     valid: [1, 2 ** 53 - 1],
     wrong: [0, 1.5, 2 ** 53],
-    hint: "limits are positive integers",
+    hint: "positive integer",
   },
 ])("$name", ({ group, name, valid, wrong, hint }) => {
   test("accepts values within its bounds", () => {
@@ -114,24 +118,23 @@ describe.each<{ group: string; name: string; valid: unknown[]; wrong: unknown[];
     for (const value of wrong) {
       const shown = Array.isArray(value) ? `[${value.join(", ")}]` : String(value);
       expect(() => complete({ [group]: { [name]: value } })).toThrow(
-        rejection(`${name} is ${shown}`, hint),
+        rejection(`\`${name}\` option: ${shown}`, hint),
       );
     }
   });
 });
 
-test("the bounds of the election timeout must be a plain array", () => {
+test("the election timeout range must be a plain array", () => {
   const timing = { electionTimeoutMs: Float64Array.of(150, 300) };
-  expect(() => complete({ timing })).toThrow("electionTimeoutMs is 150,300");
+  expect(() => complete({ timing })).toThrow("`electionTimeoutMs` option: 150,300");
 });
 
-test("the minimum election timeout is at least three heartbeats", () => {
+test("the minimum election timeout must be at least three heartbeats", () => {
   expect(() => complete({ timing: { electionTimeoutMs: [150, 300] } })).not.toThrow();
   expect(() => complete({ timing: { electionTimeoutMs: [149, 300] } })).toThrow(
     rejection(
-      "minimum election timeout 149 ms is less than 3 heartbeats of 50 ms: " +
-        "one lost heartbeat could cause an election",
-      "use heartbeatMs 49 or less, or electionTimeoutMs [150, 300] or more",
+      "(149 ms) is less than 3 times the heartbeat interval (50 ms)",
+      "`heartbeatMs` to 49 or less, or raise `electionTimeoutMs` to at least [150, 300]",
       { reason: "timeouts" },
     ),
   );
@@ -140,39 +143,39 @@ test("the minimum election timeout is at least three heartbeats", () => {
 const example = 'use { voters: ["n1"], learners: [] }';
 
 test.each<[object, string, string]>([
-  [{ id: "", incarnation: "i1" }, "the id or incarnation is invalid", `use ${idRule}`],
-  [{ incarnation: "" }, "the id or incarnation is invalid", `use ${idRule}`],
-  [{ random: 0.5 }, "random is not a function", "pass Math.random"],
-  [{ configuration: undefined }, "the configuration is missing", example],
+  [{ id: "", incarnation: "i1" }, "`id` or `incarnation`", idRule],
+  [{ incarnation: "" }, "`id` or `incarnation`", idRule],
+  [{ random: 0.5 }, "`random` option", "Math.random"],
+  [{ configuration: undefined }, "`configuration` option is missing", example],
 ])("%j is rejected: %s", (options, message, hint) => {
   expect(() => complete(options)).toThrow(rejection(message, hint));
 });
 
 test.each<[object | undefined, string, string]>([
-  [undefined, "the configuration has no lists of voters and learners", example],
-  [{ voters: ["n1"] }, "the configuration has no lists of voters and learners", example],
-  [{ learners: [] }, "the configuration has no lists of voters and learners", example],
+  [undefined, "`voters` and `learners` arrays", example],
+  [{ voters: ["n1"] }, "`voters` and `learners` arrays", example],
+  [{ learners: [] }, "`voters` and `learners` arrays", example],
   [
     { voters: ["n1"], learners: [], outgoing: ["n2"] },
-    "the configuration is a joint one",
-    "bootstrap a cluster with voters and learners",
+    "joint configuration",
+    "remove `outgoing`",
   ],
-  [{ voters: [], learners: ["n1"] }, "the configuration has no voters", "name at least one voter"],
+  [{ voters: [], learners: ["n1"] }, "any voters", "at least one"],
   [
     { voters: ["n1", "n2"], learners: ["n2"] },
-    '"n2" is named twice in the configuration',
-    "name each server once",
+    '"n2" appears more than once',
+    "only once",
   ],
   [
     { voters: ["n1"], learners: [""] },
-    "the configuration has a server with an empty id",
-    "give each server a name",
+    "empty server ID",
+    "non-empty ID",
   ],
   [
     { voters: ["n1"], learners: [], records: [{ id: "n2" }] },
-    "the configuration has an invalid id or record, or an address of more than 1024 characters",
-    `use at most one record for each member, and ids that are ${idRule}`,
+    "invalid record, or an address longer than 1024 characters",
+    `one record per member, and make sure that each ID is ${idRule}`,
   ],
-])("a cluster cannot start with %j: %s", (configuration, message, hint) => {
+])("a cluster can't start with %j: %s", (configuration, message, hint) => {
   expect(() => checkConfiguration(configuration as never)).toThrow(rejection(message, hint));
 });

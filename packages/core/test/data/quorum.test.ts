@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { majorityOf, type Tally, tallyOfAll } from "../../src/data/quorum.ts";
 
-test("a majority is the smallest number above half of the voters", () => {
+test("a majority is the smallest number that's more than half of the voters", () => {
   const majorities = ["a", "ab", "abc", "abcd", "abcde"].map((ids) => majorityOf(ids.split("")));
   expect(majorities).toEqual([1, 2, 2, 3, 3]);
 });
@@ -14,7 +14,7 @@ test.each<[Record<string, boolean>, Tally]>([
   [{ a: true, b: true, learner: true }, "open"],
   [{ a: true, b: true, learner: false }, "open"],
   [{ a: true, b: true, c: false }, "lost"],
-])("a cluster bootstraps only with the votes of all voters: %j is %s", (votes, tally) => {
+])("bootstrapping a cluster needs a vote from every voter: %j is %s", (votes, tally) => {
   const configuration = { voters: ["a", "b", "c"], learners: ["learner"] };
   expect(tallyOfAll(configuration, new Map(Object.entries(votes)))).toBe(tally);
 });

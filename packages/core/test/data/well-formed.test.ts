@@ -18,9 +18,9 @@ function afterCommand(data: Uint8Array): readonly Entry[] {
 
 test.each<[string, boolean, Partial<AppendRequest>]>([
   ["entries up to the leader's term", true, { entries: logOf(4, 4, 5) }],
-  ["a last entry of a later term", false, { entries: logOf(4, 5, 6) }],
-  ["a previous entry of the leader's term", true, { prevLogIndex: 1, prevLogTerm: 5 }],
-  ["a previous entry of a later term", false, { prevLogIndex: 1, prevLogTerm: 6 }],
+  ["a last entry from a later term", false, { entries: logOf(4, 5, 6) }],
+  ["a previous entry from the leader's term", true, { prevLogIndex: 1, prevLogTerm: 5 }],
+  ["a previous entry from a later term", false, { prevLogIndex: 1, prevLogTerm: 6 }],
   ["a readable configuration", true, { entries: afterCommand(configuration) }],
   ["an unreadable configuration", false, { entries: afterCommand(bytes("{}")) }],
   ["a negative commit index", false, { leaderCommit: -1 }],
@@ -30,10 +30,10 @@ test.each<[string, boolean, Partial<AppendRequest>]>([
 });
 
 test.each<[string, boolean, Partial<SnapshotRequest>]>([
-  ["ends one byte before the snapshot", true, { offsetBytes: 6 }],
+  ["stops one byte short of the snapshot's end", true, { offsetBytes: 6 }],
   ["ends the snapshot with a checksum", true, { offsetBytes: 7, checksum: 0 }],
   ["ends the snapshot without a checksum", false, { offsetBytes: 7 }],
-  ["ends one byte after the snapshot", false, { offsetBytes: 8, checksum: 0 }],
+  ["runs one byte past the snapshot's end", false, { offsetBytes: 8, checksum: 0 }],
   ["is a probe at the end of the snapshot", true, { offsetBytes: 10, data: bytes("") }],
   ["includes the leader's term", true, { lastIncludedTerm: 5 }],
   ["includes a later term", false, { lastIncludedTerm: 6 }],

@@ -44,7 +44,7 @@ export const defects: readonly Defect[] = [
   },
   {
     name: "oldVotesCount",
-    says: "counts votes of an earlier term",
+    says: "counts votes from an earlier term",
     file: "rules/election.ts",
     correct: "if (message.term < server.term) {",
     wrong: "if (false) {",
@@ -80,7 +80,7 @@ export const defects: readonly Defect[] = [
   },
   {
     name: "oldTermsCommit",
-    says: "commits entries of earlier terms by counting replicas",
+    says: "commits entries from earlier terms by counting replicas",
     file: "rules/commit.ts",
     correct: "|| server.log.termAt(index) !== server.term",
     wrong: "",
@@ -89,7 +89,7 @@ export const defects: readonly Defect[] = [
   },
   {
     name: "prevTermIgnored",
-    says: "compares only the length of the log before an append",
+    says: "only checks the log's length before an append",
     file: "rules/replication.ts",
     correct: "!server.log.contains(prev)",
     wrong: "prev.index > server.log.lastIndex",
@@ -98,7 +98,7 @@ export const defects: readonly Defect[] = [
   },
   {
     name: "alwaysTruncates",
-    says: "cuts its log at every append, also a late one",
+    says: "truncates its log on every append, even a delayed one",
     file: "rules/replication.ts",
     correct: "server.log.termAt(entry.index) !== entry.term,",
     wrong: "true,",
@@ -125,7 +125,7 @@ export const defects: readonly Defect[] = [
   },
   {
     name: "newMajorityAlone",
-    says: "asks only the new majority while two configurations count",
+    says: "only requires the new majority during joint consensus",
     file: "data/quorum.ts",
     correct:
       "return outgoing === undefined ? reached : Math.min(reached, reachedBy(outgoing, valueOf));",
@@ -135,11 +135,11 @@ export const defects: readonly Defect[] = [
   },
   {
     name: "configurationStays",
-    says: "goes on using a configuration that was cut from its log",
+    says: "keeps using a configuration that was truncated from its log",
     file: "state/configuration-history.ts",
     correct: "this.#placed = this.#placed.filter((each) => each.index < index);",
     wrong: "",
     scope: "a leader changes voters and goes",
-    breaks: "the configuration of index . is in use",
+    breaks: "the current configuration is from index .,",
   },
 ];

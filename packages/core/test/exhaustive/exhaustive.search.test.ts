@@ -15,7 +15,7 @@ const names = Object.keys(
 );
 const core = await openCore();
 
-test.each(names)("every order of events keeps the invariants: %s", (name) => {
+test.each(names)("the invariants hold for every ordering of events: %s", (name) => {
   const { states, serverStates, violation } = search(scopeOf(name, core));
   console.log(`${name}: ${states} states of the cluster, ${serverStates} of single servers`);
   expect(violation).toBeUndefined();
@@ -35,7 +35,7 @@ const compared = byDepth({
   ],
 });
 
-test.each(compared)("the short cuts of the search miss nothing: %s", (name) => {
+test.each(compared)("the state space reductions don't miss anything: %s", (name) => {
   const scope = scopeOf(name, core);
   const literal = search({ ...scope, isLiteral: true });
   const { states, views } = search(scope);

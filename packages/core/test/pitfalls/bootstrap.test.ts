@@ -13,7 +13,7 @@ function bootstrapped(size: number) {
   return { cluster, leader, others };
 }
 
-test("P86 a server that must not bootstrap a cluster does not campaign until it is allowed to", () => {
+test("P86 an empty server doesn't campaign until it's allowed to bootstrap", () => {
   const cluster = new Cluster({ size: 1, stores: true });
   cluster.raft("s1").allowBootstrap(false);
   cluster.campaign("s1");
@@ -23,7 +23,7 @@ test("P86 a server that must not bootstrap a cluster does not campaign until it 
   expect(cluster.elect()).toBe("s1");
 });
 
-test("a first election in progress ends when bootstrapping is forbidden", () => {
+test("forbidding bootstrap cancels a first election that's in progress", () => {
   const cluster = new Cluster({ size: 3, stores: true });
   cluster.campaign("s1");
   for (const id of cluster.ids) cluster.raft(id).allowBootstrap(false);
@@ -31,7 +31,7 @@ test("a first election in progress ends when bootstrapping is forbidden", () => 
   expect(cluster.leaders()).toEqual([]);
 });
 
-test("other initial voters end a first election, and hold the next one", () => {
+test("changing the initial voters cancels a first election and applies to the next one", () => {
   const cluster = new Cluster({ size: 3, stores: true });
   cluster.campaign("s1");
   cluster.raft("s1").setInitialVoters({ voters: ["s1"], learners: [] });
@@ -41,7 +41,7 @@ test("other initial voters end a first election, and hold the next one", () => {
   });
 });
 
-test("the initial voters of a server with a log cannot be set", () => {
+test("the initial voters can't be changed once a server has a log", () => {
   const { leader } = bootstrapped(3);
   const initialVoters = { voters: ["s1"], learners: [] };
   expect(() => leader.setInitialVoters(initialVoters)).toThrow("the log is not empty");
@@ -55,7 +55,7 @@ test("a server with a log campaigns even if bootstrapping is forbidden", () => {
   expect(others).toContain(cluster.elect());
 });
 
-test("voters do not change while a member lists less than a majority of them", () => {
+test("the voters can't change while a member would list less than a majority of them", () => {
   const { leader, others } = bootstrapped(3);
   const [short = "", other = ""] = others;
   const demotion = { changes: [{ type: "demote", id: other }], force: true } as const;
@@ -69,7 +69,7 @@ test("voters do not change while a member lists less than a majority of them", (
   expect(leader.proposeConfiguration(demotion)).toMatchObject({ accepted: true });
 });
 
-test("a short list prevents neither a new learner nor the removal of its own member", () => {
+test("a member's short list doesn't block adding a learner or removing that member", () => {
   const { cluster, leader, others } = bootstrapped(3);
   const [short = ""] = others;
   leader.reportInitialVoters(new Map([[short, [short]]]));
@@ -81,7 +81,7 @@ test("a short list prevents neither a new learner nor the removal of its own mem
   expect(removal).toMatchObject({ accepted: true });
 });
 
-test("a later server that lists itself is neither an initial voter nor a removed one", () => {
+test("a new server that lists itself isn't treated as an initial voter or as removed", () => {
   const initialVoters = { voters: ["s1"], learners: [] };
   const configuration = { voters: ["s1", "s2"], learners: [] };
   const raft = new Raft({ id: "s2", incarnation: "i2", configuration, random: () => 0 });

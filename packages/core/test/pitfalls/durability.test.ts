@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { bytes, entryOf, LoneServer, logOf } from "../support/lone-server.ts";
 
-test("P02 no vote leaves before its term and vote are durable, so a restart cannot vote twice", () => {
+test("P02 a vote isn't sent until it's durable, so a restarted server can't vote twice", () => {
   const server = new LoneServer();
   const ask = (from: string) =>
     ({
@@ -25,7 +25,7 @@ test("P02 no vote leaves before its term and vote are durable, so a restart cann
   ).toMatchObject([{ to: "n3", granted: true }]);
 });
 
-test("P02 a candidate asks for votes only when its term and its own vote are durable", () => {
+test("P02 a candidate doesn't request votes until its term and its own vote are durable", () => {
   const server = new LoneServer({ protection: { preVote: false }, term: 1, log: logOf(1) });
   server.raft.tick(225);
   const ready = server.ready();
@@ -34,7 +34,7 @@ test("P02 a candidate asks for votes only when its term and its own vote are dur
   expect(server.completeWrites().map(({ type }) => type)).toEqual(["voteRequest", "voteRequest"]);
 });
 
-test("P06 the term of entries is never durable after them: both travel in one atomic write", () => {
+test("P06 a new term is persisted in the same atomic write as its entries, never later", () => {
   const server = new LoneServer({ term: 1 });
   const append = {
     type: "appendRequest",
@@ -50,7 +50,7 @@ test("P06 the term of entries is never durable after them: both travel in one at
   expect(write?.entries.map(({ index, term }) => [index, term])).toEqual([[1, 5]]);
 });
 
-test("P07 a single voter commits only what is durable", () => {
+test("P07 a sole voter only commits entries that are durable", () => {
   const server = new LoneServer({ members: ["n1"] });
   server.wait(226);
   server.raft.propose(bytes("x"));
@@ -60,7 +60,7 @@ test("P07 a single voter commits only what is durable", () => {
   expect(server.raft.status()).toMatchObject({ durableIndex: 2, commitIndex: 2 });
 });
 
-test("P08 a leader counts its own entries only when they are on its disk", () => {
+test("P08 a leader only counts itself towards a majority once the entry is on its disk", () => {
   const server = new LoneServer();
   server.elect();
   server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 1 });
@@ -75,7 +75,7 @@ test("P08 a leader counts its own entries only when they are on its disk", () =>
   expect(server.raft.status().commitIndex).toBe(2);
 });
 
-test("P08 a leader commits without its own disk if its followers are a majority", () => {
+test("P08 a leader can commit before its own write if its followers form a majority", () => {
   const server = new LoneServer();
   server.elect();
   server.raft.propose(bytes("x"));
@@ -95,7 +95,7 @@ test("P08 a leader commits without its own disk if its followers are a majority"
   expect(server.raft.status().lastApplied).toBe(2);
 });
 
-test("P09 an acknowledgement covers only durable entries, also the response to an empty append", () => {
+test("P09 a follower only acknowledges durable entries, even for an empty append", () => {
   const server = new LoneServer();
   const append = { type: "appendRequest", from: "n2", to: "n1", term: 1, leaderCommit: 0 } as const;
   server.raft.step({ ...append, prevLogIndex: 0, prevLogTerm: 0, entries: logOf(1, 1) }, 0);
@@ -105,7 +105,7 @@ test("P09 an acknowledgement covers only durable entries, also the response to a
   expect(server.completeWrites()).toMatchObject([{ matchIndex: 2 }, { matchIndex: 2 }]);
 });
 
-test("P11 completions that are reported in reverse lose no progress", () => {
+test("P11 no progress is lost if write completions are reported in reverse order", () => {
   const server = new LoneServer({ members: ["n1"] });
   server.wait(226);
   server.raft.propose(bytes("x"));
@@ -123,7 +123,7 @@ test("P11 completions that are reported in reverse lose no progress", () => {
   expect(server.raft.status()).toMatchObject({ commitIndex: 3, durableIndex: 3 });
 });
 
-test("a late completion does not mark a rewritten index as durable", () => {
+test("a late write completion doesn't mark an overwritten index as durable", () => {
   const server = new LoneServer();
   const append = {
     type: "appendRequest",
@@ -145,7 +145,7 @@ test("a late completion does not mark a rewritten index as durable", () => {
   expect(server.completeWrites()).toMatchObject([{ to: "n3", term: 2, matchIndex: 1 }]);
 });
 
-test("P13 an append whose entries do not follow each other changes nothing", () => {
+test("P13 an append whose entries are out of sequence has no effect", () => {
   const server = new LoneServer({ term: 1, log: logOf(1) });
   const append = {
     type: "appendRequest",
@@ -169,7 +169,7 @@ test("P13 an append whose entries do not follow each other changes nothing", () 
   expect(server.raft.status()).toMatchObject({ lastIndex: 1, term: 1 });
 });
 
-test("P13 entries that storage returns with a gap are not sent", () => {
+test("P13 entries aren't sent if storage returns them with a gap", () => {
   const server = new LoneServer({ members: ["n1", "n2"], term: 1, log: logOf(1, 1, 1) });
   server.elect();
   const rejection = {
@@ -187,7 +187,7 @@ test("P13 entries that storage returns with a gap are not sent", () => {
   expect(ready.logReads, "asked for once more").toMatchObject([{ firstIndex: 1 }]);
 });
 
-test("P14 entries that were read in one term are not sent in another", () => {
+test("P14 entries that were read in one term aren't sent in another", () => {
   const server = new LoneServer({ members: ["n1", "n2"], term: 1, log: logOf(1, 1, 1) });
   server.elect();
   const rejection = {
@@ -208,8 +208,8 @@ test("P14 entries that were read in one term are not sent in another", () => {
   expect(sent.flatMap(({ entries }) => entries)).toEqual([]);
 });
 
-describe("P76 a disk that hangs while heartbeats go on", () => {
-  test("P76 the leader steps down and says why, so that another one can work", () => {
+describe("P76 a disk that hangs while heartbeats continue", () => {
+  test("P76 the leader steps down and says why, so that another server can take over", () => {
     const server = new LoneServer();
     server.elect();
     server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 1 });
@@ -231,7 +231,7 @@ describe("P76 a disk that hangs while heartbeats go on", () => {
     );
   });
 
-  test("P76 the server does not campaign until the write completes", () => {
+  test("P76 the server stops campaigning until the write completes", () => {
     const server = new LoneServer({ protection: { preVote: false } });
     server.now = 225;
     server.raft.tick(server.now);

@@ -5,7 +5,7 @@ import { Raft } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
 import { LoneServer, logOf, restoredFrom } from "../support/lone-server.ts";
 
-test("P28 a candidate with a stale log that campaigns all the time does not keep the others from electing", () => {
+test("P28 a candidate with a stale log can't block elections by campaigning constantly", () => {
   const cluster = new Cluster({ size: 3, protection: { preVote: false, leaderLease: false } });
   cluster.electThis("s2");
   cluster.isolate("s1");
@@ -20,7 +20,7 @@ test("P28 a candidate with a stale log that campaigns all the time does not keep
   expect(cluster.leader()).toBe("s3");
 });
 
-test("P28 a candidate that is told that its log is behind leaves the others more time", () => {
+test("P28 a candidate that's told its log is behind gives the other servers more time", () => {
   const server = new LoneServer({ protection: { preVote: false } });
   server.wait(225);
   const deadline = server.raft.nextDeadline();
@@ -29,14 +29,14 @@ test("P28 a candidate that is told that its log is behind leaves the others more
   expect(server.raft.nextDeadline()).toBe(deadline + 300);
 });
 
-describe("P29 servers with different protections", () => {
+describe("P29 servers with different pre-vote and CheckQuorum settings", () => {
   const flags = [false, true].flatMap((preVote) =>
     [false, true].map((checkQuorum) => ({ preVote, checkQuorum })),
   );
   const mixes = flags.flatMap((first) => flags.map((second) => ({ first, second })));
 
   test.each(mixes)(
-    "P29 a high term with a short log and a low term with a long one elect: %o",
+    "P29 elect a leader when one has a higher term and the other a longer log: %o",
     ({ first, second }) => {
       const configuration = { voters: ["n1", "n2"], learners: [] };
       let seed = 0;
@@ -68,7 +68,7 @@ describe("P29 servers with different protections", () => {
   );
 });
 
-test("P30 a pre-vote response names the proposed term, so a voter of an older term is counted", () => {
+test("P30 a pre-vote response names the proposed term, so a voter in an older term counts", () => {
   const server = new LoneServer({ term: 7 });
   server.wait(225);
   const response = {
@@ -82,7 +82,7 @@ test("P30 a pre-vote response names the proposed term, so a voter of an older te
   expect(server.raft.status()).toMatchObject({ role: "candidate", term: 8 });
 });
 
-test("P30 a server that missed a term responds to the pre-vote that brings the cluster back", () => {
+test("P30 a server that missed a term still answers the pre-vote that revives the cluster", () => {
   const cluster = new Cluster({ size: 4 });
   cluster.electThis("s1");
   cluster.run(100);
@@ -94,8 +94,8 @@ test("P30 a server that missed a term responds to the pre-vote that brings the c
   expect(cluster.leader()).toBeDefined();
 });
 
-describe("P31 pre-votes and votes never mix", () => {
-  test("P31 a pre-vote with a late response does not count as a vote", () => {
+describe("P31 pre-votes and votes are never confused", () => {
+  test("P31 a late pre-vote response doesn't count as a vote", () => {
     const server = new LoneServer({ members: ["n1", "n2", "n3", "n4", "n5"] });
     server.wait(225);
     const response = { type: "preVoteResponse", term: 0, campaignTerm: 1, granted: true } as const;
@@ -105,7 +105,7 @@ describe("P31 pre-votes and votes never mix", () => {
     expect(server.raft.status()).toMatchObject({ role: "candidate", term: 1, votedFor: "n1" });
   });
 
-  test("P31 a vote of an earlier term, or from a server that is not a member, or given twice, does not count", () => {
+  test("P31 stale votes, duplicate votes and votes from non-members don't count", () => {
     const server = new LoneServer({
       members: ["n1", "n2", "n3", "n4", "n5"],
       protection: { preVote: false },
@@ -126,7 +126,7 @@ describe("P31 pre-votes and votes never mix", () => {
     expect(server.raft.status().role).toBe("leader");
   });
 
-  test("P31 granting a pre-vote leaves nothing to write", () => {
+  test("P31 granting a pre-vote doesn't write anything to disk", () => {
     const server = new LoneServer();
     const request = {
       type: "preVoteRequest",
@@ -143,7 +143,7 @@ describe("P31 pre-votes and votes never mix", () => {
   });
 });
 
-test("P32 servers that time out at nearly the same moment grant each other's pre-votes", () => {
+test("P32 servers that time out almost simultaneously grant each other's pre-votes", () => {
   const cluster = new Cluster({ size: 3 });
   cluster.electThis("s1");
   cluster.run(100);
@@ -154,13 +154,13 @@ test("P32 servers that time out at nearly the same moment grant each other's pre
   expect(["s2", "s3"]).toContain(cluster.leader());
 });
 
-describe("P36 a server without a vote never campaigns, even after a long wait or on request", () => {
+describe("P36 a non-voter never campaigns, even after a long wait or when asked to", () => {
   const learner = { voters: ["n1", "n2"], learners: ["n9"] };
   const stranger = { voters: ["n1", "n2"], learners: [] };
 
   test.each([
     ["a learner", learner],
-    ["one that its configuration does not name", stranger],
+    ["a server that isn't in its own configuration", stranger],
   ])("P36 %s", (_, configuration) => {
     const raft = new Raft({ id: "n9", configuration, random: () => 0.5 });
     for (let now = 0; now < 100_000; now += 10) raft.tick(now);
@@ -173,10 +173,10 @@ describe("P36 a server without a vote never campaigns, even after a long wait or
 
 test("P36 a configuration without voters is rejected", () => {
   const configuration = { voters: [], learners: ["n1"] };
-  expect(() => new Raft({ id: "n1", configuration, random: () => 0.5 })).toThrow(/no voters/);
+  expect(() => new Raft({ id: "n1", configuration, random: () => 0.5 })).toThrow(/any voters/);
 });
 
-test("P38 a candidate that hears the leader of its own term follows it and takes its entries", () => {
+test("P38 a candidate follows a leader in its own term and accepts that leader's entries", () => {
   const server = new LoneServer({ protection: { preVote: false }, term: 4 });
   server.wait(225);
   const append = {
@@ -190,7 +190,7 @@ test("P38 a candidate that hears the leader of its own term follows it and takes
   expect(server.raft.status()).toMatchObject({ role: "follower", leaderId: "n2", lastIndex: 1 });
 });
 
-test("P39 a new leader gives its peers an election timeout before they count as silent", () => {
+test("P39 a new leader gives its peers one election timeout to respond", () => {
   const server = new LoneServer();
   server.elect();
   server.wait(299);
@@ -199,7 +199,7 @@ test("P39 a new leader gives its peers an election timeout before they count as 
   expect(server.raft.status().role).toBe("follower");
 });
 
-test("P64 a new leader holds reads until it has committed an entry of its own term", () => {
+test("P64 a new leader holds back reads until it has committed an entry in its own term", () => {
   const server = new LoneServer({ term: 1, log: logOf(1, 1) });
   server.elect();
   server.raft.readIndex();
@@ -211,7 +211,7 @@ test("P64 a new leader holds reads until it has committed an entry of its own te
   expect(rounds).not.toEqual([]);
 });
 
-test("P66 the response to the newest round releases all earlier reads, in order", () => {
+test("P66 a response to the latest round confirms all earlier reads, in order", () => {
   const server = new LoneServer();
   server.elect();
   server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 1 });

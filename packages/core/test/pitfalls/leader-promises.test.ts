@@ -44,8 +44,8 @@ const grants = [
   { type: "voteResponse", granted: true },
 ];
 
-describe("P81 a voter rejects votes for the minimum election timeout after it accepted a message of a leader", () => {
-  test("P81 even if a late response to its pre-vote has moved it to a later term", () => {
+describe("P81 a voter rejects votes for one minimum timeout after hearing from a leader", () => {
+  test("P81 even if a late pre-vote response has moved it to a later term", () => {
     const voter = promisingVoter();
     voter.tell({
       type: "preVoteResponse",
@@ -62,7 +62,7 @@ describe("P81 a voter rejects votes for the minimum election timeout after it ac
     expect(askForVotes(voter)).toMatchObject(grants);
   });
 
-  test("P81 even if a late response to its vote request has moved it to a later term", () => {
+  test("P81 even if a late vote response has moved it to a later term", () => {
     const voter = promisingVoter(false);
     voter.tell({ type: "voteResponse", from: "n3", term: 2, granted: false, reason: "olderTerm" });
     expect(voter.raft.status()).toMatchObject({ leaderId: undefined, term: 2 });
@@ -73,7 +73,7 @@ describe("P81 a voter rejects votes for the minimum election timeout after it ac
   });
 
   test.each([true, false])(
-    "P81 even if it is told to campaign; its own vote waits too (PreVote: %s)",
+    "P81 even if it's told to campaign, which delays its own vote too (pre-vote: %s)",
     (preVote) => {
       const voter = promisingVoter(preVote);
       voter.raft.campaign();
@@ -85,7 +85,7 @@ describe("P81 a voter rejects votes for the minimum election timeout after it ac
   );
 });
 
-test("P81 two followers that are told to campaign keep their promise to the leader", () => {
+test("P81 two followers that are told to campaign still keep their promise to the leader", () => {
   const cluster = new Cluster({ size: 3 });
   cluster.electThis("s1");
   cluster.run(100);
@@ -96,10 +96,10 @@ test("P81 two followers that are told to campaign keep their promise to the lead
   expect(cluster.now).toBeGreaterThanOrEqual(leaderLeaseEnd);
 });
 
-describe("a leader that hands over releases its followers from their promise", () => {
+describe("a leadership transfer releases followers from their promise", () => {
   const timeoutNow = { type: "timeoutNow", from: "n1", term: 1 } as const;
 
-  test("the target campaigns at once, and others vote for it", () => {
+  test("the target campaigns immediately, and the others vote for it", () => {
     const target = promisingVoter();
     expect(target.tell(timeoutNow)).toMatchObject([
       { type: "voteRequest", to: "n1", term: 2, isTransfer: true },
@@ -116,7 +116,7 @@ describe("a leader that hands over releases its followers from their promise", (
     expect(voter.tell({ ...request, isTransfer: true })).toMatchObject([{ granted: true }]);
   });
 
-  test("timeoutNow from an earlier leader does not free a server from its promise to a later one", () => {
+  test("timeoutNow from an old leader doesn't release a promise made to a newer one", () => {
     const voter = promisingVoter();
     voter.tell({ type: "heartbeatRequest", from: "n3", term: 2, commitIndex: 0, round: 1 });
     voter.messages();
@@ -126,7 +126,7 @@ describe("a leader that hands over releases its followers from their promise", (
   });
 });
 
-test("without the leader lease nothing is promised: a server campaigns and votes whenever it is asked", () => {
+test("without the leader lease, a server campaigns and votes whenever it's asked to", () => {
   const voter = new LoneServer({ id: "n2", protection: { leaderLease: false, preVote: false } });
   voter.tell({ type: "heartbeatRequest", from: "n1", term: 1, commitIndex: 0, round: 1 });
   voter.raft.campaign();

@@ -35,8 +35,8 @@ function oldReadMs(cluster: Cluster, { writer, holder }: { writer: string; holde
   return cluster.now - committedAt;
 }
 
-describe("rule 1: a holder counts from before it asked", () => {
-  test.each(["s1", "s3"])("P67 so a late confirmation leaves %s no lease", (holder) => {
+describe("rule 1: a holder times its lease from before it sent the request", () => {
+  test.each(["s1", "s3"])("P67 so a late confirmation doesn't give %s a lease", (holder) => {
     const cluster = new Cluster({ size: 3, delayMs: 12 });
     cluster.electThis("s1");
     cluster.run(100);
@@ -48,7 +48,7 @@ describe("rule 1: a holder counts from before it asked", () => {
   test.each([
     { maxClockDrift: 0, lastsMs: 25 },
     { maxClockDrift: 0.2, lastsMs: 20 },
-  ])("P67 and uses $lastsMs ms with a drift of $maxClockDrift", ({ maxClockDrift, lastsMs }) => {
+  ])("P67 and gets $lastsMs ms with a drift of $maxClockDrift", ({ maxClockDrift, lastsMs }) => {
     const cluster = new Cluster({ size: 3, reads: { maxClockDrift } });
     cluster.electThis("s1");
     cluster.run(100);
@@ -59,8 +59,8 @@ describe("rule 1: a holder counts from before it asked", () => {
   });
 });
 
-describe("rule 2: a new leader commits nothing for the length of a lease", () => {
-  test("P68 so a holder that misses a transfer reads nothing old", () => {
+describe("rule 2: a new leader waits for one lease period before committing", () => {
+  test("P68 so a holder that misses a transfer doesn't serve stale reads", () => {
     const cluster = withHolder("s3");
     cluster.isolate("s3");
     cluster.transferLeadership("s1", "s2");
@@ -70,7 +70,7 @@ describe("rule 2: a new leader commits nothing for the length of a lease", () =>
     expect(oldReadMs(cluster, { writer: "s2", holder: "s3" })).toBe(0);
   });
 
-  test("P68 so a leader that misses its own replacement reads nothing old", () => {
+  test("P68 so a leader that doesn't know it was replaced doesn't serve stale reads", () => {
     const cluster = withHolder("s1");
     cluster.transferLeadership("s1", "s2");
     cluster.run(1);
@@ -81,7 +81,7 @@ describe("rule 2: a new leader commits nothing for the length of a lease", () =>
     expect(oldReadMs(cluster, { writer: "s2", holder: "s1" })).toBe(0);
   });
 
-  test("so a leader may forget its grants in a restart", () => {
+  test("so it's safe for a leader to forget its grants when it restarts", () => {
     const cluster = new Cluster({ size: 3, protection: { leaderLease: false, preVote: false } });
     cluster.electThis("s1");
     cluster.run(100);
@@ -98,8 +98,8 @@ describe("rule 2: a new leader commits nothing for the length of a lease", () =>
   });
 });
 
-describe("rule 3: a commit waits for each holder", () => {
-  test.each([3, 5])("so a holder that is cut off from %i servers reads nothing old", (size) => {
+describe("rule 3: a commit waits for every holder", () => {
+  test.each([3, 5])("so an isolated holder can't serve stale reads (%i servers)", (size) => {
     const cluster = withHolder("s3", size);
     const cutAt = cluster.now;
     cluster.isolate("s3");
@@ -108,7 +108,7 @@ describe("rule 3: a commit waits for each holder", () => {
     expect(cluster.now - cutAt, "the delay of the write").toBeLessThanOrEqual(25);
   });
 
-  test("even for a holder that the leader removes", () => {
+  test("even one that the leader is removing", () => {
     const cluster = withHolder("s3");
     cluster.isolate("s3");
     cluster.proposeConfiguration("s1", { changes: [{ type: "remove", id: "s3" }] });
@@ -116,14 +116,14 @@ describe("rule 3: a commit waits for each holder", () => {
     expect(oldReadMs(cluster, { writer: "s1", holder: "s3" })).toBe(0);
   });
 
-  test("but no longer than until the holder has stored the entry", () => {
+  test("but only until the holder has persisted the entry", () => {
     const cluster = withHolder("s3");
     cluster.propose("s1", "x");
     cluster.run(2);
     expect(cluster.applied("s1")).toEqual(["x"]);
   });
 
-  test("but not for a follower whose read has asked for no lease", () => {
+  test("but not for a follower that read without requesting a lease", () => {
     const cluster = withHolder("s2");
     cluster.readIndex("s3", { forward: true });
     cluster.run(2);
@@ -135,8 +135,8 @@ describe("rule 3: a commit waits for each holder", () => {
   });
 });
 
-describe("rule 4: a holder must have applied all that it has stored", () => {
-  test("so it reads nothing old while the news of a commit is on its way", () => {
+describe("rule 4: a holder must apply everything in its log before it reads", () => {
+  test("so it doesn't serve stale reads while a commit notice is in flight", () => {
     const cluster = withHolder("s3");
     cluster.propose("s1", "x");
     cluster.run(1);
@@ -144,14 +144,14 @@ describe("rule 4: a holder must have applied all that it has stored", () => {
     expect(oldReadMs(cluster, { writer: "s1", holder: "s3" })).toBe(0);
   });
 
-  test("and reads again under the same lease once it has applied the entry", () => {
+  test("and it can read under the same lease again once it has applied the entry", () => {
     const cluster = withHolder("s3");
     cluster.propose("s1", "x");
     cluster.runUntil(() => cluster.applied("s3").includes("x"));
     expect(mayRead(cluster, "s3")).toBe(true);
   });
 
-  test("but a leader reads while its own entries are uncommitted", () => {
+  test("but a leader can read while its own entries are uncommitted", () => {
     const cluster = withHolder("s1");
     cluster.isolate("s1");
     cluster.propose("s1", "x");

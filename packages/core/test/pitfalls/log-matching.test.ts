@@ -7,7 +7,7 @@ import { bytes, entryOf, LoneServer, logOf } from "../support/lone-server.ts";
 const append = { type: "appendRequest", from: "n2" } as const;
 const accepted = { type: "appendResponse", accepted: true } as const;
 
-test("P01 figure 8: replicas of an old entry do not commit it, an own entry after it does", () => {
+test("P01 figure 8: an old term's entry only commits along with a current-term entry", () => {
   const leader = new LoneServer({
     members: ["n1", "n2", "n3", "n4", "n5"],
     term: 3,
@@ -22,7 +22,7 @@ test("P01 figure 8: replicas of an old entry do not commit it, an own entry afte
   expect(leader.raft.status().commitIndex).toBe(3);
 });
 
-test("P15 the commit index stays within the prefix that was verified", () => {
+test("P15 the commit index never goes beyond the verified prefix of the log", () => {
   const server = new LoneServer({ term: 2, log: logOf(1, 1, 1, 2, 2) });
   server.tell({
     ...append,
@@ -35,13 +35,13 @@ test("P15 the commit index stays within the prefix that was verified", () => {
   expect(server.raft.status()).toMatchObject({ commitIndex: 3, lastApplied: 3 });
 });
 
-test("P16 a heartbeat's commit index beyond the log of a server that lost its tail does no harm", () => {
+test("P16 a server that lost its tail ignores a heartbeat's commit index beyond its log", () => {
   const server = new LoneServer();
   server.tell({ type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 3_730, round: 1 });
   expect(server.raft.status()).toMatchObject({ commitIndex: 0, leaderId: "n2" });
 });
 
-test("P17 a late append does not cut a newer tail that it agrees with", () => {
+test("P17 a delayed append doesn't truncate newer entries that it doesn't conflict with", () => {
   const server = new LoneServer({ term: 1, log: logOf(1, 1, 1, 1, 1) });
   const [, second, third] = logOf(1, 1, 1);
   const entries = [second, third].filter((entry) => entry !== undefined);
@@ -70,7 +70,7 @@ function leaderWithEntries(count: number): LoneServer {
   return server;
 }
 
-test("P18 acknowledgements out of order never lower matchIndex", () => {
+test("P18 out-of-order acknowledgements never lower matchIndex", () => {
   const server = leaderWithEntries(5);
   server.tell({ ...accepted, from: "n2", term: 1, matchIndex: 5 });
   server.tell({ ...accepted, from: "n2", term: 1, matchIndex: 1 });
@@ -78,7 +78,7 @@ test("P18 acknowledgements out of order never lower matchIndex", () => {
   expect(server.raft.status().commitIndex).toBe(5);
 });
 
-test("P18 an acknowledgement of an earlier term counts for nothing: the log may have changed since", () => {
+test("P18 an earlier term's acknowledgement is ignored, since the log may have changed", () => {
   const server = leaderWithEntries(5);
   server.tell({ type: "heartbeatRequest", from: "n2", term: 2, commitIndex: 0, round: 1 });
   server.elect();
@@ -91,7 +91,7 @@ test("P18 an acknowledgement of an earlier term counts for nothing: the log may 
   expect(server.raft.status().peers).toMatchObject([{ matchIndex: 0 }]);
 });
 
-test("P18 an acknowledgement beyond the leader's own log is ignored", () => {
+test("P18 an acknowledgement beyond the end of the leader's log is ignored", () => {
   const server = leaderWithEntries(5);
   const result = server.raft.step(
     { ...accepted, from: "n2", to: "n1", term: 1, matchIndex: 6 },
@@ -109,7 +109,7 @@ describe("P19 stale rejections", () => {
     accepted: false,
   } as const;
 
-  test("P19 of a position that is known to match are ignored", () => {
+  test("P19 are ignored for an index that's known to match", () => {
     const server = leaderWithEntries(5);
     server.tell({ ...accepted, from: "n2", term: 1, matchIndex: 5 });
     const result = server.raft.step(
@@ -122,7 +122,7 @@ describe("P19 stale rejections", () => {
     ]);
   });
 
-  test("P19 of a position that is no longer being probed are ignored", () => {
+  test("P19 are ignored for an index that's no longer being probed", () => {
     const server = new LoneServer({ members: ["n1", "n2"], term: 1, log: logOf(1, 1, 1, 1, 1) });
     server.elect();
     const rejection = { ...rejected, term: 2 };
@@ -137,7 +137,7 @@ describe("P19 stale rejections", () => {
   });
 });
 
-test("P22 a position before the compacted part of the log is no conflict", () => {
+test("P22 an append that starts in the compacted part of the log isn't a conflict", () => {
   const log = {
     base: { index: 10, term: 2 },
     lastIndex: 12,
@@ -161,7 +161,7 @@ test("P22 a position before the compacted part of the log is no conflict", () =>
   expect(raft.ready().messages).toMatchObject([{ accepted: true, matchIndex: 11 }]);
 });
 
-test("P23 a tail of ten thousand entries of three terms is passed in at most five rejections", () => {
+test("P23 skipping 10,000 conflicting entries in three terms takes at most five rejections", () => {
   const terms = [1, ...[2, 3, 4].flatMap((term) => Array<number>(3_333).fill(term))];
   const members = ["n1", "n2"];
   const leader = new LoneServer({
@@ -185,7 +185,7 @@ test("P23 a tail of ten thousand entries of three terms is passed in at most fiv
   expect(rejections).toBeLessThanOrEqual(3 + 2);
 });
 
-test("P24 a window whose messages were all lost opens again after a heartbeat", () => {
+test("P24 a full window reopens after a heartbeat if all of its messages were lost", () => {
   const server = new LoneServer({
     members: ["n1", "n2"],
     limits: { maxAppendBytes: 100, maxInflightMessages: 2 },
@@ -215,7 +215,7 @@ test("P24 a window whose messages were all lost opens again after a heartbeat", 
   expect(server.raft.status().commitIndex).toBe(11);
 });
 
-test("P25 a lost commit index reaches a follower with the next heartbeat", () => {
+test("P25 a follower that misses a commit notice catches up on the next heartbeat", () => {
   const cluster = new Cluster({ size: 3 });
   const leader = cluster.elect();
   cluster.run(100);
@@ -230,7 +230,7 @@ test("P25 a lost commit index reaches a follower with the next heartbeat", () =>
   expect(cluster.applied(follower)).toEqual(["x"]);
 });
 
-test("entries that conflict with committed entries change nothing and are reported", () => {
+test("entries that conflict with committed ones are reported and have no effect", () => {
   const server = new LoneServer({ term: 1, log: logOf(1, 1) });
   server.tell({
     ...append,

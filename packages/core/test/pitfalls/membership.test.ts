@@ -33,7 +33,7 @@ function acknowledge(server: LoneServer, ...peers: readonly string[]): readonly 
 }
 
 describe("P40 a change", () => {
-  test("P40 is rejected until the leader has committed an entry of its own term", () => {
+  test("P40 is rejected until the leader has committed an entry in its own term", () => {
     const server = new LoneServer({ members: ["n1", "n2", "n3", "n4"], term: 2, log: logOf(1, 1) });
     server.elect();
     expect(server.raft.proposeConfiguration({ changes: [addLearner("n5")] })).toMatchObject({
@@ -48,7 +48,7 @@ describe("P40 a change", () => {
 });
 
 describe("P41 a second change", () => {
-  test("P41 is rejected while the first is uncommitted, with a reason", () => {
+  test("P41 is rejected with a reason while the first is uncommitted", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: [remove("n3")] });
     expect(server.raft.proposeConfiguration({ changes: [remove("n2")] })).toEqual({
@@ -63,7 +63,7 @@ describe("P41 a second change", () => {
     });
   });
 
-  test("P41 is rejected if the configuration is not the one that the caller has seen", () => {
+  test("P41 is rejected if the configuration has changed since the caller read it", () => {
     const server = leader();
     const { configurationIndex } = server.raft.status();
     server.raft.proposeConfiguration({
@@ -78,8 +78,8 @@ describe("P41 a second change", () => {
   });
 });
 
-describe("P42 a configuration counts as soon as it is in the log", () => {
-  test("P42 at the leader: the very entry that adds a voter needs the majority of the new voters", () => {
+describe("P42 a configuration takes effect as soon as it's in the log", () => {
+  test("P42 the entry that adds a voter already needs a majority of the new voters", () => {
     const server = leader(["n1", "n2"]);
     server.raft.proposeConfiguration({ changes: [addLearner("n3")] });
     acknowledge(server, "n2");
@@ -94,7 +94,7 @@ describe("P42 a configuration counts as soon as it is in the log", () => {
     expect(server.raft.status().commitIndex).toBe(3);
   });
 
-  test("P42 at a candidate: it asks the voters of its newest configuration, committed or not", () => {
+  test("P42 a candidate uses its latest configuration, even if it's uncommitted", () => {
     const log = [
       ...logOf(1),
       configurationEntry(2, 1, { voters: ["n1", "n2", "n3", "n4"], learners: [] }),
@@ -103,7 +103,7 @@ describe("P42 a configuration counts as soon as it is in the log", () => {
     expect(server.wait(225).map(({ to }) => to)).toEqual(["n2", "n3", "n4"]);
   });
 
-  test("P42 after its truncation, the previous configuration counts again", () => {
+  test("P42 the previous configuration applies again if the entry is truncated", () => {
     const log = [...logOf(1), configurationEntry(2, 1, { voters: ["n1"], learners: [] })];
     const server = new LoneServer({ term: 1, log });
     expect(server.raft.status().configuration.voters).toEqual(["n1"]);
@@ -134,7 +134,7 @@ describe("joint consensus", () => {
     remove("n3"),
   ];
 
-  test("replacing several voters needs both majorities until the old one is left", () => {
+  test("replacing several voters needs both majorities until joint consensus ends", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: swap, force: true });
     server.messages();
@@ -155,7 +155,7 @@ describe("joint consensus", () => {
     expect(server.raft.status().commitIndex, "the new majority alone decides now").toBe(3);
   });
 
-  test("P45 a joint configuration is left exactly once, whatever commits meanwhile", () => {
+  test("P45 the leader leaves a joint configuration exactly once, whatever else commits", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: swap, force: true });
     for (let count = 0; count < 5; count++) server.raft.propose(bytes("x"));
@@ -167,7 +167,7 @@ describe("joint consensus", () => {
     expect(configurations.map(({ index }) => index)).toEqual([2, 8]);
   });
 
-  test("P44 a leader that dies in between: the next one leaves the joint configuration", () => {
+  test("P44 if the leader dies partway, the next one leaves the joint configuration", () => {
     const joint = configurationEntry(2, 1, {
       voters: ["n1", "n4"],
       learners: [],
@@ -208,7 +208,7 @@ describe("joint consensus", () => {
     expect(server.raft.status().role).toBe("leader");
   });
 
-  test("P54 changes of two administrators, one after the other, end in a configuration that is not joint", () => {
+  test("P54 back-to-back changes from two administrators don't leave the cluster joint", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: swap, force: true });
     expect(server.raft.proposeConfiguration({ changes: [remove("n4")] })).toMatchObject({
@@ -228,7 +228,7 @@ describe("joint consensus", () => {
   });
 });
 
-test("P35 a server that does not know yet that it may vote responds by the candidate's view", () => {
+test("P35 a server that doesn't yet know it's a voter still answers vote requests", () => {
   const initialVoters = { voters: ["n1", "n2"], learners: ["n3"] };
   const learner = new LoneServer({ id: "n3", members: ["n1", "n2"], configuration: initialVoters });
   const request = {
@@ -242,7 +242,7 @@ test("P35 a server that does not know yet that it may vote responds by the candi
 });
 
 describe("P47 a leader that removes itself", () => {
-  test("P47 commits that without its own vote, names a successor and steps down", () => {
+  test("P47 commits the change without counting itself, picks a successor and steps down", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: [remove("n1")] });
     server.raft.propose(bytes("in flight"));
@@ -257,7 +257,7 @@ describe("P47 a leader that removes itself", () => {
     expect(server.wait(2_000), "and never campaigns again").toEqual([]);
   });
 
-  test("P47 the others have a new leader within two election timeouts", () => {
+  test("P47 is replaced within two election timeouts", () => {
     const cluster = new Cluster({ size: 3 });
     const old = cluster.elect();
     cluster.run(100);
@@ -268,7 +268,7 @@ describe("P47 a leader that removes itself", () => {
   });
 });
 
-test("P48 a leader that leaves a group of two and dies before the other knows: the other leads, or it comes back to finish", () => {
+test("P48 if a leader dies while leaving a pair, the change completes once it restarts", () => {
   const cluster = new Cluster({ size: 2 });
   const old = cluster.elect();
   cluster.run(100);
@@ -289,7 +289,7 @@ test("P48 a leader that leaves a group of two and dies before the other knows: t
   expect(cluster.status(other).configuration.voters).toEqual([other]);
 });
 
-test("P49 a restarted server uses the newest configuration of its log, although it is not committed", () => {
+test("P49 a restarted server uses the latest configuration in its log, even if uncommitted", () => {
   const log = [
     ...logOf(1),
     configurationEntry(2, 1, { voters: ["n1", "n2", "n3", "n4"], learners: ["n5"] }),
@@ -299,7 +299,7 @@ test("P49 a restarted server uses the newest configuration of its log, although 
   expect(server.raft.status().configuration.voters).toEqual(["n1", "n2", "n3", "n4"]);
 });
 
-test("P53 the progress of a learner survives its promotion", () => {
+test("P53 a learner keeps its progress when it's promoted", () => {
   const server = leader();
   server.raft.proposeConfiguration({ changes: [addLearner("n4")] });
   acknowledge(server, "n2", "n3", "n4");
@@ -309,7 +309,7 @@ test("P53 the progress of a learner survives its promotion", () => {
 });
 
 describe("P39 new servers", () => {
-  test("P39 count as responsive when they are added, so a leader that grows its cluster does not quit at once", () => {
+  test("P39 start out as responsive, so adding them doesn't make the leader step down", () => {
     const server = new LoneServer({ members: ["n1"] });
     server.wait(300);
     server.raft.proposeConfiguration({ changes: [addLearner("n2"), addLearner("n3")] });
@@ -319,7 +319,7 @@ describe("P39 new servers", () => {
     expect(server.raft.status().role).toBe("leader");
   });
 
-  test("a learner gets the log and does not count", () => {
+  test("a learner receives the log but doesn't count towards a majority", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: [addLearner("n4")] });
     const said = server.messages();
@@ -330,7 +330,7 @@ describe("P39 new servers", () => {
     expect(server.raft.status().commitIndex).toBe(1);
   });
 
-  test("a learner that lacks much of the log is not promoted, unless forced", () => {
+  test("a learner that's far behind isn't promoted unless the change is forced", () => {
     const server = new LoneServer({ limits: { maxPromotionLag: 2 } });
     server.elect();
     acknowledge(server, "n2", "n3");
@@ -348,7 +348,7 @@ describe("P39 new servers", () => {
   });
 });
 
-test("a change after which the servers that respond would be no majority is rejected, unless forced", () => {
+test("a change that would leave no responsive majority is rejected unless it's forced", () => {
   const server = leader();
   for (let round = 1; round <= 4; round++) {
     server.wait(100);
@@ -361,7 +361,7 @@ test("a change after which the servers that respond would be no majority is reje
   });
 });
 
-test("a server whose connection has closed does not count for that majority until it responds again", () => {
+test("a disconnected server doesn't count as responsive until it responds again", () => {
   const server = leader();
   const request = { changes: [remove("n2")] };
   server.raft.reportDisconnect("n3", server.now);
@@ -379,14 +379,14 @@ test.each([
   [promote("n2"), "notALearner"],
   [{ type: "demote", id: "n9" }, "notAVoter"],
   [remove("n9"), "unknownServer"],
-] as const)("a change that makes no sense is rejected: %o is %s", (change, reason) => {
+] as const)("an invalid change is rejected: %o is %s", (change, reason) => {
   expect(leader().raft.proposeConfiguration({ changes: [change] })).toMatchObject({
     accepted: false,
     reason,
   });
 });
 
-test("the last voter cannot be removed", () => {
+test("the last voter can't be removed", () => {
   const server = new LoneServer({ members: ["n1"] });
   server.wait(300);
   expect(server.raft.proposeConfiguration({ changes: [remove("n1")] })).toMatchObject({
@@ -394,7 +394,7 @@ test("the last voter cannot be removed", () => {
   });
 });
 
-test("P33 a removed server that keeps campaigning does not disturb the others", () => {
+test("P33 a removed server that keeps campaigning doesn't disrupt the others", () => {
   const cluster = new Cluster({ size: 4 });
   cluster.electThis("s1");
   cluster.run(100);
@@ -418,7 +418,7 @@ test("P33 a removed server that keeps campaigning does not disturb the others", 
   expect(cluster.status("s4").configuration.learners).toEqual(["s4"]);
 });
 
-test("P33 a removed server that counted its term up to forty is taken back with one election at most", () => {
+test("P33 re-adding a removed server that has reached term 40 causes at most one election", () => {
   const cluster = new Cluster({ size: 4, protection: { preVote: false } });
   cluster.electThis("s1");
   cluster.run(100);
@@ -438,13 +438,13 @@ test("P33 a removed server that counted its term up to forty is taken back with 
   expect(later.filter((event) => "term" in event && event.term > 30).length).toBeLessThanOrEqual(1);
 });
 
-describe("P42 a server that lacks two committed changes", () => {
+describe("P42 a server that has missed two committed changes", () => {
   const five = { voters: ["n1", "n2", "n3", "n4", "n5"], learners: [] };
   const four = { voters: ["n1", "n2", "n3", "n4"], learners: [] };
   const log = [...logOf(1), configurationEntry(2, 1, four), configurationEntry(3, 1, five)];
 
   test.each([false, true])(
-    "P42 gets no vote of those that have them, be it asked by the leader or not (%s)",
+    "P42 gets no votes from servers that have them, even in a transfer (%s)",
     (isTransfer) => {
       for (const id of ["n1", "n2"]) {
         const voter = new LoneServer({ id, term: 1, log });
@@ -461,7 +461,7 @@ describe("P42 a server that lacks two committed changes", () => {
     },
   );
 
-  test("P42 so that its small majority is not enough, while the large one elects", () => {
+  test("P42 can't win with its outdated configuration, while an up-to-date server can", () => {
     const behind = new LoneServer({
       id: "n3",
       term: 1,
@@ -482,7 +482,7 @@ describe("P42 a server that lacks two committed changes", () => {
   });
 });
 
-test("P48 the one that stays in a group of two leads alone as soon as the change is in its log", () => {
+test("P48 the remaining member of a pair leads alone as soon as the change is in its log", () => {
   const log = [...logOf(1), configurationEntry(2, 1, { voters: ["n2"], learners: [] })];
   const stays = new LoneServer({ id: "n2", members: ["n1", "n2"], term: 1, log });
   stays.wait(300);

@@ -16,13 +16,13 @@ function leader(): LoneServer {
   return server;
 }
 
-describe("P84 one request", () => {
+describe("P84 a single request", () => {
   const replacement = [remove("n1"), addLearner("n2"), promote("n2")];
 
   test.each([
     ["first", replacement],
     ["last", replacement.toReversed()],
-  ])("P84 replaces the only voter, with its removal listed %s", (_, changes) => {
+  ])("P84 can replace the only voter, with the removal listed %s", (_, changes) => {
     const server = new LoneServer({ members: ["n1"] });
     server.wait(300);
     expect(server.raft.proposeConfiguration({ changes, force: true })).toMatchObject({

@@ -4,7 +4,7 @@
 import { expect, test } from "vitest";
 import { LoneServer } from "../support/lone-server.ts";
 
-test("a response to a heartbeat of an older term confirms no round of the present one", () => {
+test("a response to a heartbeat from an older term doesn't confirm a round in this term", () => {
   const follower = new LoneServer({ id: "n2", term: 4 });
   follower.tell({ type: "heartbeatRequest", from: "n1", term: 11, commitIndex: 0, round: 6 });
   const [response] = follower.tell({
@@ -17,7 +17,7 @@ test("a response to a heartbeat of an older term confirms no round of the presen
   expect(response).toMatchObject({ type: "heartbeatResponse", to: "n1", term: 11, round: 0 });
 });
 
-test("a read waits for a response that was given after it came", () => {
+test("a read waits for a response to a heartbeat that was sent after the read arrived", () => {
   const follower = new LoneServer({ id: "n2", term: 0 });
   const leader = new LoneServer({ id: "n1" });
   leader.elect();

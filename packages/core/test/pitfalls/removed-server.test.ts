@@ -17,7 +17,7 @@ function removing(size: number): { cluster: Cluster; leader: string; removed: st
   return { cluster, leader, removed: cluster.ids.find((id) => id !== leader) ?? "" };
 }
 
-test("the leader sends a removed server the entry that removes it once that is committed", () => {
+test("the leader sends a server the entry that removes it, once that entry is committed", () => {
   const { cluster, leader, removed } = removing(3);
   cluster.propose(leader, "x");
   cluster.proposeConfiguration(leader, { changes: [remove(removed)] });
@@ -26,7 +26,7 @@ test("the leader sends a removed server the entry that removes it once that is c
   expect(cluster.status(removed).isRemoved).toBe(true);
   expect(cluster.events(removed)).toContainEqual({ type: "removed", index: configurationIndex });
   expect(cluster.applied(removed)).toEqual(["x"]);
-  expect(cluster.raft(removed).explain()).toContain(`${removed} was removed from the cluster`);
+  expect(cluster.raft(removed).explain()).toContain(`"${removed}" was removed`);
   cluster.run(2_000);
   expect(cluster.status(removed), "it names no leader and does not campaign").toMatchObject({
     role: "follower",
@@ -35,7 +35,7 @@ test("the leader sends a removed server the entry that removes it once that is c
   });
 });
 
-test("several servers that are removed in two steps learn of it after the second", () => {
+test("servers that are removed through joint consensus find out after the second step", () => {
   const { cluster, leader } = removing(5);
   const [one = "", other = ""] = cluster.ids.filter((id) => id !== leader);
   cluster.proposeConfiguration(leader, { changes: [remove(one), remove(other)] });
@@ -43,14 +43,14 @@ test("several servers that are removed in two steps learn of it after the second
   for (const id of [one, other]) expect(cluster.status(id).isRemoved).toBe(true);
 });
 
-test("a leader that removes itself reports it as well", () => {
+test("a leader that removes itself also reports its removal", () => {
   const { cluster, leader } = removing(3);
   cluster.proposeConfiguration(leader, { changes: [remove(leader)] });
   cluster.run(10);
   expect(cluster.status(leader)).toMatchObject({ role: "follower", isRemoved: true });
 });
 
-test("a removed server that is added again is a member like any other", () => {
+test("a removed server that's added back behaves like any other member", () => {
   const { cluster, leader, removed } = removing(3);
   cluster.proposeConfiguration(leader, { changes: [remove(removed)] });
   cluster.run(10);
@@ -59,7 +59,7 @@ test("a removed server that is added again is a member like any other", () => {
   expect(cluster.status(removed)).toMatchObject({ leaderId: leader, isRemoved: false });
 });
 
-test("a removal that is not committed yet removes nothing", () => {
+test("a server isn't reported as removed until the removal is committed", () => {
   const { cluster, leader, removed } = removing(3);
   const [third = ""] = cluster.ids.filter((id) => id !== leader && id !== removed);
   cluster.isolate(third);
@@ -68,7 +68,7 @@ test("a removal that is not committed yet removes nothing", () => {
   expect(cluster.status(removed).isRemoved).toBe(false);
 });
 
-test("a server that restarts still knows from its log that it was removed", () => {
+test("a restarted server can tell from its log that it was removed", () => {
   const initialVoters = { voters: ["n1", "n2", "n3"], learners: [] };
   const data = encodeConfiguration({ voters: ["n2", "n3"], learners: [] });
   const restored = restoredFrom(
@@ -84,7 +84,7 @@ test("a server that restarts still knows from its log that it was removed", () =
   expect(start(1).status().isRemoved, "before that entry is known to be committed").toBe(false);
 });
 
-test("a server that is removed while it is away learns of it from a peer that rejects it", () => {
+test("a server that was removed while unreachable finds out when a peer rejects it", () => {
   const { cluster, leader, removed } = removing(3);
   cluster.isolate(removed);
   cluster.proposeConfiguration(leader, { changes: [remove(removed)] });
@@ -98,7 +98,7 @@ test("a server that is removed while it is away learns of it from a peer that re
   expect(cluster.events(removed).filter(({ type }) => type === "removed")).toEqual([
     { type: "removed", index },
   ]);
-  expect(cluster.raft(removed).explain()).toContain(`${removed} was removed from the cluster`);
+  expect(cluster.raft(removed).explain()).toContain(`"${removed}" was removed`);
 
   cluster.heal();
   cluster.proposeConfiguration(leader, { changes: [{ type: "addLearner", id: removed }] });
@@ -112,7 +112,7 @@ test("a server that is removed while it is away learns of it from a peer that re
   expect(cluster.status(removed).isRemoved, "the old report does not count any more").toBe(false);
 });
 
-test("a member that a lagging peer rejects is not removed", () => {
+test("a member isn't treated as removed just because a lagging peer rejects it", () => {
   const { cluster, leader, removed: other } = removing(3);
   cluster.proposeConfiguration(leader, { changes: [{ type: "demote", id: other }] });
   cluster.run(100);
@@ -123,9 +123,9 @@ test("a member that a lagging peer rejects is not removed", () => {
 });
 
 test.each([
-  { title: "whose log lacks its addition", voters: ["n1"], log: logOf(1, 1) },
-  { title: "that has no log", voters: ["n1", "n9"], log: [] },
-])("a server $title was not removed, whatever rejects it", ({ voters, log }) => {
+  { title: "whose log doesn't show it being added", voters: ["n1"], log: logOf(1, 1) },
+  { title: "with an empty log", voters: ["n1", "n9"], log: [] },
+])("a server $title ignores reports that it was removed", ({ voters, log }) => {
   const configuration = { voters, learners: [] };
   const waiting = new Raft({ id: "n9", configuration, random: () => 0.5 }, restoredFrom(log, 1));
   waiting.reportRemoval(7);
@@ -133,7 +133,7 @@ test.each([
   expect(waiting.status().isRemoved).toBe(false);
 });
 
-test("a leader's contact ends the effect of a wrong report", () => {
+test("hearing from a leader clears an incorrect removal report", () => {
   const { cluster, leader, removed: member } = removing(3);
   cluster.isolate(member);
   cluster.raft(member).reportRemoval(1_000);

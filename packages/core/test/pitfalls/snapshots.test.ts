@@ -66,7 +66,7 @@ describe("P58 a snapshot that ends before the commit index", () => {
     ]);
   });
 
-  test("P58 even if the log overtook it while it was being stored", () => {
+  test("P58 is ignored even if the log only overtook it while it was being stored", () => {
     const server = new LoneServer({ term: 1, log: logOf(1, 1, 1) });
     const append = {
       type: "appendRequest",
@@ -84,7 +84,7 @@ describe("P58 a snapshot that ends before the commit index", () => {
 });
 
 describe("an installed snapshot", () => {
-  test("replaces a log that contradicts it or does not reach it", () => {
+  test("replaces a log that conflicts with it or ends before it", () => {
     const server = new LoneServer({ term: 2, log: logOf(1, 1, 2, 2, 2, 2) });
     server.raft.step(chunk(4, 3), server.now);
     expect(server.raft.snapshotInstalled({ index: 4, term: 3, configuration })).toBe(true);
@@ -113,7 +113,7 @@ describe("an installed snapshot", () => {
     });
   });
 
-  test("keeps the log behind it if the log has its last entry", () => {
+  test("keeps the later entries if the log contains the snapshot's last entry", () => {
     const server = new LoneServer({ term: 3, log: logOf(1, 1, 2, 3, 3) });
     server.raft.step(chunk(3, 2), server.now);
     expect(server.raft.snapshotInstalled({ index: 3, term: 2, configuration })).toBe(true);
@@ -126,7 +126,7 @@ describe("an installed snapshot", () => {
     });
   });
 
-  test("is acknowledged, so that the leader goes on with the log", () => {
+  test("is acknowledged, so that the leader resumes log replication", () => {
     const server = new LoneServer();
     server.raft.step(chunk(7, 3), server.now);
     server.raft.snapshotInstalled({ index: 7, term: 3, configuration });
@@ -135,7 +135,7 @@ describe("an installed snapshot", () => {
     ]);
   });
 
-  test("brings its configuration", () => {
+  test("puts its configuration into effect", () => {
     const server = new LoneServer({ id: "n1", members: ["n2"] });
     server.raft.step(chunk(7, 3), server.now);
     server.raft.snapshotInstalled({ index: 7, term: 3, configuration });
@@ -143,9 +143,9 @@ describe("an installed snapshot", () => {
   });
 
   test.each([
-    ["of an older term", chunk(7, 0, 0), "olderTerm"],
+    ["from an older term", chunk(7, 0, 0), "olderTerm"],
     [
-      "with a configuration that makes no sense",
+      "with an invalid configuration",
       { ...chunk(7, 3), configuration: bytes("{}") },
       "malformed",
     ],
@@ -157,7 +157,7 @@ describe("an installed snapshot", () => {
   });
 });
 
-test("P59 an accepted append alone ends a transfer, also one for a snapshot before the log's beginning", () => {
+test("P59 a successful append ends a transfer, even if the snapshot predates the log", () => {
   const server = leader();
   server.raft.compact(8);
   server.tell({
@@ -176,7 +176,7 @@ test("P59 an accepted append alone ends a transfer, also one for a snapshot befo
   expect(said.find(({ type }) => type === "appendRequest")).toMatchObject({ prevLogIndex: 9 });
 });
 
-test("P60 a peer whose window was full when the log was cut past it is given a snapshot", () => {
+test("P60 a peer whose window was full when the log was compacted past it gets a snapshot", () => {
   const server = leader({ maxInflightMessages: 2, maxAppendBytes: 100 });
   expect(server.raft.status().peers[1]).toMatchObject({
     id: "n3",
@@ -193,7 +193,7 @@ test("P60 a peer whose window was full when the log was cut past it is given a s
   expect(server.raft.status().peers[1]).toMatchObject({ mode: "snapshot", inflightMessages: 0 });
 });
 
-test("P60 a leader that steps down in the same turn requests no snapshot transfer", () => {
+test("P60 a leader that steps down in the same turn doesn't request a snapshot transfer", () => {
   const server = leader({ maxInflightMessages: 2, maxAppendBytes: 100 });
   server.raft.compact(9);
   server.wait(50);
@@ -229,7 +229,7 @@ describe("compaction removes", () => {
   });
 });
 
-test("P51 the configuration for a snapshot is the one as of its last entry, whatever came later", () => {
+test("P51 a snapshot uses the configuration as of its last entry, ignoring later changes", () => {
   const server = leader();
   server.raft.proposeConfiguration({ changes: [{ type: "addLearner", id: "n4" }] });
   expect(server.raft.configurationAt(10)).toEqual(configuration);

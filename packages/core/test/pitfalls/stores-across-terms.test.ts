@@ -64,7 +64,7 @@ function readmittedBy(deposed: LoneServer): LoneServer {
   return n3;
 }
 
-test("P55 a new store applies no entry of a deposed leader because its old store had that index", () => {
+test("P55 the old store's progress can't make a new one apply a deposed leader's entry", () => {
   const [n1, n2, oldN3] = clusterWithSilentLeader();
   n1.raft.propose(bytes("never committed"));
   electLater(n2, oldN3);
@@ -76,7 +76,7 @@ test("P55 a new store applies no entry of a deposed leader because its old store
   expect(n3.applied.map(text)).not.toContain("never committed");
 });
 
-test("P55 a readmitted learner does not win the term that its old store has won", () => {
+test("P55 a readmitted learner can't win a term that its old store already won", () => {
   const [n1, n2, oldN3] = clusterWithSilentLeader();
   exchange([n2, oldN3], timeOut(oldN3), isVoting);
   expect(oldN3.raft.status()).toMatchObject({ role: "leader", term: 2 });
@@ -88,7 +88,7 @@ test("P55 a readmitted learner does not win the term that its old store has won"
   expect(n3.raft.status()).toMatchObject({ role: "follower", term: 1 });
 });
 
-test("P55 a first leader that lost its store does not win again by duplicates of its votes", () => {
+test("P55 a first leader that lost its store can't be re-elected by duplicated votes", () => {
   const [oldN1, n2, n3] = [start("n1", "a"), start("n2", "a"), start("n3", "a")];
   const delivered = exchange([oldN1, n2, n3], timeOut(oldN1), isVoting);
   expect(oldN1.raft.status()).toMatchObject({ role: "leader", term: 1 });
@@ -101,7 +101,7 @@ test("P55 a first leader that lost its store does not win again by duplicates of
   expect(n1.raft.status()).toMatchObject({ role: "candidate", term: 1 });
 });
 
-test("P86 a slow first election bootstraps no second cluster with a store that was created during it", () => {
+test("P86 a slow first election can't start a second cluster with a newly created store", () => {
   const [oldN1, n2, n3] = [start("n1", "a"), start("n2", "a"), start("n3", "a")];
   const delayed: Message[] = [];
   const arrivesUnless = (type: Message["type"]) => (message: Message) => {
@@ -123,7 +123,7 @@ test("P86 a slow first election bootstraps no second cluster with a store that w
   expect(n2.raft.status()).toMatchObject({ role: "candidate", term: 2 });
 });
 
-test("P55 a new store does not take the entries of its old store for entries that it has lost", () => {
+test("P55 a new store doesn't report the old store's entries as lost", () => {
   const [n1, n2, oldN3] = clusterWithSilentLeader();
   electLater(n2, oldN3);
   n2.wait(10);
@@ -145,7 +145,7 @@ test("P55 a new store does not take the entries of its old store for entries tha
   }
 });
 
-test("P55 an older copy of the store that acknowledged the entries finds that it has lost them", () => {
+test("P55 an older copy of a store detects that it has lost acknowledged entries", () => {
   const [n1, , n3] = clusterWithSilentLeader();
   const [, , olderCopy] = clusterWithSilentLeader();
   n1.raft.propose(bytes("committed"));
@@ -157,7 +157,7 @@ test("P55 an older copy of the store that acknowledged the entries finds that it
   expect(results).toEqual([{ handled: false, reason: "lostEntries" }]);
 });
 
-test("P55 an older copy of a store applies no entry of a deposed leader, although its name matches", () => {
+test("P55 an older copy with the same incarnation doesn't apply a deposed leader's entry", () => {
   const [n1, n2, n3] = clusterWithSilentLeader();
   const [, , olderCopy] = clusterWithSilentLeader();
   exchange([n2, n3], timeOut(n2));

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { Cluster } from "../support/cluster.ts";
 import { LoneServer } from "../support/lone-server.ts";
 
-describe("P55 an initial voter that loses its store right after it was elected", () => {
+describe("P55 an initial voter that loses its store right after being elected", () => {
   const request = {
     type: "voteRequest",
     from: "n2",
@@ -18,19 +18,19 @@ describe("P55 an initial voter that loses its store right after it was elected",
       .tell(request, store)
       .flatMap((message) => (message.type === "voteResponse" ? [message.granted] : []));
 
-  test("P55 is not elected again in that term: it would write another first entry", () => {
+  test("P55 isn't re-elected in that term, since it would write a different first entry", () => {
     const server = new LoneServer({ incarnation: "n1 a" });
     expect(verdict(server, "n2 a")).toEqual([true]);
     expect(verdict(server, "n2 a"), "the same request once more").toEqual([true]);
     expect(verdict(server, "n2 b")).toEqual([false]);
   });
 
-  test("P55 is not elected by a voter that was restarted either", () => {
+  test("P55 isn't re-elected by a voter that has restarted either", () => {
     const server = new LoneServer({ incarnation: "n1 a", term: 1, votedFor: "n2" });
     expect(verdict(server, "n2 b")).toEqual([false]);
   });
 
-  test("P55 is elected in a later term, and all servers agree on the first entry", () => {
+  test("P55 can be elected in a later term, and all servers agree on the first entry", () => {
     const cluster = new Cluster({ size: 3, stores: true });
     cluster.runUntil(() => cluster.leader() !== undefined);
     const leader = cluster.leader() ?? "";
@@ -58,7 +58,7 @@ describe("P55 one message at a time", () => {
     return new LoneServer({ incarnation, log: initialVoter.disk, term: 1, votedFor: "n1" });
   }
 
-  test("P55 a vote from another store does not count", () => {
+  test("P55 a vote from an unexpected store doesn't count", () => {
     const server = member();
     server.wait(server.raft.nextDeadline() - server.now);
     server.tell(
@@ -76,7 +76,7 @@ describe("P55 one message at a time", () => {
     expect(server.raft.status().role).toBe("leader");
   });
 
-  test("P55 a pre-vote from another store does not start an election", () => {
+  test("P55 a pre-vote from an unexpected store doesn't start an election", () => {
     const server = member();
     server.wait(server.raft.nextDeadline() - server.now);
     const response = {
@@ -94,16 +94,16 @@ describe("P55 one message at a time", () => {
     expect(server.raft.status().role).toBe("preCandidate");
   });
 
-  test("P55 a server with another store than the log says does not campaign, not even when told to", () => {
+  test("P55 a server whose store doesn't match its log won't campaign, even if told to", () => {
     const server = member("n1 b");
     server.wait(2_000);
     server.raft.campaign();
     server.tell({ type: "timeoutNow", from: "n2", term: 1 }, "n2 a");
     expect(server.raft.status()).toMatchObject({ role: "follower", term: 1 });
-    expect(server.raft.explain()).toContain("waits for a leader to readmit it");
+    expect(server.raft.explain()).toContain("waiting for a leader to readmit it");
   });
 
-  test("P55 a learner that comes back with another store starts with an empty progress", () => {
+  test("P55 a learner that comes back with a new store has its progress reset", () => {
     const server = new LoneServer({ incarnation: "n1 a" });
     server.elect(stores);
     const acknowledge = (from: string, store: string, matchIndex: number) =>
@@ -119,7 +119,7 @@ describe("P55 one message at a time", () => {
     });
   });
 
-  test("P55 a learner is promoted together with the store that it has responded from, and not before its first response", () => {
+  test("P55 a learner must respond before it's promoted, so that its store is recorded", () => {
     const server = new LoneServer({ incarnation: "n1 a" });
     server.elect(stores);
     server.tell(
@@ -150,7 +150,7 @@ describe("P55 one message at a time", () => {
     });
   });
 
-  test("P55 a voter on its way out of a joint configuration counts by its store until the end", () => {
+  test("P55 an outgoing voter's store stays recorded until joint consensus ends", () => {
     const server = new LoneServer({ incarnation: "n1 a", members: ["n1", "n2", "n3", "n4"] });
     const all = new Map([...stores, ["n4", "n4 a"]]);
     server.elect(all);
@@ -176,7 +176,7 @@ function respondToHeartbeat(server: LoneServer, from: string, store: string): vo
   server.tell({ type: "heartbeatResponse", from, term: 1, round: Math.max(...heartbeats) }, store);
 }
 
-describe("P82 a member that was removed and added again in one term", () => {
+describe("P82 a member that was removed and added back in the same term", () => {
   const stores = new Map([
     ["n2", "n2 a"],
     ["n3", "n3 a"],
@@ -207,7 +207,7 @@ describe("P82 a member that was removed and added again in one term", () => {
     return server;
   }
 
-  test("P82 is not promoted by an acknowledgement from before, whose store may be gone", () => {
+  test("P82 isn't promoted by an old acknowledgement, since that store may be gone", () => {
     const server = withReturnedMember();
     acknowledge(server, "n3", "n3 a");
     server.tell({ type: "heartbeatResponse", from: "n3", term: 1, round: 1 }, "n3 a");
@@ -222,7 +222,7 @@ describe("P82 a member that was removed and added again in one term", () => {
     });
   });
 
-  test("P82 is promoted with the store that responds now, despite delayed messages of its earlier store", () => {
+  test("P82 is promoted with its current store, despite late messages from the old one", () => {
     const server = withReturnedMember();
     respondToHeartbeat(server, "n3", "n3 b");
     acknowledge(server, "n3", "n3 a");

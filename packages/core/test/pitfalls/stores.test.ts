@@ -23,19 +23,19 @@ function ignored(cluster: Cluster, id: string, reason: IgnoredReason): number {
     .filter((event) => event.type === "messageIgnored" && event.reason === reason).length;
 }
 
-describe("P55 a cluster is bootstrapped", () => {
-  test("P55 by all of its voters together: two of three do not begin without the third", () => {
+describe("P55 bootstrapping a cluster", () => {
+  test("P55 requires every voter, so two out of three can't start without the third", () => {
     const cluster = new Cluster({ size: 3, stores: true });
     cluster.isolate("s3");
     cluster.run(5_000);
     expect(cluster.leaders()).toEqual([]);
     expect(cluster.status("s1").term, "no server campaigns without the third").toBe(0);
-    expect(cluster.raft("s1").explain()).toContain("bootstrapping a cluster requires all 3 voters");
+    expect(cluster.raft("s1").explain()).toContain("all 3 voters to bootstrap");
     cluster.heal();
     cluster.elect();
   });
 
-  test("P55 with an entry that records the store of each voter", () => {
+  test("P55 writes an entry that records each voter's incarnation", () => {
     const { cluster } = bootstrapped();
     const records = cluster
       .status("s1")
@@ -48,20 +48,20 @@ describe("P55 a cluster is bootstrapped", () => {
     expect(cluster.status("s2").configurationIndex).toBe(1);
   });
 
-  test("P55 once: majorities elect from then on", () => {
+  test("P55 only happens once, and a majority is enough for later elections", () => {
     const { cluster, leader } = bootstrapped();
     cluster.crash(leader);
     expect(cluster.elect()).not.toBe(leader);
   });
 
-  test("P55 by one voter alone at once", () => {
+  test("P55 happens immediately if there's only one voter", () => {
     const cluster = new Cluster({ size: 1, stores: true });
     expect(cluster.elect()).toBe("s1");
   });
 });
 
 describe("P55 a wiped voter", () => {
-  test("P55 cannot help to elect a server that lacks entries which it had acknowledged", () => {
+  test("P55 can't help elect a server that's missing entries the voter had acknowledged", () => {
     const { cluster, leader, others } = bootstrapped();
     const [acknowledging = "", lagging = ""] = others;
     cluster.isolate(lagging);
@@ -77,7 +77,7 @@ describe("P55 a wiped voter", () => {
     cluster.runUntil(() => cluster.ids.every((id) => cluster.applied(id).includes("kept")));
   });
 
-  test("P55 cannot help to elect a leader together with other wiped voters", () => {
+  test("P55 can't combine with other wiped voters to elect a leader", () => {
     const { cluster, leader, others } = bootstrapped();
     cluster.crash(leader);
     for (const id of others) cluster.wipe(id);
@@ -89,7 +89,7 @@ describe("P55 a wiped voter", () => {
     expect(ignored(cluster, leader, "incarnationMismatch")).toBeGreaterThan(0);
   });
 
-  test("P55 does not count for a commit, nor for a read, until it is readmitted", () => {
+  test("P55 doesn't count towards commits or reads until it's readmitted", () => {
     const { cluster, leader, others } = bootstrapped({
       membership: { readmission: "manual" },
       protection: { checkQuorum: false },
@@ -104,7 +104,7 @@ describe("P55 a wiped voter", () => {
     expect(cluster.confirmedReads(leader)).toEqual([]);
   });
 
-  test("P55 does not count for CheckQuorum", () => {
+  test("P55 doesn't count towards CheckQuorum", () => {
     const { cluster, leader, others } = bootstrapped();
     const [wiped = "", silent = ""] = others;
     cluster.isolate(silent);
@@ -115,7 +115,7 @@ describe("P55 a wiped voter", () => {
     );
   });
 
-  test("P55 comes back as a learner and gets its vote again when it has caught up", () => {
+  test("P55 rejoins as a learner and is promoted once it has caught up", () => {
     const { cluster, leader, others } = bootstrapped();
     const [wiped = ""] = others;
     cluster.propose(leader, "before");
@@ -134,7 +134,7 @@ describe("P55 a wiped voter", () => {
     expect(cluster.elect(), "its new votes count").not.toBe(leader);
   });
 
-  test("P55 comes back a second time", () => {
+  test("P55 can rejoin after being wiped a second time", () => {
     const { cluster, leader, others } = bootstrapped();
     const [wiped = ""] = others;
     const isBack = (store: number) =>
@@ -151,7 +151,7 @@ describe("P55 a wiped voter", () => {
     expect(cluster.status(leader).configuration.voters).toContain(wiped);
   });
 
-  test("P55 does not elect itself by a snapshot that arrives while it asks for votes", () => {
+  test("P55 doesn't elect itself using a snapshot that arrives during its pre-vote", () => {
     const server = new LoneServer({ incarnation: "n1, store 2", term: 3 });
     server.wait(server.raft.nextDeadline());
     expect(server.raft.status().role).toBe("preCandidate");
@@ -164,7 +164,7 @@ describe("P55 a wiped voter", () => {
     expect(server.raft.status().role).toBe("follower");
   });
 
-  test("P55 stays out until it is readmitted by hand, if readmission is manual", () => {
+  test("P55 waits for an operator to readmit it if readmission is manual", () => {
     const { cluster, leader, others } = bootstrapped({ membership: { readmission: "manual" } });
     const [wiped = ""] = others;
     cluster.wipe(wiped);
@@ -172,7 +172,7 @@ describe("P55 a wiped voter", () => {
     expect(cluster.status(leader).peers.find(({ id }) => id === wiped)?.mismatchedIncarnation).toBe(
       `${wiped}, store 2`,
     );
-    expect(cluster.raft(leader).explain()).toContain(`${wiped} restarted with another store`);
+    expect(cluster.raft(leader).explain()).toContain(`"${wiped}" came back with a different store`);
     const change = { type: "readmit", id: wiped, incarnation: `${wiped}, store 2` } as const;
     expect(cluster.proposeConfiguration(leader, { changes: [change] })).toMatchObject({
       accepted: true,
@@ -180,7 +180,7 @@ describe("P55 a wiped voter", () => {
     cluster.runUntil(() => cluster.status(leader).configuration.voters.includes(wiped));
   });
 
-  test("P55 that was a learner starts again without a readmission", () => {
+  test("P55 catches up without being readmitted if it had been demoted to learner", () => {
     const { cluster, leader, others } = bootstrapped();
     const [learner = ""] = others;
     cluster.proposeConfiguration(leader, { changes: [{ type: "demote", id: learner }] });
@@ -191,7 +191,7 @@ describe("P55 a wiped voter", () => {
     expect(cluster.status(leader).configuration.learners, "and stays one").toEqual([learner]);
   });
 
-  test("P55 is rejected as part of a change of several voters: it would count under two stores", () => {
+  test("P55 can't be readmitted in a multi-voter change, where both stores would count", () => {
     const { cluster, leader, others } = bootstrapped({
       size: 5,
       membership: { readmission: "manual" },
@@ -206,7 +206,7 @@ describe("P55 a wiped voter", () => {
     expect(both).toMatchObject({ accepted: false, reason: "readmitAlone", id: wiped });
   });
 
-  test("P55 whose old store still responds is not readmitted: two servers use one name", () => {
+  test("P55 isn't readmitted while its old store still responds under the same ID", () => {
     const server = new LoneServer({ incarnation: "n1 a" });
     server.elect(
       new Map([
@@ -232,7 +232,7 @@ describe("P55 a wiped voter", () => {
   });
 });
 
-describe("P55 a late message from a store that is gone", () => {
+describe("P55 a delayed message from a store that has been replaced", () => {
   const stores = new Map([
     ["n2", "n2 b"],
     ["n3", "n3 a"],
@@ -246,7 +246,7 @@ describe("P55 a late message from a store that is gone", () => {
     }
   };
 
-  test("P55 does not reset the progress of the present store", () => {
+  test("P55 doesn't reset the current store's replication progress", () => {
     const server = new LoneServer({ incarnation: "n1 a" });
     server.elect(stores);
     heardUntil(server, server.now + 200);
@@ -266,7 +266,7 @@ describe("P55 a late message from a store that is gone", () => {
     );
   });
 
-  test("P55 leaves the present store live, so it counts for the readmission of other servers", () => {
+  test("P55 doesn't stop the current store from counting when others are readmitted", () => {
     const server = new LoneServer({ incarnation: "n1 a" });
     server.elect(stores);
     heardUntil(server, server.now + 200);
@@ -281,7 +281,7 @@ describe("P55 a late message from a store that is gone", () => {
     expect(server.raft.status().configuration.learners).toEqual(["n3"]);
   });
 
-  test("P55 does not have it readmitted when the present store falls silent later", () => {
+  test("P55 doesn't get the old store readmitted if the current one later goes silent", () => {
     const server = new LoneServer({ incarnation: "n1 a" });
     server.elect(stores);
     heardUntil(server, server.now + 200);
@@ -302,7 +302,7 @@ describe("P55 a late message from a store that is gone", () => {
 });
 
 describe("P12 a server whose storage lost acknowledged entries", () => {
-  test("P12 detects the loss at the next heartbeat, and reports it", () => {
+  test("P12 detects and reports the loss on the next heartbeat", () => {
     const { cluster, others, leader } = bootstrapped();
     const [victim = ""] = others;
     const { term, commitIndex } = cluster.status(leader);

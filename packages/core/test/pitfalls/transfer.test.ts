@@ -24,7 +24,7 @@ function leader(): LoneServer {
   return server;
 }
 
-test("leadership moves to the chosen server within a round trip, without a missed election timeout", () => {
+test("the target takes over within a round trip, without waiting for an election timeout", () => {
   const cluster = new Cluster({ size: 3 });
   const old = cluster.elect();
   cluster.run(100);
@@ -35,7 +35,7 @@ test("leadership moves to the chosen server within a round trip, without a misse
   expect(cluster.status(old)).toMatchObject({ role: "follower", term: 2 });
 });
 
-test("a target that lags is first brought up to date", () => {
+test("a lagging target is brought up to date first", () => {
   const server = leader();
   expect(server.raft.transferLeadership("n3")).toEqual({ accepted: true, to: "n3" });
   expect(toldToCampaign(server.messages())).toEqual([]);
@@ -45,14 +45,14 @@ test("a target that lags is first brought up to date", () => {
   expect(toldToCampaign(server.wait(20)), "once").toEqual([]);
 });
 
-test("without a name, the voter with most of the log is chosen", () => {
+test("the most up-to-date voter is chosen if no target is given", () => {
   const server = leader();
   expect(server.raft.transferLeadership()).toEqual({ accepted: true, to: "n2" });
   expect(toldToCampaign(server.messages())).toEqual(["n2"]);
 });
 
 describe("P69 writes during a transfer", () => {
-  test("P69 are rejected from the decision to the outcome", () => {
+  test("P69 are rejected from the moment the transfer starts until it ends", () => {
     const server = leader();
     server.raft.transferLeadership("n3");
     const rejected = { accepted: false, reason: "transferring", leaderId: "n3" };
@@ -61,7 +61,7 @@ describe("P69 writes during a transfer", () => {
     expect(server.raft.propose(bytes("y"))).toEqual(rejected);
   });
 
-  test("P69 are taken again when the transfer is given up after one election timeout", () => {
+  test("P69 are accepted again when the transfer is aborted after an election timeout", () => {
     const server = leader();
     server.raft.transferLeadership("n3");
     for (let round = 0; round < 3; round++) {
@@ -73,8 +73,8 @@ describe("P69 writes during a transfer", () => {
   });
 });
 
-describe("P71 the target", () => {
-  test("P71 skips the pre-vote and is not rejected because of the leader lease", () => {
+describe("P71 the transfer target", () => {
+  test("P71 skips the pre-vote and bypasses the leader lease", () => {
     const target = new LoneServer();
     target.tell({ type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0, round: 1 });
     const said = target.tell({ type: "timeoutNow", from: "n2", term: 1 });
@@ -97,14 +97,14 @@ describe("P71 the target", () => {
     expect(voter.tell({ ...request, isTransfer: true })).toMatchObject([{ granted: true }]);
   });
 
-  test("P71 is not brought back by a late heartbeat of the old leader", () => {
+  test("P71 keeps campaigning after a delayed heartbeat from the old leader", () => {
     const target = new LoneServer();
     target.tell({ type: "timeoutNow", from: "n2", term: 1 });
     target.tell({ type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0, round: 9 });
     expect(target.raft.status()).toMatchObject({ role: "candidate", term: 2 });
   });
 
-  test("P71 ignores timeoutNow of an older term", () => {
+  test("P71 ignores a timeoutNow from an older term", () => {
     const target = new LoneServer({ term: 5 });
     const result = target.raft.step({ type: "timeoutNow", from: "n2", to: "n1", term: 4 }, 0);
     expect(result).toEqual({ handled: false, reason: "olderTerm" });
@@ -116,13 +116,13 @@ describe("P72 a transfer", () => {
   test.each([
     ["n1", "alreadyLeader"],
     ["n9", "notAVoter"],
-  ])("P72 to %s is rejected: %s", (to, reason) => {
+  ])("P72 to %s is rejected with %s", (to, reason) => {
     const server = leader();
     expect(server.raft.transferLeadership(to)).toMatchObject({ accepted: false, reason });
     expect(server.raft.propose(bytes("y"))).toMatchObject({ accepted: true });
   });
 
-  test("P72 to a learner is rejected, and proposals go on", () => {
+  test("P72 to a learner is rejected without blocking proposals", () => {
     const server = new LoneServer({ configuration: { voters: ["n1", "n2"], learners: ["n3"] } });
     server.elect();
     expect(server.raft.transferLeadership("n3")).toMatchObject({
@@ -132,7 +132,7 @@ describe("P72 a transfer", () => {
     expect(server.raft.propose(bytes("y"))).toMatchObject({ accepted: true });
   });
 
-  test("P72 to a server that was removed or demoted is rejected, and none is removed during a transfer", () => {
+  test("P72 to a removed or demoted server is rejected, and so is a removal mid-transfer", () => {
     for (const type of ["remove", "demote"] as const) {
       const server = leader();
       server.raft.proposeConfiguration({ changes: [{ type, id: "n3" }] });
@@ -143,7 +143,7 @@ describe("P72 a transfer", () => {
     }
   });
 
-  test("P72 at a follower, while another one runs, or in a cluster of one is rejected", () => {
+  test("P72 is rejected on a follower, during another transfer, or with only one voter", () => {
     expect(new LoneServer().raft.transferLeadership("n2")).toMatchObject({ reason: "notLeader" });
     const server = leader();
     server.raft.transferLeadership("n2");

@@ -81,7 +81,7 @@ function naive(
   return [...roles.values()].includes("voter") ? roles : undefined;
 }
 
-test("changes yield the same roles and rejections as the model", () => {
+test("membership changes produce the same roles and rejections as the model", () => {
   fc.assert(
     fc.property(configurations, changes, (from, steps) => {
       const result = applyChanges(from, steps, (member) => `store of ${member}`);
@@ -99,7 +99,7 @@ test("changes yield the same roles and rejections as the model", () => {
   );
 });
 
-test("P84 the order in which changes are listed makes no difference", () => {
+test("P84 the order in which changes are listed doesn't matter", () => {
   const shuffled = changes.chain((steps) =>
     fc.tuple(fc.constant(steps), fc.shuffledSubarray([...steps], { minLength: steps.length })),
   );
@@ -112,7 +112,7 @@ test("P84 the order in which changes are listed makes no difference", () => {
   );
 });
 
-test("every majority before a step overlaps every majority after it", () => {
+test("majorities of consecutive configurations always overlap", () => {
   const majorities = ({ voters, outgoing = voters }: Configuration) =>
     subsets(["a", "b", "c", "d", "e"]).filter((some) =>
       [voters, outgoing].every(
@@ -138,7 +138,7 @@ test("every majority before a step overlaps every majority after it", () => {
   );
 });
 
-test("a configuration is encoded and decoded without loss, for any ids", () => {
+test("a configuration with arbitrary IDs survives encoding and decoding", () => {
   const name = fc.string({ minLength: 1, unit: "grapheme" });
   const some = fc.record({ voters: fc.array(name, { minLength: 1 }), learners: fc.array(name) });
   fc.assert(
@@ -159,7 +159,7 @@ test.each([
   '{"voters":[],"learners":[]}',
   '{"voters":[1],"learners":[]}',
   '{"voters":["a"]}',
-])("%j is not a configuration", (text) => {
+])("%j is not a valid configuration", (text) => {
   expect(decodeConfiguration({ data: new TextEncoder().encode(text) })).toBeUndefined();
 });
 

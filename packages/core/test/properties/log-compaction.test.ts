@@ -14,7 +14,7 @@ const logs = fc
     steps.map((_, place) => 1 + steps.slice(0, place + 1).reduce((sum, step) => sum + step, 0)),
   );
 
-test("a compacted log has the terms of its remaining entries, and none before its base", () => {
+test("a compacted log knows the terms of its remaining entries, but none before its base", () => {
   fc.assert(
     fc.property(logs, fc.nat(30), fc.boolean(), (terms, at, isCached) => {
       const base = Math.min(at, terms.length);
@@ -40,7 +40,7 @@ test("a compacted log has the terms of its remaining entries, and none before it
   );
 });
 
-test("a log that begins after an entry it does not have is empty", () => {
+test("rebasing a log onto an entry it doesn't contain leaves it empty", () => {
   fc.assert(
     fc.property(logs, fc.nat(10), (terms, beyond) => {
       const entries = terms.map((term, place) => entryOf(place + 1, term));
@@ -130,7 +130,7 @@ function perform(
   }
 }
 
-test("the configuration in use is the last one of the log, whatever was appended, cut and compacted", () => {
+test("the log's latest configuration is in use after any append, truncation or compaction", () => {
   fc.assert(
     fc.property(actions, fc.nat(40), (steps, asked) => {
       const { history, model } = play(steps);

@@ -64,7 +64,7 @@ function perform(step: Action, log: RaftLog, model: Entry[]): void {
   }
 }
 
-test("terms, bounds and matching positions are those of the array", () => {
+test("the log's terms, bounds and entry lookups match the array's", () => {
   fc.assert(
     fc.property(actions, fc.nat(10), (steps, stored) => {
       const { log, model } = play(steps, stored);
@@ -80,7 +80,7 @@ test("terms, bounds and matching positions are those of the array", () => {
   );
 });
 
-test("a slice is the array's, cut to its bytes but never empty, or it says that it is not in memory", () => {
+test("a cached slice matches the array and respects the byte limit, but is never empty", () => {
   fc.assert(
     fc.property(actions, fc.nat(10), fc.nat(20), fc.nat(500), (steps, stored, first, maxBytes) => {
       const { log, model } = play(steps, stored);
@@ -97,7 +97,7 @@ test("a slice is the array's, cut to its bytes but never empty, or it says that 
   );
 });
 
-test("P23 the conflict search, which skips whole terms, finds what a search entry by entry finds", () => {
+test("P23 the conflict search skips whole terms but agrees with a linear search", () => {
   fc.assert(
     fc.property(actions, fc.nat(10), fc.nat(60), fc.nat(12), (steps, stored, index, term) => {
       const { log, model } = play(steps, stored);
@@ -114,7 +114,7 @@ test("P23 the conflict search, which skips whole terms, finds what a search entr
   );
 });
 
-test("a log is at most as up to date as a candidate's exactly when its last entry is not later", () => {
+test("a candidate is up to date if and only if the voter's last entry isn't later", () => {
   fc.assert(
     fc.property(actions, fc.nat(10), fc.nat(60), fc.nat(12), (steps, stored, index, term) => {
       const { log, model } = play(steps, stored);

@@ -39,7 +39,7 @@ function isMajority(
   return holds(incoming) && holds(outgoing);
 }
 
-test("P21 what a majority has reached equals the largest value that some majority has at least, for every order of updates", () => {
+test("P21 reachedByMajority returns the highest value that some majority has reached", () => {
   fc.assert(
     fc.property(configurations, values, (configuration, reached) => {
       const valueOf = (id: string) => reached[id] ?? 0;
@@ -55,7 +55,7 @@ test("P21 what a majority has reached equals the largest value that some majorit
   );
 });
 
-test("a vote is won, open or lost exactly when a majority has granted, may still grant, or can no longer grant it", () => {
+test("a vote is won with a majority, open while one is still possible, and otherwise lost", () => {
   fc.assert(
     fc.property(configurations, votes, (configuration, given) => {
       const all = [...new Set([...configuration.voters, ...(configuration.outgoing ?? [])])];
@@ -74,7 +74,7 @@ test("a vote is won, open or lost exactly when a majority has granted, may still
   );
 });
 
-test("any two majorities of a configuration share a server", () => {
+test("any two majorities of a configuration have a server in common", () => {
   for (const size of [1, 2, 3, 4, 5, 6, 7]) {
     expect(2 * majorityOf(ids.slice(0, size))).toBeGreaterThan(size);
   }

@@ -7,7 +7,7 @@ import { Server } from "../../src/state/server.ts";
 import { logOf, LoneServer, restoredFrom } from "../support/lone-server.ts";
 import { append, elected, following, heartbeat, threeVoters } from "./situations.ts";
 
-test("the backoff of an election ends only with the commit of an entry of the new term", () => {
+test("election backoff only ends once an entry from the new term commits", () => {
   const server = new LoneServer();
   const emptyLog = { lastLogIndex: 0, lastLogTerm: 0 };
   server.tell({
@@ -24,27 +24,27 @@ test("the backoff of an election ends only with the commit of an entry of the ne
   expect(server.raft.status().electionBackoffMs).toBe(0);
 });
 
-test("a proposal whose index was compacted is not reported as lost", () => {
+test("a proposal isn't reported as lost just because its index was compacted", () => {
   const server = following();
   server.tell({ ...append, entries: logOf(1, 1), leaderCommit: 2 });
   server.raft.compact(2);
   expect(server.raft.proposalStatus({ index: 1, term: 1 })).toBe("indeterminate");
 });
 
-test("a commit beyond the end of the log violates an invariant", () => {
+test("committing past the end of the log violates an invariant", () => {
   const options = completeOptions({ id: "n1", configuration: threeVoters, random: () => 0.5 });
   const server = new Server(options, restoredFrom(logOf(1), 1));
-  expect(() => commitUpTo(server, 2)).toThrow("commit of 2, but the log ends at 1");
+  expect(() => commitUpTo(server, 2)).toThrow(/commit index 2 .* ends at index 1/);
 });
 
-test("a leader commits by acknowledgements only, and ignores a reported commit", () => {
+test("a leader ignores reportCommitted and only commits on acknowledgements", () => {
   const server = elected();
   server.raft.reportCommitted({ index: 1, term: 1 });
   server.ready();
   expect(server.raft.status()).toMatchObject({ lastIndex: 1, commitIndex: 0 });
 });
 
-test("a reported commit without an entry is rejected with a remedy", () => {
+test("calling reportCommitted without an entry throws an error with a hint", () => {
   const { raft } = following();
   expect(() => raft.reportCommitted(undefined as never)).toThrow(
     expect.objectContaining({ hint: expect.stringContaining("lastCommitted") }),

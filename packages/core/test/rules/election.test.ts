@@ -29,13 +29,13 @@ const preVoteRequest = {
 const timeoutNow = { type: "timeoutNow", from: "n3", term: 1 } as const;
 
 describe("after an election timeout", () => {
-  test("a server without a vote waits for another timeout", () => {
+  test("a non-voter waits for another timeout", () => {
     const server = new LoneServer({ members: ["n2", "n3"] });
     tickAfter(server, 225);
     expect(server.raft.nextDeadline()).toBe(450);
   });
 
-  test("a server that still stores its vote waits for another timeout", () => {
+  test("a server that's still persisting its vote waits for another timeout", () => {
     const server = new LoneServer();
     step(server, voteRequest);
     server.ready();
@@ -44,7 +44,7 @@ describe("after an election timeout", () => {
     expect(server.raft.nextDeadline()).toBe(450);
   });
 
-  test.each([true, false])("the event names the wait, with preVote %s", (preVote) => {
+  test.each([true, false])("the event reports the wait when preVote is %s", (preVote) => {
     const server = new LoneServer({ protection: { preVote } });
     server.now = 100;
     server.tell(heartbeat);
@@ -54,7 +54,7 @@ describe("after an election timeout", () => {
     ]);
   });
 
-  test("the event says if the connection to the leader has closed", () => {
+  test("the event reports whether the connection to the leader was closed", () => {
     const server = following({ timing: { adaptive: true } });
     server.raft.reportDisconnect("n2", 0);
     tickAfter(server, 160);
@@ -67,33 +67,33 @@ describe("after an election timeout", () => {
 test.each([
   [149, "follower"],
   [150, "preCandidate"],
-])("a server that is told to campaign %i ms after a heartbeat is a %s", (now, role) => {
+])("calling campaign() %i ms after a heartbeat leaves the server a %s", (now, role) => {
   const { raft } = following();
   raft.campaign(now);
   expect(raft.status().role).toBe(role);
 });
 
 describe("a voter", () => {
-  test("that hears its leader reports only a request of a later term as ignored", () => {
+  test("with a live leader only reports a request as ignored if it's for a later term", () => {
     const server = following();
     expect(step(server, voteRequest)).toEqual({ handled: false, reason: "hearsLeader" });
     expect(step(server, { ...voteRequest, term: 1 })).toEqual({ handled: true });
   });
 
-  test("ignores a request of an older term, and its backoff", () => {
+  test("ignores a request from an older term, including its backoff", () => {
     const server = new LoneServer({ term: 3 });
     const result = step(server, { ...voteRequest, backoffMs: 500 });
     expect(result).toEqual({ handled: false, reason: "olderTerm" });
     expect(server.raft.status().electionBackoffMs).toBe(0);
   });
 
-  test("repeats its vote without another write", () => {
+  test("repeats its vote without writing to disk again", () => {
     const server = new LoneServer({ term: 2, votedFor: "n3" });
     step(server, voteRequest);
     expect(server.ready()).toMatchObject({ write: undefined, messages: [{ granted: true }] });
   });
 
-  test("of the first election has already voted if the candidate returns with another store", () => {
+  test("in the first election won't vote again for a candidate with a new store", () => {
     const server = new LoneServer({ incarnation: "own" });
     server.tell(voteRequest, "first");
     expect(server.tell(voteRequest, "second")).toMatchObject([
@@ -107,7 +107,7 @@ describe("a voter", () => {
     { campaignTerm: 2, votedFor: "n3", reason: undefined },
     { campaignTerm: 3, votedFor: "n2", reason: undefined },
   ])(
-    "of term 2 responds to a pre-vote of n3 as it would respond to the vote: %j",
+    "in term 2 answers n3's pre-vote as it would a real vote: %j",
     ({ campaignTerm, votedFor, reason }) => {
       const server = new LoneServer({ term: 2, votedFor });
       const [response] = server.tell({ ...preVoteRequest, term: campaignTerm - 1, campaignTerm });
@@ -143,19 +143,22 @@ test.each([
   { pauseMs: 0, silentMs: 150, granted: true },
   { pauseMs: 100, silentMs: 249, granted: false },
   { pauseMs: 100, silentMs: 250, granted: true },
-])("a leader rejects pre-votes while it hears a majority: %j", ({ pauseMs, silentMs, granted }) => {
-  const server = leading();
-  server.raft.expectPause(pauseMs, server.now);
-  server.now += silentMs;
-  expect(server.tell({ ...preVoteRequest, lastLogIndex: 1, lastLogTerm: 1 })).toMatchObject([
-    { granted },
-  ]);
-});
+])(
+  "a leader in contact with a majority rejects pre-votes: %j",
+  ({ pauseMs, silentMs, granted }) => {
+    const server = leading();
+    server.raft.expectPause(pauseMs, server.now);
+    server.now += silentMs;
+    expect(server.tell({ ...preVoteRequest, lastLogIndex: 1, lastLogTerm: 1 })).toMatchObject([
+      { granted },
+    ]);
+  },
+);
 
-describe("the event of a rejection", () => {
+describe("the voteRejected event", () => {
   const rejected = { type: "voteRejected", to: "n3", term: 2, preVote: true };
 
-  test("names the leader that a follower hears, and when it last did", () => {
+  test("on a follower names the leader and says when it was last heard from", () => {
     const server = new LoneServer();
     server.now = 100;
     server.tell(heartbeat);
@@ -166,7 +169,7 @@ describe("the event of a rejection", () => {
     ]);
   });
 
-  test("at a leader omits when it heard its predecessor", () => {
+  test("on a leader doesn't say when the previous leader was last heard from", () => {
     const server = following();
     server.elect();
     step(server, preVoteRequest);
@@ -175,7 +178,7 @@ describe("the event of a rejection", () => {
     ]);
   });
 
-  test("for another reason names no leader", () => {
+  test("doesn't name a leader if the vote was rejected for another reason", () => {
     const server = following({ log: logOf(1), term: 1 });
     server.now = 150;
     step(server, preVoteRequest);
@@ -184,7 +187,7 @@ describe("the event of a rejection", () => {
 });
 
 describe("a candidate", () => {
-  test("does not count its own vote when only an earlier write is durable", () => {
+  test("doesn't count its own vote when only an earlier write is durable", () => {
     const server = following();
     step(server, { ...append, entries: logOf(1) });
     const earlier = server.ready().write?.sequence ?? 0;
@@ -196,7 +199,7 @@ describe("a candidate", () => {
     expect(server.raft.explain()).toContain("Granted: n1.");
   });
 
-  test("backs off after a slow write of its own vote, and measures that write once", () => {
+  test("backs off if its vote was slow to persist, and only measures that write once", () => {
     const server = new LoneServer();
     step(server, timeoutNow);
     const sequence = server.ready().write?.sequence ?? 0;
@@ -206,7 +209,7 @@ describe("a candidate", () => {
     expect(server.raft.status().electionBackoffMs).toBe(150);
   });
 
-  test("with a backoff yields to a rival of its own term only", () => {
+  test("that's backing off only yields to a rival in the same term", () => {
     const server = new LoneServer({ id: "n2" });
     server.tell({ ...timeoutNow, backoffMs: 100 });
     const deadline = server.raft.nextDeadline();
@@ -216,7 +219,7 @@ describe("a candidate", () => {
     expect(server.raft.nextDeadline()).toBe(deadline + 300);
   });
 
-  test("reports a rejection of an older term only if the voter hears a leader", () => {
+  test("only reports a rejection from an older term if the voter has a live leader", () => {
     const server = new LoneServer();
     server.tell(timeoutNow);
     const rejection = { from: "n2", term: 1, granted: false, reason: "hearsLeader" } as const;
@@ -228,7 +231,7 @@ describe("a candidate", () => {
     ]);
   });
 
-  test("of the first election ignores a vote from another store than the pre-vote", () => {
+  test("in the first election ignores a vote if the store changed since the pre-vote", () => {
     const server = new LoneServer({ members: ["n1", "n2"], incarnation: "own" });
     const grant = { from: "n2", granted: true };
     tickAfter(server, 225);
@@ -237,7 +240,7 @@ describe("a candidate", () => {
     expect(result).toEqual({ handled: false, reason: "incarnationMismatch" });
   });
 
-  test("that wins names only the servers that voted for it", () => {
+  test("that wins lists only the servers that voted for it", () => {
     const server = new LoneServer();
     server.tell(timeoutNow);
     server.tell({ type: "voteResponse", from: "n2", term: 2, granted: false });
@@ -248,7 +251,7 @@ describe("a candidate", () => {
   });
 });
 
-test("a pre-vote for an earlier campaign does not count", () => {
+test("a pre-vote for an earlier campaign doesn't count", () => {
   const server = new LoneServer({ term: 2 });
   tickAfter(server, 225);
   const result = step(server, {

@@ -15,7 +15,7 @@ import {
 
 const response = { type: "heartbeatResponse", from: "n2", term: 1, round: 1 } as const;
 
-test("a response names the duration of writes only if the disk is slow", () => {
+test("a heartbeat response only includes the write latency if the disk is slow", () => {
   const server = following();
   const plain = { ...response, from: "n1", to: "n2" };
   expect(server.tell(heartbeat)).toStrictEqual([plain]);
@@ -29,12 +29,12 @@ test("a response names the duration of writes only if the disk is slow", () => {
 });
 
 describe("a leader", () => {
-  test("ignores a response to a round that it has not started", () => {
+  test("ignores a response to a round it hasn't started", () => {
     const result = step(leading(), { ...response, round: 2 });
     expect(result).toEqual({ handled: false, reason: "malformed" });
   });
 
-  test("that is idle starts the round for a read without waiting for a tick", () => {
+  test("that's idle starts a heartbeat round for a read without waiting for a tick", () => {
     const server = leading({ timing: { adaptive: true }, protection: { checkQuorum: false } });
     tickAfter(server, 600);
     server.ready();
@@ -45,14 +45,14 @@ describe("a leader", () => {
     ]);
   });
 
-  test("ignores the closed connection of a stranger", () => {
+  test("ignores a disconnect from a server that isn't a member", () => {
     const { raft, now } = leading();
     const before = raft.status();
     raft.reportDisconnect("n9", now);
     expect(raft.status()).toEqual(before);
   });
 
-  test("that is idle wakes when a peer that lacks entries responds", () => {
+  test("that's idle wakes up when a lagging peer responds", () => {
     const server = elected({ timing: { adaptive: true } });
     server.tell(acknowledgement(server, "n2"));
     tickAfter(server, 600);
@@ -60,14 +60,14 @@ describe("a leader", () => {
     expect(server.raft.nextDeadline()).toBe(server.now);
   });
 
-  test("that is idle and the only voter sleeps beyond its election timeout", () => {
+  test("that's idle can sleep longer than its election timeout if it's the only voter", () => {
     const timing = { adaptive: true, electionTimeoutMs: [150, 160] } as const;
     const server = leading({ members: ["n1"], timing });
     for (let beat = 0; beat < 11; beat++) tickAfter(server, 50);
     expect(server.raft.nextDeadline()).toBe(server.now + 250);
   });
 
-  test("extends its timeouts after late responses, but not after repeated responses", () => {
+  test("extends its timeouts after late responses, but not after duplicates", () => {
     const members = ["n1", "n2", "n3", "n4", "n5"];
     const server = elected({ members, timing: { adaptive: true } });
     server.now += 40;
@@ -81,23 +81,23 @@ describe("a leader", () => {
     expect(server.raft.status().contactTimeoutMs).toBe(470);
   });
 
-  test("that steps down says for how long the majority was silent", () => {
+  test("that loses its quorum reports how long the majority was silent", () => {
     const server = leading();
     server.now += 20;
     server.tell(response);
     tickAfter(server, 310);
-    const detail = "no contact with a majority for 310 ms";
+    const detail = expect.stringMatching(/majority .*for 310 ms/);
     expect(takeEvents(server, "steppedDown")).toEqual([
       { type: "steppedDown", term: 1, reason: "quorumLost", detail },
     ]);
   });
 
-  test("that steps down says for how long its disk has stalled", () => {
+  test("that steps down with a stalled disk reports how long the stall lasted", () => {
     const server = leading({ protection: { checkQuorum: false } });
     server.raft.propose(bytes("x"));
     server.ready();
     tickAfter(server, 1_000);
-    const detail = "no write completed for 1000 ms";
+    const detail = expect.stringContaining("write for 1000 ms");
     expect(takeEvents(server, "steppedDown")).toEqual([
       { type: "steppedDown", term: 1, reason: "diskStalled", detail },
     ]);

@@ -15,8 +15,8 @@ import {
 
 const tinyCache = { limits: { maxCachedBytes: 1 } };
 
-describe("no read from storage is needed for", () => {
-  test("a few applied entries that a peer of the next leader lacks", () => {
+describe("the server doesn't read from storage for", () => {
+  test("a few applied entries that a peer turns out to need after an election", () => {
     const server = following();
     server.tell({ ...append, entries: logOf(1, 1), leaderCommit: 2 });
     server.elect();
@@ -24,14 +24,14 @@ describe("no read from storage is needed for", () => {
     expect(server.ready()).toMatchObject({ logReads: [], messages: [{ prevLogIndex: 0 }] });
   });
 
-  test("committed entries that the state machine can take at once", () => {
+  test("committed entries that the state machine can apply immediately", () => {
     const server = following(tinyCache);
     step(server, { ...append, entries: logOf(1, 1), leaderCommit: 2 });
     server.raft.persisted(server.raft.ready().write?.sequence ?? 0);
     expect(server.raft.ready()).toMatchObject({ logReads: [], committed: logOf(1, 1) });
   });
 
-  test("entries that were not committed yet while the state machine was busy", () => {
+  test("entries that were still uncommitted while the state machine was busy", () => {
     const server = following(tinyCache);
     const { raft } = server;
     for (const entries of [logOf(1), logOf(1, 1)]) {
@@ -45,17 +45,17 @@ describe("no read from storage is needed for", () => {
   });
 });
 
-describe("a peer that lacks many tiny entries receives 8192 at a time", () => {
+describe("a peer that's missing many tiny entries receives 8192 at a time", () => {
   const log = Array.from({ length: 9000 }, (_, position) => entryOf(position + 1, 1));
 
-  test("from storage", () => {
+  test("when they're read from storage", () => {
     const server = new LoneServer({ log, term: 1 });
     server.elect();
     step(server, rejectedAppend(server, "n3"));
     expect(server.raft.ready().logReads).toMatchObject([{ firstIndex: 1, lastIndex: 8192 }]);
   });
 
-  test("from memory, even if more would fit into maxAppendBytes", () => {
+  test("when they're cached, even if more would fit in maxAppendBytes", () => {
     const server = following({ limits: { maxAppendBytes: 2 ** 23 } });
     server.tell({ ...append, entries: log });
     server.elect();
@@ -64,12 +64,12 @@ describe("a peer that lacks many tiny entries receives 8192 at a time", () => {
   });
 });
 
-test("tiny entries from storage stay within maxAppendBytes, although the storage counts less", () => {
+test("tiny entries from storage fit in maxAppendBytes even if storage undercounts them", () => {
   const server = elected({ log: logOf(1, 1, 1, 1), term: 1, limits: { maxAppendBytes: 150 } });
   expect(server.tell(rejectedAppend(server, "n3"))).toMatchObject([{ entries: logOf(1, 1) }]);
 });
 
-describe("entries to apply", () => {
+describe("entries waiting to be applied", () => {
   /** Returns a restarted follower that has just learned that both of its entries are committed. */
   function restarted(): LoneServer {
     const server = new LoneServer({ log: logOf(1, 1), term: 1 });
@@ -77,13 +77,13 @@ describe("entries to apply", () => {
     return server;
   }
 
-  test("are requested once while the read is pending", () => {
+  test("aren't requested again while the storage read is pending", () => {
     const { raft } = restarted();
     expect(raft.ready().logReads).toMatchObject([{ logReadId: 1, firstIndex: 1, lastIndex: 2 }]);
     expect(raft.ready().logReads).toEqual([]);
   });
 
-  test("are requested again if the storage skips the first", () => {
+  test("are requested again if storage skips the first one", () => {
     const { raft } = restarted();
     raft.ready();
     raft.logRead(1, [entryOf(2, 1)]);
@@ -93,14 +93,14 @@ describe("entries to apply", () => {
     });
   });
 
-  test("do not wait for a read for a peer", () => {
+  test("don't wait behind a storage read for a peer", () => {
     const server = readingForPeer();
     step(server, acknowledgement(server, "n2"));
     expect(server.raft.ready().logReads).toMatchObject([{ firstIndex: 1, lastIndex: 3 }]);
   });
 });
 
-describe("entries that were read for a peer are not sent", () => {
+describe("entries read from storage for a peer aren't sent", () => {
   test("after the leader has stepped down", () => {
     const server = readingForPeer();
     tickAfter(server, 300);
@@ -108,7 +108,7 @@ describe("entries that were read for a peer are not sent", () => {
     expect(server.messages()).toEqual([]);
   });
 
-  test("in a later term, which has a read of its own", () => {
+  test("in a later term, which issues its own read", () => {
     const server = readingForPeer();
     tickAfter(server, 300);
     server.elect();
@@ -120,7 +120,7 @@ describe("entries that were read for a peer are not sent", () => {
     expect(server.messages()).toMatchObject([{ to: "n3", entries: logOf(1, 1) }]);
   });
 
-  test("after the first of them was compacted", () => {
+  test("if the first one has since been compacted", () => {
     const server = readingForPeer();
     server.tell(acknowledgement(server, "n2"));
     server.raft.compact(1);

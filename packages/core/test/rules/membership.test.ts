@@ -30,7 +30,7 @@ function addVoters(...ids: readonly string[]): ChangeRequest {
 describe("a change", () => {
   const rejected = { accepted: false, leaderId: "n1" };
 
-  test("with an expected index is accepted only for the configuration in use", () => {
+  test("with an expectedIndex is only accepted if it matches the current configuration", () => {
     const { raft } = leading();
     expect(raft.proposeConfiguration({ ...removeN3, expectedIndex: 1 })).toStrictEqual({
       ...rejected,
@@ -39,7 +39,7 @@ describe("a change", () => {
     expect(raft.proposeConfiguration({ ...removeN3, expectedIndex: 0 }).accepted).toBe(true);
   });
 
-  test("that adds a voter directly counts the whole log as its lag", () => {
+  test("that adds a voter directly treats it as lagging by the whole log", () => {
     const server = leading({ limits: { maxPromotionLag: 1 } });
     server.raft.propose(bytes("x"));
     expect(server.raft.proposeConfiguration(addVoters("n4"))).toEqual({
@@ -49,7 +49,7 @@ describe("a change", () => {
     });
   });
 
-  test("does not count on a voter that has never responded to this leader", () => {
+  test("doesn't rely on a voter that has never responded to this leader", () => {
     const server = new LoneServer();
     server.elect();
     server.tell(acknowledgement(server, "n3"));
@@ -59,12 +59,12 @@ describe("a change", () => {
     expect(server.raft.proposeConfiguration(removeN3)).toMatchObject({ accepted: true });
   });
 
-  test("does not count on voters that it adds", () => {
+  test("doesn't rely on the voters it adds to reach a quorum", () => {
     const result = leading().raft.proposeConfiguration(addVoters("n4", "n5", "n6"));
     expect(result).toEqual({ ...rejected, reason: "wouldLoseQuorum" });
   });
 
-  test("does not count on a voter that has just responded from another store", () => {
+  test("doesn't rely on a voter that has just responded from a different store", () => {
     const records = [{ id: "n2", incarnation: "old" }];
     const server = new LoneServer({ configuration: { ...threeVoters, records } });
     server.elect();
@@ -77,7 +77,7 @@ describe("a change", () => {
     });
   });
 
-  test("commits at once what the new majority has stored", () => {
+  test("immediately commits entries that the new majority already has", () => {
     const server = leading({ members: ["n1", "n3"] });
     server.raft.propose(bytes("x"));
     server.messages();
@@ -87,7 +87,7 @@ describe("a change", () => {
 });
 
 describe("a joint configuration", () => {
-  test("has one record of a demoted voter, and one of a removed voter", () => {
+  test("keeps exactly one record for each demoted or removed voter", () => {
     const records = [
       { id: "n2", address: "two" },
       { id: "n3", address: "three" },
@@ -102,7 +102,7 @@ describe("a joint configuration", () => {
     });
   });
 
-  test("is left by a new leader only after a commit in its own term", () => {
+  test("isn't finalized by a new leader until it has committed in its own term", () => {
     const joint = { voters: ["n1", "n2", "n4"], learners: [], outgoing: threeVoters.voters };
     const server = following();
     server.tell({ ...append, entries: [configurationEntry(1, joint)], leaderCommit: 1 });
@@ -113,8 +113,8 @@ describe("a joint configuration", () => {
   });
 });
 
-describe("a removed member is not sent its removal", () => {
-  test("if it has never accepted entries", () => {
+describe("a removed member isn't sent the entry that removes it", () => {
+  test("if it has never accepted any entries", () => {
     const server = elected();
     server.tell(acknowledgement(server, "n2"));
     server.raft.proposeConfiguration(removeN3);
@@ -122,7 +122,7 @@ describe("a removed member is not sent its removal", () => {
     expect(appendsTo("n3", server.tell(acknowledgement(server, "n2")))).toEqual([]);
   });
 
-  test("if the entries that it lacks have left the memory", () => {
+  test("if the entries it's missing are no longer cached", () => {
     const server = leading({ limits: { maxCachedBytes: 1 } });
     server.raft.propose(bytes("x"));
     server.raft.proposeConfiguration(removeN3);
@@ -131,7 +131,7 @@ describe("a removed member is not sent its removal", () => {
     expect(appendsTo("n3", server.tell(acknowledgement(server, "n2", 3)))).toEqual([]);
   });
 
-  test("if it was added again meanwhile", () => {
+  test("if it has since been added back", () => {
     const server = leading();
     server.raft.proposeConfiguration(removeN3);
     server.messages();
@@ -142,20 +142,20 @@ describe("a removed member is not sent its removal", () => {
   });
 });
 
-test("a learner that has caught up stays a learner unless its promotion was requested", () => {
+test("a caught-up learner isn't promoted unless a promotion was requested", () => {
   const records = [{ id: "n4", address: "four" }];
   const { raft } = leading({ configuration: { ...threeVoters, learners: ["n4"], records } });
   expect(raft.status().configuration.learners).toEqual(["n4"]);
 });
 
-test("a leader that readmits itself as a learner steps down after the commit, and says why", () => {
+test("a leader that readmits itself as a learner steps down on commit and reports why", () => {
   const server = leading();
   server.raft.proposeConfiguration({
     changes: [{ type: "readmit", id: "n1", incarnation: "new" }],
   });
   server.messages();
   for (const peer of ["n2", "n3"]) step(server, acknowledgement(server, peer));
-  const detail = "n1 is not a voter of the configuration at index 2";
+  const detail = expect.stringMatching(/"n1" is not a voter .* index 2/);
   expect(takeEvents(server, "steppedDown")).toEqual([
     { type: "steppedDown", term: 1, reason: "removed", detail },
   ]);

@@ -35,7 +35,7 @@ function read(server: LoneServer, now: number): readonly Message[] {
 }
 
 describe("a follower", () => {
-  test("numbers its requests in ascending order, and ignores a repeated response", () => {
+  test("uses increasing request IDs and ignores a duplicate response", () => {
     const server = following({ random });
     expect(read(server, 0)).toEqual([request]);
     server.tell(response);
@@ -43,7 +43,7 @@ describe("a follower", () => {
     expect(read(server, 0)).toEqual([{ ...request, requestId: 2 }]);
   });
 
-  test("repeats its request at most once in a heartbeat interval", () => {
+  test("resends its request at most once per heartbeat interval", () => {
     const server = following({ random });
     read(server, 100);
     server.now = 149;
@@ -52,7 +52,7 @@ describe("a follower", () => {
     expect(server.tell({ ...heartbeat, round: 0 })).toEqual([request]);
   });
 
-  test("does not repeat its request after the heartbeat of another leader", () => {
+  test("doesn't resend its request after a heartbeat from a different leader", () => {
     const server = following({ random });
     read(server, 0);
     server.now = 50;
@@ -62,7 +62,7 @@ describe("a follower", () => {
   test.each([
     [50, 600],
     [150, 700],
-  ])("with heartbeats every %i ms gives up a read after %i ms", (nextWithinMs, limitMs) => {
+  ])("with a %i ms heartbeat interval times out a read after %i ms", (nextWithinMs, limitMs) => {
     const server = following();
     server.tell({ ...heartbeat, nextWithinMs });
     read(server, 100);
@@ -73,7 +73,7 @@ describe("a follower", () => {
     });
   });
 
-  test("waits twice as long as a slow response took", () => {
+  test("extends its timeout to twice the latency of a slow response", () => {
     const server = following({ random });
     read(server, 100);
     server.now = 500;
@@ -84,8 +84,8 @@ describe("a follower", () => {
   });
 });
 
-describe("the read index", () => {
-  test("commits the entries up to it without a notice", () => {
+describe("a read index response", () => {
+  test("commits entries up to that index without a separate commit notification", () => {
     const server = following({ random });
     server.tell({ ...append, entries: logOf(1, 1, 1) });
     read(server, 0);
@@ -93,7 +93,7 @@ describe("the read index", () => {
     expect(server.applied).toEqual(logOf(1, 1));
   });
 
-  test("commits entries that arrive after it", () => {
+  test("also commits entries that arrive later", () => {
     const server = following({ random });
     server.tell({ ...append, entries: logOf(1) });
     read(server, 0);
@@ -103,7 +103,7 @@ describe("the read index", () => {
     expect(server.applied).toEqual(logOf(1, 1));
   });
 
-  test("does not commit the entries of an earlier leader", () => {
+  test("doesn't commit entries from an earlier leader", () => {
     const server = following({ random, log: logOf(1, 1), term: 1 });
     server.tell({ ...heartbeat, term: 2 });
     read(server, 0);
@@ -116,11 +116,11 @@ describe("a leader", () => {
   const fromPeer = { ...request, from: "n3" };
   const round = [{ type: "heartbeatRequest" }, { type: "heartbeatRequest" }];
 
-  test("serves no request before it has committed in its term", () => {
+  test("doesn't serve requests until it has committed an entry in its term", () => {
     expect(elected().tell(fromPeer)).toEqual([]);
   });
 
-  test("takes only the recorded store of a voter as a witness", () => {
+  test("only treats a request as confirmation if it's from the voter's recorded store", () => {
     const records = [{ id: "n3", incarnation: "recorded" }];
     const server = elected({ configuration: { ...threeVoters, records }, log: logOf(1), term: 1 });
     server.tell(acknowledgement(server, "n2"));
@@ -128,7 +128,7 @@ describe("a leader", () => {
     expect(server.tell({ ...fromPeer, term: 2 }, "new")).toMatchObject(round);
   });
 
-  test("does not confirm its own read by a request, which may be older than that read", () => {
+  test("doesn't confirm its own read with a follower's request, which could be older", () => {
     const server = leading();
     server.raft.readIndex();
     server.messages();
@@ -136,13 +136,13 @@ describe("a leader", () => {
     expect(server.ready().confirmedReads).toEqual([]);
   });
 
-  test("that is idle wakes at a request", () => {
+  test("that's idle wakes up when a request arrives", () => {
     const server = idle();
     server.tell(fromPeer);
     expect(server.raft.nextDeadline()).toBe(server.now);
   });
 
-  test("that is idle starts only one round for its own read", () => {
+  test("that's idle starts only one heartbeat round for its own read", () => {
     const server = idle();
     server.raft.readIndex();
     expect([...server.messages(), ...server.wait(49)]).toMatchObject(round);
@@ -152,7 +152,7 @@ describe("a leader", () => {
     ["entries", leading],
     ["probe", withProbeInFlight],
   ])(
-    "repairs its lost %s once in each heartbeat interval, however many reads it has",
+    "retries its lost %s once per heartbeat interval, however many reads it serves",
     (_, start) => {
       const server = start();
       readInEveryMs(server, 1);
@@ -196,7 +196,7 @@ function readInEveryMs(server: LoneServer, ms: number): readonly Message[] {
   return sent;
 }
 
-test("a request counts as handled at a busy leader, and as stale at a follower", () => {
+test("a request is reported as handled by a busy leader, but as stale by a follower", () => {
   const busy = leading({ limits: { maxPendingReads: 1 } });
   busy.raft.readIndex();
   const fromPeer = { ...request, from: "n3" };

@@ -19,7 +19,7 @@ const snapshot = { ...base, configuration: threeVoters };
 const withLearner = { ...threeVoters, learners: ["n4"] };
 
 describe("compaction", () => {
-  test.each([1, 2])("up to %i changes nothing after a compaction up to 2", (index) => {
+  test.each([1, 2])("up to index %i is a no-op after compacting up to index 2", (index) => {
     const server = following();
     server.tell({ ...append, entries: logOf(1, 1, 1), leaderCommit: 3 });
     server.raft.compact(2);
@@ -29,8 +29,8 @@ describe("compaction", () => {
   });
 
   test.each<[string, (raft: Raft) => unknown]>([
-    ["by the server itself", (raft) => raft.compact(1)],
-    ["by a received snapshot", (raft) => raft.snapshotInstalled(snapshot)],
+    ["requested locally", (raft) => raft.compact(1)],
+    ["caused by a snapshot", (raft) => raft.snapshotInstalled(snapshot)],
   ])("%s keeps a later configuration", (_, compact) => {
     const server = following();
     const entries = [...logOf(1, 1), configurationEntry(3, withLearner)];
@@ -41,7 +41,7 @@ describe("compaction", () => {
 });
 
 describe("a snapshot", () => {
-  test("of an older term gets the present term", () => {
+  test("from an older term is answered with the current term", () => {
     const chunk = { lastIncludedIndex: 2, sequence: 7 };
     const messages = new LoneServer({ term: 3 }).tell({
       type: "snapshotRequest",
@@ -59,19 +59,19 @@ describe("a snapshot", () => {
     ]);
   });
 
-  test("that ends at the commit index is outdated", () => {
+  test("that ends at the commit index is ignored as stale", () => {
     const server = following();
     server.tell({ ...append, entries: logOf(1, 1), leaderCommit: 2 });
     expect(server.raft.snapshotInstalled(snapshot)).toBe(false);
   });
 
-  test("is not acknowledged if no leader is known", () => {
+  test("isn't acknowledged if there's no known leader", () => {
     const server = new LoneServer({ term: 1 });
     expect(server.raft.snapshotInstalled(snapshot)).toBe(true);
     expect(server.messages()).toEqual([]);
   });
 
-  test("that contains a removed server again ends its removal", () => {
+  test("that lists a removed server as a member again clears its isRemoved flag", () => {
     const server = following();
     const removal = configurationEntry(2, { voters: ["n2", "n3"], learners: [] });
     server.tell({ ...append, entries: [entryOf(1, 1), removal], leaderCommit: 2 });
@@ -80,7 +80,7 @@ describe("a snapshot", () => {
     expect(server.raft.status().isRemoved).toBe(false);
   });
 
-  test("is requested once, however many heartbeats the peer acknowledges", () => {
+  test("is only requested once, however many heartbeats the peer acknowledges", () => {
     const server = elected({ log: logOf(1, 1), term: 1 });
     server.tell(acknowledgement(server, "n2"));
     server.raft.compact(2);
@@ -91,7 +91,7 @@ describe("a snapshot", () => {
   });
 });
 
-describe("an append that contradicts the last entry of the snapshot", () => {
+describe("an append that conflicts with the snapshot's last entry", () => {
   function installed(): LoneServer {
     const server = following();
     server.raft.snapshotInstalled(snapshot);
@@ -99,18 +99,18 @@ describe("an append that contradicts the last entry of the snapshot", () => {
     return server;
   }
 
-  test("in its previous entry is rejected", () => {
+  test("is rejected if the conflict is in prevLogTerm", () => {
     const messages = installed().tell({ ...append, term: 2, prevLogIndex: 2, prevLogTerm: 2 });
     expect(messages).toMatchObject([{ accepted: false }]);
   });
 
-  test("in one of its entries is ignored", () => {
+  test("is ignored if the conflict is in one of its entries", () => {
     const result = step(installed(), { ...append, term: 2, entries: logOf(1, 2) });
     expect(result).toEqual({ handled: false, reason: "contradictsCommitted" });
   });
 });
 
-test("an append of a second leader in one term is malformed", () => {
+test("an append from a second leader in the same term is treated as malformed", () => {
   const result = step(following(), { ...append, from: "n3" });
   expect(result).toEqual({ handled: false, reason: "malformed" });
 });

@@ -28,9 +28,9 @@ const slowDisk = {
 
 test.each<[string, Record<string, number>, string]>([
   ["the voter with the most entries", { n3: 2, n2: 1 }, "n3"],
-  ["the voter with the most entries, in any order", { n2: 2, n3: 1 }, "n2"],
-  ["the last of equal voters to respond", { n2: 2, n3: 2 }, "n3"],
-  ["the last of equal voters to respond, in any order", { n3: 2, n2: 2 }, "n2"],
+  ["the voter with the most entries, whoever responds first", { n2: 2, n3: 1 }, "n2"],
+  ["the last voter to respond in a tie", { n2: 2, n3: 2 }, "n3"],
+  ["the last voter to respond in a tie, whatever its ID", { n3: 2, n2: 2 }, "n2"],
   ["never a learner", { n2: 1, n4: 2 }, "n2"],
 ])("the default target is %s", (_, matchIndexes, to) => {
   const server = elected({ configuration: { ...threeVoters, learners: ["n4"] } });
@@ -43,7 +43,7 @@ test.each<[string, Record<string, number>, string]>([
 });
 
 describe("a transfer", () => {
-  test("lasts for the extended election timeout and the delays of its target", () => {
+  test("times out after the extended election timeout plus the target's delays", () => {
     const server = leading(withoutCheckQuorum);
     server.tell(slowDisk);
     server.raft.expectPause(100, server.now);
@@ -54,7 +54,7 @@ describe("a transfer", () => {
     expect(server.raft.status().transferringTo).toBeUndefined();
   });
 
-  test("to a slow target gives the leader a backoff until it is aborted", () => {
+  test("to a slow target makes the leader back off until the transfer is aborted", () => {
     const server = leading(withoutCheckQuorum);
     server.tell(slowDisk);
     server.raft.transferLeadership("n2");
@@ -64,7 +64,7 @@ describe("a transfer", () => {
     expect(server.raft.status().electionBackoffMs).toBe(0);
   });
 
-  test("that is aborted before the first commit keeps the backoff of the election", () => {
+  test("that's aborted before the first commit doesn't clear the election backoff", () => {
     const server = new LoneServer(withoutCheckQuorum);
     server.tell({ ...timeoutNow, backoffMs: 100 });
     server.tell({ type: "voteResponse", from: "n2", term: 2, granted: true });
@@ -78,13 +78,13 @@ describe("a transfer", () => {
   });
 });
 
-test("a leader ignores a timeoutNow of its own term", () => {
+test("a leader ignores a timeoutNow from its own term", () => {
   const server = leading();
   expect(step(server, timeoutNow)).toEqual({ handled: false, reason: "staleResponse" });
   expect(server.raft.status()).toMatchObject({ role: "leader", term: 1 });
 });
 
-test("an offer whose target became leader does not delay the next offer", () => {
+test("a successful transfer to the preferred leader doesn't delay the next one", () => {
   const records = [{ id: "n2", priority: 1 }];
   const server = new LoneServer({
     ...withoutCheckQuorum,

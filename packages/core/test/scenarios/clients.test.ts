@@ -4,8 +4,8 @@ import { describe, expect, test } from "vitest";
 import { Cluster } from "../support/cluster.ts";
 import { bytes, LoneServer } from "../support/lone-server.ts";
 
-describe("S25 a client talks to a follower", () => {
-  test("S25 and is told who leads", () => {
+describe("S25 a client that contacts a follower", () => {
+  test("S25 is told which node is the leader", () => {
     const cluster = new Cluster({ size: 3 });
     const leader = cluster.elect();
     cluster.run(60);
@@ -23,7 +23,7 @@ describe("S25 a client talks to a follower", () => {
     }
   });
 
-  test("S25 or at once that no leader is known", () => {
+  test("S25 is told immediately if there's no known leader", () => {
     const server = new LoneServer();
     expect(server.raft.propose(bytes("x"))).toEqual({
       accepted: false,
@@ -38,7 +38,7 @@ describe("S25 a client talks to a follower", () => {
   });
 });
 
-describe("S26 a read at the leader", () => {
+describe("S26 a read on the leader", () => {
   /** Returns the leader of a three-node cluster that has committed its first entry. */
   function leader(): LoneServer {
     const server = new LoneServer();
@@ -47,7 +47,7 @@ describe("S26 a read at the leader", () => {
     return server;
   }
 
-  test("S26 is confirmed by a heartbeat round that starts after it arrived", () => {
+  test("S26 is confirmed by a heartbeat round that starts after the read arrives", () => {
     const server = leader();
     server.wait(50);
     server.raft.readIndex();
@@ -73,7 +73,7 @@ describe("S26 a read at the leader", () => {
     expect(server.ready().confirmedReads).toEqual([{ readId: 1, index: 1 }]);
   });
 
-  test("S26 many reads of one turn share a round", () => {
+  test("S26 shares one heartbeat round with the other reads in its batch", () => {
     const server = leader();
     for (let count = 0; count < 100; count++) server.raft.readIndex();
     const heartbeats = server.messages().filter((message) => message.type === "heartbeatRequest");
@@ -86,7 +86,7 @@ describe("S26 a read at the leader", () => {
     expect(server.ready().confirmedReads.length).toBe(100);
   });
 
-  test("S26 waits until the leader has committed an entry of its own term", () => {
+  test("S26 waits until the leader has committed an entry from its own term", () => {
     const server = new LoneServer();
     server.elect();
     server.raft.readIndex();
@@ -112,7 +112,7 @@ describe("S26 a read at the leader", () => {
     expect(server.ready().confirmedReads).toEqual([{ readId: 1, index: 1 }]);
   });
 
-  test("S26 at a deposed leader that has not stepped down yet is never confirmed", () => {
+  test("S26 is never confirmed if the leader was deposed but hasn't stepped down yet", () => {
     const cluster = new Cluster({ size: 5 });
     cluster.electThis("s1");
     for (const other of ["s3", "s4", "s5"]) {
@@ -129,7 +129,7 @@ describe("S26 a read at the leader", () => {
   });
 });
 
-test("S27 a command that is retried after its leader crashed takes effect once", () => {
+test("S27 a command that's retried after a leader crash is applied exactly once", () => {
   const cluster = new Cluster({ size: 3 });
   const first = cluster.elect();
   cluster.propose(first, "client 7, number 3: add 1");

@@ -6,7 +6,7 @@ import { bytes, LoneServer } from "../support/lone-server.ts";
 
 const noPreVote = { protection: { preVote: false } };
 
-test("S03 every node starts as a follower in term 0 that knows no leader", () => {
+test("S03 every node starts as a follower in term 0 with no known leader", () => {
   const cluster = new Cluster({ size: 3 });
   for (const id of cluster.ids) {
     expect(cluster.status(id)).toMatchObject({
@@ -18,8 +18,8 @@ test("S03 every node starts as a follower in term 0 that knows no leader", () =>
   }
 });
 
-describe("a follower that receives nothing from a leader for its election timeout", () => {
-  test("S04 asks first whether it would win, without touching its term", () => {
+describe("a follower that doesn't hear from a leader within its election timeout", () => {
+  test("S04 first asks whether it would win, without changing its term", () => {
     const server = new LoneServer();
     expect(server.wait(224)).toEqual([]);
     const asked = server.wait(1);
@@ -35,7 +35,7 @@ describe("a follower that receives nothing from a leader for its election timeou
     });
   });
 
-  test("S04 becomes candidate, increments its term, votes for itself and asks all others", () => {
+  test("S04 becomes a candidate, increments its term, votes for itself and requests votes", () => {
     const server = new LoneServer(noPreVote);
     const asked = server.wait(225);
     expect(asked.map(({ type, to, term }) => `${type} ${to} ${term}`)).toEqual([
@@ -45,7 +45,7 @@ describe("a follower that receives nothing from a leader for its election timeou
     expect(server.raft.status()).toMatchObject({ role: "candidate", term: 1, votedFor: "n1" });
   });
 
-  test("S04 campaigns once a majority says in advance that it would win", () => {
+  test("S04 starts an election once a majority has granted its pre-vote", () => {
     const server = new LoneServer();
     server.wait(225);
     const asked = server.tell({
@@ -62,7 +62,7 @@ describe("a follower that receives nothing from a leader for its election timeou
     expect(server.raft.status()).toMatchObject({ role: "candidate", term: 1 });
   });
 
-  test("S04 waits for a time drawn between the bounds, anew for each wait", () => {
+  test("S04 picks each timeout at random from the configured range", () => {
     const waits = [0, 0.25, 0.999].map((chance) => {
       const server = new LoneServer({ random: () => chance });
       return server.raft.nextDeadline();
@@ -71,7 +71,7 @@ describe("a follower that receives nothing from a leader for its election timeou
   });
 });
 
-test("S05 a candidate with a majority leads at once: an empty entry of its term, heartbeats at their interval", () => {
+test("S05 a candidate that wins a majority appends an empty entry and starts heartbeats", () => {
   const server = new LoneServer({ members: ["n1", "n2", "n3", "n4", "n5"], ...noPreVote });
   server.wait(225);
   server.tell({ type: "voteResponse", from: "n2", term: 1, granted: true });
@@ -91,7 +91,7 @@ test("S05 a candidate with a majority leads at once: an empty entry of its term,
   expect(server.wait(1).map(({ type }) => type)).toEqual(Array(4).fill("heartbeatRequest"));
 });
 
-test("S06 a follower that gets heartbeats in time never campaigns", () => {
+test("S06 a follower that receives heartbeats on time never campaigns", () => {
   const server = new LoneServer();
   for (let round = 1; round <= 100; round++) {
     server.wait(100);
@@ -100,7 +100,7 @@ test("S06 a follower that gets heartbeats in time never campaigns", () => {
   }
 });
 
-test("S07 when the leader stops, another one leads a later term; the old one returns as a follower", () => {
+test("S07 a failed leader is replaced in a later term and rejoins as a follower", () => {
   const cluster = new Cluster({ size: 3, names: ["A", "B", "C"] });
   cluster.electThis("A");
   const oldTerm = cluster.status("A").term;
@@ -115,8 +115,8 @@ test("S07 when the leader stops, another one leads a later term; the old one ret
   expect(cluster.status("A")).toMatchObject({ role: "follower", term: cluster.status(next).term });
 });
 
-describe("S08 clusters of every size elect and commit with a majority", () => {
-  test.each([1, 2, 3, 4, 5, 6, 7])("S08 of %i nodes", (size) => {
+describe("S08 clusters of any size need a majority to elect a leader and commit", () => {
+  test.each([1, 2, 3, 4, 5, 6, 7])("S08 with %i nodes", (size) => {
     const cluster = new Cluster({ size, seed: size });
     const leader = cluster.elect();
     const tolerated = Math.ceil(size / 2) - 1;
@@ -136,7 +136,7 @@ describe("S08 clusters of every size elect and commit with a majority", () => {
 
 describe("S09 split votes", () => {
   test.each([2, 3, 4, 5])(
-    "S09 %i nodes that time out together elect one leader in a later term",
+    "S09 %i nodes that time out simultaneously elect a single leader in a later term",
     (size) => {
       const cluster = new Cluster({ size, ...noPreVote, seed: size });
       for (const id of cluster.ids) cluster.campaign(id);
@@ -153,7 +153,7 @@ describe("S09 split votes", () => {
   );
 });
 
-describe("a server that cannot campaign names no leader after an election timeout without contact", () => {
+describe("a server that can't campaign forgets its leader after an election timeout", () => {
   test.each(["a learner", "a voter whose disk is stalled"])("%s", (kind) => {
     const isLearner = kind === "a learner";
     const configuration = isLearner ? { voters: ["n2", "n3"], learners: ["n1"] } : undefined;
@@ -179,7 +179,7 @@ describe("a server that cannot campaign names no leader after an election timeou
       leaderId: undefined,
       stateAgeMs: undefined,
     });
-    expect(server.raft.explain()).not.toContain("follows");
+    expect(server.raft.explain()).not.toContain("following");
     expect(server.raft.propose(bytes("x"))).toMatchObject({
       reason: "notLeader",
       leaderId: undefined,

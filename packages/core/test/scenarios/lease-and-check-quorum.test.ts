@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { Raft } from "../../src/index.ts";
 import { Cluster } from "../support/cluster.ts";
 
-describe("S28 three nodes, leader s1, and only the link s1-s2 is cut", () => {
+describe("S28 three nodes led by s1, with only the s1-s2 link cut", () => {
   const cutOneLink = (leaderLease: boolean) => {
     const cluster = new Cluster({ size: 3, protection: { leaderLease, preVote: false } });
     cluster.electThis("s1");
@@ -14,7 +14,7 @@ describe("S28 three nodes, leader s1, and only the link s1-s2 is cut", () => {
     return { cluster, term };
   };
 
-  test("S28 lease off: a healthy leader is deposed, again and again", () => {
+  test("S28 without the leader lease, a healthy leader is repeatedly deposed", () => {
     const { cluster, term } = cutOneLink(false);
     cluster.run(5_000);
     expect(cluster.status("s3").term).toBeGreaterThan(term + 1);
@@ -27,7 +27,7 @@ describe("S28 three nodes, leader s1, and only the link s1-s2 is cut", () => {
     }
   });
 
-  test("S28 lease on: s3, which hears s1, rejects s2; s1 stays leader and its term does not change", () => {
+  test("S28 with the leader lease, s3 rejects s2 and s1 stays leader in the same term", () => {
     const { cluster, term } = cutOneLink(true);
     cluster.run(5_000);
     expect(cluster.leader() === "s1" || cluster.status("s1").role === "leader").toBe(true);
@@ -47,7 +47,7 @@ describe("S28 three nodes, leader s1, and only the link s1-s2 is cut", () => {
   });
 });
 
-describe("S29 five nodes, leader s1, working links s1-s2, s2-s3, s2-s4, s3-s4", () => {
+describe("S29 five nodes led by s1, where only s1-s2, s2-s3, s2-s4 and s3-s4 are connected", () => {
   const partition = (checkQuorum: boolean) => {
     const cluster = new Cluster({ size: 5, protection: { leaderLease: true, checkQuorum } });
     cluster.electThis("s1");
@@ -57,7 +57,7 @@ describe("S29 five nodes, leader s1, working links s1-s2, s2-s3, s2-s4, s3-s4", 
     return cluster;
   };
 
-  test("S29 lease on, CheckQuorum off: s2 keeps rejecting, no new leader, and s1 commits nothing", () => {
+  test("S29 with the lease but no CheckQuorum, s1 can't commit and s2 blocks elections", () => {
     const cluster = partition(false);
     cluster.run(5_000);
     cluster.propose("s1", "x");
@@ -71,7 +71,7 @@ describe("S29 five nodes, leader s1, working links s1-s2, s2-s3, s2-s4, s3-s4", 
     ).toBe(true);
   });
 
-  test("S29 both on: s1 steps down; s2, s3, s4 elect a leader and commit", () => {
+  test("S29 with both, s1 steps down, and s2, s3 and s4 elect a leader and commit", () => {
     const cluster = partition(true);
     cluster.runUntil(() => cluster.status("s1").role !== "leader", 400);
     expect(cluster.events("s1")).toContainEqual(
@@ -85,7 +85,7 @@ describe("S29 five nodes, leader s1, working links s1-s2, s2-s3, s2-s4, s3-s4", 
   });
 });
 
-describe("S30 every combination of the protections", () => {
+describe("S30 every combination of pre-vote, leader lease and CheckQuorum", () => {
   const flags = [false, true];
   const combinations = flags.flatMap((preVote) =>
     flags.flatMap((leaderLease) =>
@@ -94,7 +94,7 @@ describe("S30 every combination of the protections", () => {
   );
 
   test.each(combinations)(
-    "S30 a node that returns with a higher term rejoins: %o",
+    "S30 a node that comes back with a higher term can rejoin: %o",
     (protection) => {
       for (const seed of [1, 2, 3]) {
         const cluster = new Cluster({ size: 3, protection, seed });
@@ -116,7 +116,7 @@ describe("S30 every combination of the protections", () => {
     },
   );
 
-  test("S30 timeouts that cannot work are rejected, with values that can", () => {
+  test("S30 unworkable timeouts are rejected with a helpful error", () => {
     const options = {
       id: "n1",
       configuration: { voters: ["n1"], learners: [] },
@@ -125,11 +125,11 @@ describe("S30 every combination of the protections", () => {
     const make =
       (timing: { electionTimeoutMs?: readonly [number, number]; heartbeatMs?: number }) => () =>
         new Raft({ ...options, timing });
-    expect(make({ heartbeatMs: 100 })).toThrow(/150 ms is less than 3 heartbeats of 100 ms/);
+    expect(make({ heartbeatMs: 100 })).toThrow(/150 ms.* less than 3 .*100 ms/);
     expect(make({ heartbeatMs: 100 })).toThrow(
       expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID", details: { reason: "timeouts" } }),
     );
-    expect(make({ electionTimeoutMs: [300, 300] })).toThrow(/electionTimeoutMs is \[300, 300\]/);
+    expect(make({ electionTimeoutMs: [300, 300] })).toThrow(/`electionTimeoutMs` option: \[300, 300\]/);
     expect(make({ heartbeatMs: 0 })).toThrow(
       expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID" }),
     );

@@ -77,7 +77,7 @@ function complaintsAbout(
   });
 }
 
-describe("partial networks", () => {
+describe("partial network partitions", () => {
   const three = ["s1", "s2", "s3"];
   const networksOfThree = subsetsOf(
     bothWays([
@@ -87,16 +87,16 @@ describe("partial networks", () => {
     ]),
   );
 
-  test("every failure of directed links between three servers", () => {
+  test("three servers handle every combination of one-way link failures", () => {
     expect(complaintsAbout(three, networksOfThree)).toEqual([]);
   });
 
-  test("without CheckQuorum, a leader keeps its role even if it cannot send or cannot receive", () => {
+  test("without CheckQuorum, a leader stays leader even if it can't send or can't receive", () => {
     const complaints = complaintsAbout(three, networksOfThree, { checkQuorum: false });
     expect(complaints.length).toBeGreaterThan(10);
   });
 
-  test("every failure of links between five servers", () => {
+  test("five servers handle every combination of two-way link failures", () => {
     const ids = ["s1", "s2", "s3", "s4", "s5"];
     const pairs = ids.flatMap((a) => ids.filter((b) => a < b).map((b): Link => [a, b]));
     // Most of the 1,024 networks are the same apart from the server names, so a normal run only
@@ -106,7 +106,7 @@ describe("partial networks", () => {
     expect(complaintsAbout(ids, networks.map(bothWays))).toEqual([]);
   });
 
-  test("two servers at the edge, each of which reaches only one of the middle, do not disturb the leader", () => {
+  test("two servers that each reach only one other server don't disrupt the leader", () => {
     // This topology comes from Howard and Abraham, "Raft does not guarantee liveness in the face of
     // network faults". Servers s1, s2 and s3 are fully connected and s3 is the leader, but s4 can
     // only reach s2, and s5 can only reach s3.
@@ -119,7 +119,7 @@ describe("partial networks", () => {
     expect(cluster.status("s3")).toMatchObject({ role: "leader", term });
   });
 
-  test("without PreVote and leader lease, the same two never let a leader stay", () => {
+  test("without pre-vote and the leader lease, those two servers keep deposing the leader", () => {
     const cluster = new Cluster({ size: 5, protection: { preVote: false, leaderLease: false } });
     cluster.electThis("s3");
     const { term } = cluster.status("s3");

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { Cluster } from "../support/cluster.ts";
 import { LoneServer, bytes } from "../support/lone-server.ts";
 
-test("S01 a cluster of one elects itself, commits without messages and reads its own writes", () => {
+test("S01 a single node elects itself, commits without messages and reads its own writes", () => {
   const server = new LoneServer({ members: ["n1"] });
   const messages = [...server.wait(301)];
   expect(server.raft.status().role).toBe("leader");
@@ -23,7 +23,7 @@ test("S01 a cluster of one elects itself, commits without messages and reads its
   expect(messages).toEqual([]);
 });
 
-test("S01 a read at a cluster of one is confirmed without any message", () => {
+test("S01 a single node confirms a read without sending any messages", () => {
   const server = new LoneServer({ members: ["n1"] });
   server.wait(301);
   server.raft.propose(bytes("x = 1"));
@@ -34,7 +34,7 @@ test("S01 a read at a cluster of one is confirmed without any message", () => {
   ]);
 });
 
-test("S02 a stale replica returns old values until it catches up; a linearizable read never does, on any node", () => {
+test("S02 a lagging replica returns stale values, but a linearizable read never does", () => {
   const cluster = new Cluster({ size: 3 });
   const leader = cluster.elect();
   const [follower = "", other = ""] = cluster.ids.filter((id) => id !== leader);

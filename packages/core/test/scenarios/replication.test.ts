@@ -24,8 +24,8 @@ function offer(
   } as const;
 }
 
-describe("S16 a write at the leader", () => {
-  test("S16 is appended, not applied, then replicated, stored by a majority, committed, applied, acknowledged", () => {
+describe("S16 a write on the leader", () => {
+  test("S16 is only committed and applied once a majority has persisted it", () => {
     const server = new LoneServer();
     server.elect();
     server.tell({ type: "appendResponse", from: "n2", term: 1, accepted: true, matchIndex: 1 });
@@ -51,7 +51,7 @@ describe("S16 a write at the leader", () => {
     expect(server.raft.proposalStatus({ index: 2, term: 1 })).toBe("committed");
   });
 
-  test("S16 followers apply when they learn the commit index", () => {
+  test("S16 is applied by the followers once they learn the commit index", () => {
     const cluster = new Cluster({ size: 3 });
     const leader = cluster.elect();
     cluster.run(100);
@@ -66,8 +66,8 @@ describe("S16 a write at the leader", () => {
   });
 });
 
-describe("S17 the commit index travels", () => {
-  test("S17 with the next heartbeat, even if no further command comes", () => {
+describe("S17 the commit index", () => {
+  test("S17 is sent with the next heartbeat, even if there are no more commands", () => {
     const server = new LoneServer();
     server.tell(offer(1, 0, 0, logOf(1)));
     expect(server.raft.status().commitIndex).toBe(0);
@@ -75,14 +75,14 @@ describe("S17 the commit index travels", () => {
     expect(server.raft.status()).toMatchObject({ commitIndex: 1, lastApplied: 1 });
   });
 
-  test("S17 with the next append", () => {
+  test("S17 is sent with the next append", () => {
     const server = new LoneServer();
     server.tell(offer(1, 0, 0, logOf(1)));
     server.tell(offer(1, 1, 1, [], 1));
     expect(server.raft.status().commitIndex).toBe(1);
   });
 
-  test("S17 but never past what the follower has verified to match", () => {
+  test("S17 never advances past the entries that the follower has verified", () => {
     const server = new LoneServer({ term: 1, log: logOf(1, 1, 1) });
     server.tell(offer(2, 1, 1, [], 3));
     expect(server.raft.status(), "indexes 2 and 3 were not compared").toMatchObject({
@@ -91,7 +91,7 @@ describe("S17 the commit index travels", () => {
     });
   });
 
-  test("S17 and a leader sends in a heartbeat at most what it knows to match", () => {
+  test("S17 in a heartbeat never exceeds the follower's match index", () => {
     const server = new LoneServer();
     server.elect();
     server.raft.propose(bytes("x"));
@@ -114,7 +114,7 @@ describe("S17 the commit index travels", () => {
     ]);
   });
 
-  test("S17 at once to every follower that has the whole log, without asking for a response", () => {
+  test("S17 is sent to up-to-date followers immediately, without asking for a response", () => {
     const cluster = new Cluster({ size: 3 });
     const leader = cluster.elect();
     cluster.run(100);
@@ -129,7 +129,7 @@ describe("S17 the commit index travels", () => {
     expect(follower.raft.status().leaderId).toBe("n2");
   });
 
-  test("S17 but not while entries in flight will carry it", () => {
+  test("S17 isn't sent separately if an outgoing append will carry it", () => {
     const server = new LoneServer();
     server.elect();
     for (const from of ["n2", "n3"]) {
@@ -148,10 +148,10 @@ describe("S17 the commit index travels", () => {
     expect(said.map(({ type }) => type)).toEqual(["appendRequest", "appendRequest"]);
   });
 
-  test("a follower commits a reported entry as far as it has the log, without a notice", () => {
+  test("advances towards a reported commit as entries arrive, without a notification", () => {
     const server = new LoneServer({ term: 1, log: [entryOf(1, 1, "a")] });
-    expect(() => server.raft.reportCommitted({ index: Infinity, term: 1 })).toThrow("its index");
-    expect(() => server.raft.reportCommitted({ index: 9, term: Number.NaN })).toThrow("or term");
+    expect(() => server.raft.reportCommitted({ index: Infinity, term: 1 })).toThrow("`index`");
+    expect(() => server.raft.reportCommitted({ index: 9, term: Number.NaN })).toThrow("`term`");
     for (const index of [2, 1]) server.raft.reportCommitted({ index, term: 1 });
     server.messages();
     expect(server.raft.lastCommitted).toEqual({ index: 1, term: 1 });
@@ -161,14 +161,14 @@ describe("S17 the commit index travels", () => {
     expect(server.raft.lastCommitted).toEqual({ index: 2, term: 1 });
   });
 
-  test("an empty server forgets a reported entry, because it may join another cluster", () => {
+  test("ignores a reported commit on an empty server, which might join another cluster", () => {
     const server = new LoneServer();
     server.raft.reportCommitted({ index: 9, term: 1 });
     server.tell(offer(1, 0, 0, [entryOf(1, 1, "a")]));
     expect(server.raft.status()).toMatchObject({ lastIndex: 1, commitIndex: 0 });
   });
 
-  test.each([1, 3])("a reported entry of term %i commits no entry of term 2", (term) => {
+  test.each([1, 3])("ignores a reported term %i commit if the entry is from term 2", (term) => {
     const server = new LoneServer({ term: 3, log: [entryOf(1, 2, "a")] });
     server.raft.reportCommitted({ index: 1, term });
     server.messages();
@@ -176,12 +176,12 @@ describe("S17 the commit index travels", () => {
   });
 });
 
-describe("S18 leader [a,b,c] offers c", () => {
+describe("S18 when a leader with [a,b,c] sends c", () => {
   const a = entryOf(1, 1, "a");
   const b = entryOf(2, 1, "b");
   const c = entryOf(3, 1, "c");
 
-  test("S18 to a follower with [a]: rejected", () => {
+  test("S18 a follower with [a] rejects it", () => {
     const server = new LoneServer({ term: 1, log: [a] });
     expect(server.tell(offer(1, 2, 1, [c]))).toMatchObject([
       { accepted: false, prevLogIndex: 2, hintIndex: 1 },
@@ -189,14 +189,14 @@ describe("S18 leader [a,b,c] offers c", () => {
     expect(server.disk.map(text)).toEqual(["a"]);
   });
 
-  test("S18 to one with [a,b]: accepted", () => {
+  test("S18 a follower with [a,b] accepts it", () => {
     const server = new LoneServer({ term: 1, log: [a, b] });
     expect(server.tell(offer(1, 2, 1, [c]))).toMatchObject([{ accepted: true, matchIndex: 3 }]);
     expect(server.disk.map(text)).toEqual(["a", "b", "c"]);
   });
 });
 
-test("S19 the term at the previous index differs, though the index exists: rejected, then repaired to [a,c,d]", () => {
+test("S19 a prevLogTerm mismatch is rejected, and the log is then repaired to [a,c,d]", () => {
   const [a, b] = [entryOf(1, 1, "a"), entryOf(2, 1, "b")];
   const [c, d] = [entryOf(2, 2, "c"), entryOf(3, 2, "d")];
   const raft0 = new LoneServer({ term: 1, log: [a, b] });
@@ -208,7 +208,7 @@ test("S19 the term at the previous index differs, though the index exists: rejec
   expect(raft0.disk.map(text)).toEqual(["a", "c", "d"]);
 });
 
-test("S20 an entry on a majority survives: the node without it cannot win", () => {
+test("S20 an entry stored on a majority survives, because a node without it can't win", () => {
   const cluster = new Cluster({ size: 3, protection: { preVote: false, leaderLease: false } });
   cluster.electThis("s1");
   cluster.isolate("s3");
@@ -229,7 +229,7 @@ test("S20 an entry on a majority survives: the node without it cannot win", () =
   for (const id of cluster.ids) expect(cluster.applied(id)).toEqual(["b"]);
 });
 
-test("S21 an uncommitted entry is replaced by the new leader's, and its proposer learns that it was lost", () => {
+test("S21 a new leader overwrites an uncommitted entry, and the proposal is reported lost", () => {
   const cluster = new Cluster({ size: 3 });
   cluster.electThis("s1");
   cluster.run(100);
@@ -256,7 +256,7 @@ test("S21 an uncommitted entry is replaced by the new leader's, and its proposer
   );
 });
 
-test("S21 an entry that was only removed here is not called lost: another server may still commit it", () => {
+test("S21 a truncated entry isn't reported lost while another server could commit it", () => {
   const server = new LoneServer({ term: 1, log: logOf(1, 1) });
   server.tell(offer(2, 1, 1, [entryOf(2, 2)]));
   expect(server.raft.proposalStatus({ index: 2, term: 1 })).toBe("indeterminate");
@@ -264,7 +264,7 @@ test("S21 an entry that was only removed here is not called lost: another server
   expect(server.raft.proposalStatus({ index: 2, term: 1 })).toBe("lost");
 });
 
-describe("S22 a follower that is far behind or diverges", () => {
+describe("S22 when a follower is far behind or has diverged", () => {
   /**
    * Exchanges messages between a leader and a follower until their logs match. Returns the number
    * of rejected appends and the terms in the follower's final log.
@@ -299,14 +299,14 @@ describe("S22 a follower that is far behind or diverges", () => {
     return { rejections, follower: follower.disk.map((entry) => entry.term) };
   }
 
-  test("S22 the match point of a long gap is found in one step", () => {
+  test("S22 the leader finds the match point in one step, however long the gap", () => {
     const leader = Array<number>(5_000).fill(1);
     const { rejections, follower } = bringInLine(leader, leader.slice(0, 3));
     expect(rejections).toBe(1);
     expect(follower.length).toBe(5_001);
   });
 
-  test("S22 the number of probes grows with the number of terms, not with the number of entries", () => {
+  test("S22 the number of probes depends on the number of terms, not entries", () => {
     const leader = [...Array<number>(10).fill(1), ...Array<number>(1_000).fill(8)];
     const tail = [2, 3, 4].flatMap((term) => Array<number>(3_000).fill(term));
     const { rejections, follower } = bringInLine(leader, [...Array<number>(10).fill(1), ...tail]);
@@ -314,7 +314,7 @@ describe("S22 a follower that is far behind or diverges", () => {
     expect(follower.slice(0, -1)).toEqual(leader);
   });
 
-  test("S22 then entries stream in batches, several messages ahead of the responses", () => {
+  test("S22 the leader pipelines batches of entries once it has found the match point", () => {
     const server = new LoneServer({
       members: ["n1", "n2"],
       limits: { maxAppendBytes: 1_000, maxInflightMessages: 4 },
@@ -337,7 +337,7 @@ describe("S22 a follower that is far behind or diverges", () => {
     );
   });
 
-  test("S22 behind a compacted log the leader stops offering entries and says that a snapshot is needed", () => {
+  test("S22 the leader switches to a snapshot if the missing entries were compacted", () => {
     const compacted = {
       base: { index: 50, term: 1 },
       lastIndex: 60,
@@ -382,7 +382,7 @@ describe("S22 a follower that is far behind or diverges", () => {
   });
 });
 
-test("S23 an append of a deposed leader is rejected with the newer term, and the old leader steps down", () => {
+test("S23 a deposed leader's append is rejected with the newer term, so it steps down", () => {
   const follower = new LoneServer({ id: "n3", term: 5 });
   const rejected = follower.tell({ ...offer(4, 0, 0, logOf(4)), from: "n1" });
   expect(rejected).toMatchObject([{ type: "appendResponse", to: "n1", term: 5, accepted: false }]);
@@ -395,8 +395,8 @@ test("S23 an append of a deposed leader is rejected with the newer term, and the
   expect(old.raft.status()).toMatchObject({ role: "follower", term: 5 });
 });
 
-describe("S24 figure 8: entries of old terms", () => {
-  test("S24 are not committed by counting replicas, but by committing an entry of the own term after them", () => {
+describe("S24 figure 8: entries from earlier terms", () => {
+  test("S24 are committed by a later entry from the current term, not by replica count", () => {
     const s1 = new LoneServer({
       members: ["n1", "n2", "n3", "n4", "n5"],
       term: 3,
@@ -418,7 +418,7 @@ describe("S24 figure 8: entries of old terms", () => {
     expect(s1.raft.status().commitIndex).toBe(3);
   });
 
-  test("S24 may change if another server wins before that", () => {
+  test("S24 can still be overwritten if another server is elected before they commit", () => {
     const s2 = new LoneServer({
       id: "n2",
       members: ["n1", "n2", "n3", "n4", "n5"],

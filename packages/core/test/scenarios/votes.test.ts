@@ -8,7 +8,7 @@ function ask(term: number, lastLogIndex = 0, lastLogTerm = 0, from = "n2") {
   return { type: "voteRequest", from, term, lastLogIndex, lastLogTerm, isTransfer: false } as const;
 }
 
-test("S10 a vote request with a lower term is rejected, and the response carries the newer term", () => {
+test("S10 a vote request with a lower term is rejected with the newer term", () => {
   const server = new LoneServer({ term: 5 });
   expect(server.tell(ask(4, 100, 4))).toEqual([
     { type: "voteResponse", from: "n1", to: "n2", term: 5, granted: false, reason: "olderTerm" },
@@ -22,9 +22,9 @@ describe("S11 a vote request with a higher term", () => {
   test.each([
     ["an equal log", 3, 2],
     ["a longer log", 4, 2],
-    ["a shorter log of a later last term", 1, 3],
+    ["a shorter log with a higher last term", 1, 3],
   ])(
-    "S11 moves the receiver to that term and gets its vote with %s",
+    "S11 updates the receiver's term, and is granted if the candidate has %s",
     (_, lastLogIndex, lastLogTerm) => {
       const server = new LoneServer({ term: 2, log });
       expect(server.tell(ask(5, lastLogIndex, lastLogTerm))).toMatchObject([
@@ -36,9 +36,9 @@ describe("S11 a vote request with a higher term", () => {
 
   test.each([
     ["a shorter log", 2, 2],
-    ["a longer log of an earlier last term", 9, 1],
+    ["a longer log with a lower last term", 9, 1],
   ])(
-    "S11 moves the receiver to that term without its vote with %s",
+    "S11 updates the receiver's term, but is rejected if the candidate has %s",
     (_, lastLogIndex, lastLogTerm) => {
       const server = new LoneServer({ term: 2, log });
       const response = server.tell(ask(5, lastLogIndex, lastLogTerm));
@@ -51,7 +51,7 @@ describe("S11 a vote request with a higher term", () => {
     },
   );
 
-  test("S11 restarts the election timer only when the vote is given", () => {
+  test("S11 only resets the election timer if the vote is granted", () => {
     const server = new LoneServer({ term: 2, log });
     const deadline = server.raft.nextDeadline();
     server.wait(100);
@@ -62,8 +62,8 @@ describe("S11 a vote request with a higher term", () => {
   });
 });
 
-describe("S12 two vote requests in one term", () => {
-  test("S12 first come, first served; the same candidate gets the same yes, another one gets no", () => {
+describe("S12 two vote requests in the same term", () => {
+  test("S12 the first candidate gets the vote every time it asks, and others are rejected", () => {
     const server = new LoneServer();
     expect(server.tell(ask(1, 0, 0, "n2"))).toMatchObject([{ granted: true }]);
     expect(server.tell(ask(1, 0, 0, "n2"))).toMatchObject([{ granted: true }]);
@@ -72,7 +72,7 @@ describe("S12 two vote requests in one term", () => {
     ]);
   });
 
-  test("S12 the vote and its term are durable before the response leaves", () => {
+  test("S12 the vote and term are persisted before the response is sent", () => {
     const server = new LoneServer();
     server.raft.step({ ...ask(1), to: "n1" }, 0);
     const ready = server.ready();
@@ -81,7 +81,7 @@ describe("S12 two vote requests in one term", () => {
     expect(server.completeWrites()).toMatchObject([{ type: "voteResponse", granted: true }]);
   });
 
-  test("S12 a node that crashes and restarts does not vote twice", () => {
+  test("S12 a node doesn't vote twice, even after a crash and restart", () => {
     const server = new LoneServer({ term: 1, votedFor: "n2" });
     expect(server.tell(ask(1, 9, 1, "n3"))).toMatchObject([
       { granted: false, reason: "alreadyVoted" },
@@ -90,7 +90,7 @@ describe("S12 two vote requests in one term", () => {
   });
 });
 
-describe("S13 a candidate hears a leader", () => {
+describe("S13 a candidate that hears from a leader", () => {
   const candidate = () => {
     const server = new LoneServer({ protection: { preVote: false }, term: 4 });
     server.wait(225);
@@ -98,13 +98,13 @@ describe("S13 a candidate hears a leader", () => {
     return server;
   };
 
-  test.each([5, 6])("S13 of its own or a later term (%i): it follows", (term) => {
+  test.each([5, 6])("S13 follows it if its term (%i) is the same or higher", (term) => {
     const server = candidate();
     server.tell({ type: "heartbeatRequest", from: "n3", term, commitIndex: 0, round: 1 });
     expect(server.raft.status()).toMatchObject({ role: "follower", term, leaderId: "n3" });
   });
 
-  test("S13 that appends in its own term: it follows and takes the entries", () => {
+  test("S13 follows it and accepts its entries if the append is from the same term", () => {
     const server = candidate();
     const response = server.tell({
       type: "appendRequest",
@@ -119,7 +119,7 @@ describe("S13 a candidate hears a leader", () => {
     expect(server.raft.status()).toMatchObject({ role: "follower", leaderId: "n3", lastIndex: 1 });
   });
 
-  test("S13 of an older term: it ignores it and responds with its term", () => {
+  test("S13 ignores it if its term is lower, and responds with the current term", () => {
     const server = candidate();
     const response = server.tell({
       type: "heartbeatRequest",
@@ -133,7 +133,7 @@ describe("S13 a candidate hears a leader", () => {
   });
 });
 
-describe("S14 a message with a higher term makes any server a follower of that term", () => {
+describe("S14 a message with a higher term makes any server a follower in that term", () => {
   const messages = [
     { type: "heartbeatRequest", from: "n2", term: 9, commitIndex: 0, round: 1 },
     { type: "heartbeatResponse", from: "n2", term: 9, round: 1 },
@@ -157,7 +157,7 @@ describe("S14 a message with a higher term makes any server a follower of that t
     expect(server.raft.status()).toMatchObject({ role: "follower", term: 9 });
   });
 
-  test("S14 but a vote request that the leader lease rejects does not", () => {
+  test("S14 unless it's a vote request that's rejected because of the leader lease", () => {
     const server = new LoneServer();
     server.tell({ type: "heartbeatRequest", from: "n3", term: 1, commitIndex: 0, round: 1 });
     expect(server.tell(ask(9, 100, 8))).toMatchObject([
@@ -166,7 +166,7 @@ describe("S14 a message with a higher term makes any server a follower of that t
     expect(server.raft.status()).toMatchObject({ role: "follower", term: 1, leaderId: "n3" });
   });
 
-  test("S14 and a pre-vote request does not, whatever its response", () => {
+  test("S14 unless it's a pre-vote request, even one that's granted", () => {
     const server = new LoneServer({ term: 3 });
     const request = { type: "preVoteRequest", from: "n2", term: 8, campaignTerm: 9 } as const;
     const response = server.tell({ ...request, lastLogIndex: 0, lastLogTerm: 0 });
@@ -175,7 +175,7 @@ describe("S14 a message with a higher term makes any server a follower of that t
   });
 });
 
-test("S15 a leader that learns of a higher term steps down, ends its reads and follows the new leader", () => {
+test("S15 a leader that sees a higher term fails its reads and follows the new leader", () => {
   const server = new LoneServer();
   server.elect();
   expect(server.raft.status()).toMatchObject({ role: "leader", term: 1 });

@@ -27,20 +27,20 @@ function installSnapshot({ durability, log }: Server, index: number, term: numbe
 }
 
 describe("a truncation", () => {
-  test("is written even without new entries", () => {
+  test("is persisted even if there are no new entries", () => {
     const server = writingThree();
     server.truncateFrom(3);
     expect(nextWrite(server)).toEqual({ sequence: 2, truncateFrom: 3, entries: [] });
   });
 
-  test("of entries that were never written needs no write", () => {
+  test("doesn't need a write if the entries were never persisted", () => {
     const server = writingThree();
     server.append([entryOf(4, 1)]);
     server.truncateFrom(4);
     expect(nextWrite(server)).toBeUndefined();
   });
 
-  test("includes an earlier truncation that is not written yet", () => {
+  test("is merged with an earlier truncation that hasn't been written yet", () => {
     const server = writingThree();
     server.truncateFrom(3);
     server.truncateFrom(2);
@@ -50,7 +50,7 @@ describe("a truncation", () => {
 
 describe("a snapshot", () => {
   test.each([
-    ["before a pending truncation keeps it", 1, 1, { truncateFrom: 2, entries: [entryOf(2, 2)] }],
+    ["that ends before a truncation keeps it", 1, 1, { truncateFrom: 2, entries: [entryOf(2, 2)] }],
     ["that reaches a pending truncation cancels it", 2, 2, undefined],
     ["that replaces the log cancels every pending truncation", 1, 3, undefined],
   ])("%s", (_, index, term, write) => {
@@ -61,7 +61,7 @@ describe("a snapshot", () => {
     expect(nextWrite(server)).toEqual(write && { sequence: 2, ...write });
   });
 
-  test("makes its entries durable, and a pending write the entries after them", () => {
+  test("makes its own entries durable, while later ones wait for the pending write", () => {
     const server = writingThree();
     installSnapshot(server, 2, 1);
     expect(server.durability.durableIndex).toBe(2);
@@ -69,7 +69,7 @@ describe("a snapshot", () => {
     expect(server.durability.durableIndex).toBe(3);
   });
 
-  test("that replaces the log leaves a pending write nothing to make durable", () => {
+  test("that replaces the log stops a pending write from advancing the durable index", () => {
     const server = writingThree();
     installSnapshot(server, 2, 2);
     server.durability.completed(1, 0);
@@ -77,8 +77,8 @@ describe("a snapshot", () => {
   });
 });
 
-describe("the completion of a write", () => {
-  test("does not make the entries of a later write durable", () => {
+describe("a write completion", () => {
+  test("doesn't make a later write's entries durable", () => {
     const server = writingThree();
     server.append([entryOf(4, 1)]);
     nextWrite(server);
@@ -88,9 +88,9 @@ describe("the completion of a write", () => {
 
   test.each([
     ["late", 1],
-    ["repeated", 2],
-    ["for a write that was never handed out", 4],
-  ])("changes nothing if it is %s", (_, sequence) => {
+    ["a duplicate", 2],
+    ["for a write that was never issued", 4],
+  ])("is ignored if it's %s", (_, sequence) => {
     const server = writingThree();
     const { durability } = server;
     const second = beginWrite(server);
@@ -103,7 +103,7 @@ describe("the completion of a write", () => {
   });
 });
 
-test("an entry that leaves the memory before it is written stops the server", () => {
+test("evicting an entry before it's written stops the server", () => {
   const server = bareServer();
   server.append(logOf(1));
   server.log.evict(1, 0);

@@ -18,17 +18,17 @@ function indexesInMemory(log: RaftLog): readonly number[] {
 
 describe("eviction", () => {
   test.each([
-    ["waits until more than twice the limit is in memory", 6, 3, [1, 2, 3, 4, 5, 6]],
+    ["waits until more than twice the limit is cached", 6, 3, [1, 2, 3, 4, 5, 6]],
     ["stops at the limit", 6, 2, [5, 6]],
     ["stops after the given index", 3, 0, [4, 5, 6]],
-    ["may remove only the oldest entry", 1, 0, [2, 3, 4, 5, 6]],
+    ["can remove just the oldest entry", 1, 0, [2, 3, 4, 5, 6]],
   ])("%s", (_, upTo, keptEntries, expected) => {
     const log = logOfSix();
     log.evict(upTo, keptEntries * ENTRY_BYTES);
     expect(indexesInMemory(log)).toEqual(expected);
   });
 
-  test("does not count truncated entries", () => {
+  test("doesn't count truncated entries", () => {
     const log = logOfSix();
     log.truncateFrom(5);
     expect(indexesInMemory(log)).toEqual([1, 2, 3, 4]);
@@ -36,7 +36,7 @@ describe("eviction", () => {
     expect(indexesInMemory(log)).toEqual([4]);
   });
 
-  test("does not count compacted entries", () => {
+  test("doesn't count compacted entries", () => {
     const log = logOfSix();
     log.rebase({ index: 2, term: 1 });
     log.evict(6, ENTRY_BYTES);
@@ -44,11 +44,11 @@ describe("eviction", () => {
   });
 });
 
-test("a slice ends with the log", () => {
+test("a slice stops at the end of the log", () => {
   expect(logOfSix().slice(6, 9, Infinity)).toEqual([entryOf(6, 1)]);
 });
 
-test("the last position that may match is never before the base", () => {
+test("the conflict search never returns a position before the log's base", () => {
   const log = logOfSix();
   log.rebase({ index: 3, term: 1 });
   expect(log.lastPositionAtMost({ index: 2, term: 1 })).toEqual({ index: 3, term: 1 });

@@ -26,11 +26,11 @@ function streaming(): Progress {
   return progress;
 }
 
-test("a new peer counts as connected, and has nothing in flight", () => {
+test("a new peer is assumed to be connected and has nothing in flight", () => {
   expect(probing()).toMatchObject({ isDisconnected: false, inflightMessages: 0 });
 });
 
-test("a peer that has lost its log is probed from the end, and only new rounds count", () => {
+test("a peer that lost its log is probed from the end, and older rounds are ignored", () => {
   const server = bareServer();
   server.append(logOf(1, 1));
   server.now = 30;
@@ -49,7 +49,7 @@ describe("a heartbeat", () => {
   test.each([
     [949, true],
     [950, false],
-  ])("is awaited for the extended timeout: responsive after %i ms: %s", (ms, isResponsive) => {
+  ])("that's unanswered for %i ms leaves the peer responsive: %s", (ms, isResponsive) => {
     const server = delayedServer();
     const progress = probing();
     progress.onHeartbeatSent(server, 7);
@@ -57,14 +57,14 @@ describe("a heartbeat", () => {
     expect(progress.isResponsive(server)).toBe(isResponsive);
   });
 
-  test("measures the round trip, which a transfer needs twice", () => {
+  test("measures the round-trip time, which a leadership transfer counts twice", () => {
     const progress = probing();
     progress.onHeartbeatSent(bareServer(), 7);
     progress.onHeartbeatResponse(response, 20);
     expect(progress.speed.transferDelayMs).toBe(40);
   });
 
-  test("allows another probe once it gets a response", () => {
+  test("allows another probe once it's answered", () => {
     const progress = probing();
     progress.onSent(5, 100);
     expect(progress.isPaused(defaultLimits)).toBe(true);
@@ -73,19 +73,19 @@ describe("a heartbeat", () => {
   });
 });
 
-describe("the window", () => {
+describe("the in-flight window", () => {
   test("is full at exactly maxInflightBytes", () => {
     expect(streaming().isPaused({ ...defaultLimits, maxInflightBytes: 200 })).toBe(true);
     expect(streaming().isPaused({ ...defaultLimits, maxInflightBytes: 201 })).toBe(false);
   });
 
-  test("does not count an empty append", () => {
+  test("doesn't count an empty append", () => {
     const progress = streaming();
     progress.onSent(8, 0);
     expect(progress.inflightMessages).toBe(2);
   });
 
-  test("is freed as far as the peer acknowledges", () => {
+  test("is freed up to the index that the peer acknowledges", () => {
     const progress = streaming();
     progress.onAccepted(6);
     expect(progress).toMatchObject({ inflightMessages: 1, inflightBytes: 100 });
@@ -93,11 +93,11 @@ describe("the window", () => {
 });
 
 describe("an acknowledgement", () => {
-  test("is news only above matchIndex", () => {
+  test("only counts as progress if it's above matchIndex", () => {
     expect([3, 4, 5].map((index) => streaming().onAccepted(index))).toEqual([false, false, true]);
   });
 
-  test("below matchIndex does not end a probe", () => {
+  test("below matchIndex doesn't end a probe", () => {
     const progress = streaming();
     progress.onRejected(6, 5);
     progress.onAccepted(3);
@@ -106,11 +106,11 @@ describe("an acknowledgement", () => {
 });
 
 describe("a rejection", () => {
-  test("of the acknowledged position is outdated", () => {
+  test("of an index that was already acknowledged is ignored as stale", () => {
     expect(streaming().onRejected(4, 2)).toBe(false);
   });
 
-  test("moves the probe before the rejected position, whatever its hint says", () => {
+  test("moves the probe before the rejected index, even if its hint is higher", () => {
     const progress = probing();
     progress.onRejected(4, 9);
     expect(progress.nextIndex).toBe(4);
@@ -118,17 +118,17 @@ describe("a rejection", () => {
 });
 
 describe("the server stops", () => {
-  test("if nextIndex is not above matchIndex", () => {
+  test("if nextIndex isn't greater than matchIndex", () => {
     const progress = streaming();
     progress.nextIndex = 4;
     expect(() => progress.awaitSnapshot()).toThrow(
-      new InvariantViolation("nextIndex 4 is not above matchIndex 4"),
+      new InvariantViolation("nextIndex 4 must be greater than matchIndex 4"),
     );
   });
 
-  test("if a member has no progress", () => {
+  test("if a member has no progress record", () => {
     expect(() => progressOf(newLeader(bareServer(), ["n2"]), "n3")).toThrow(
-      new InvariantViolation("the progress of a member is missing"),
+      new InvariantViolation("a member's replication progress is missing"),
     );
   });
 });

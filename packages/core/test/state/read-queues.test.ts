@@ -11,18 +11,18 @@ function duringRound(): ReadQueue {
   return queue;
 }
 
-test("a leader counts the reads of a pending round and those that wait", () => {
+test("a leader counts both the reads in the current round and those waiting for the next", () => {
   expect(duringRound().size).toBe(2);
 });
 
-test("reads that arrive during a round need the next one only after it", () => {
+test("reads that arrive during a round don't start another until it finishes", () => {
   const queue = duringRound();
   expect(queue.needsRound).toBe(false);
   queue.confirmUpTo(1);
   expect(queue.needsRound).toBe(true);
 });
 
-test("a follower counts the reads of its pending request and those that wait", () => {
+test("a follower counts both the reads in its pending request and those still waiting", () => {
   const reads = new ForwardedReads();
   reads.request = { requestId: 1, readIds: [1, 2], askedAt: 0, sentAt: 0 };
   reads.waiting.push(3);

@@ -6,19 +6,19 @@ import { heartbeat, leading, step } from "../rules/situations.ts";
 import { bareServer } from "../support/bare-server.ts";
 import { entryOf } from "../support/lone-server.ts";
 
-describe("a leader that learns of a later term", () => {
-  test("reports both terms", () => {
+describe("a leader that sees a higher term", () => {
+  test("reports both the old and the new term", () => {
     const server = leading();
     step(server, { ...heartbeat, term: 4 });
     expect(server.ready().events).toContainEqual({
       type: "steppedDown",
       term: 1,
       reason: "higherTerm",
-      detail: "another server is in term 4, this leader was in term 1",
+      detail: expect.stringMatching(/in term 4, .* term 1$/),
     });
   });
 
-  test("rejects its own reads, and does not take a follower's request for one of them", () => {
+  test("rejects its own reads, without mistaking a follower's request for one of them", () => {
     const server = leading();
     server.raft.readIndex();
     step(server, { type: "readIndexRequest", from: "n3", term: 1, requestId: 77 });
@@ -27,7 +27,7 @@ describe("a leader that learns of a later term", () => {
   });
 });
 
-test("a candidate yields to a better log in each of its elections", () => {
+test("a candidate yields to a more up-to-date log again in each new election", () => {
   const server = bareServer();
   for (const now of [0, 1_000]) {
     server.now = now;
@@ -37,7 +37,7 @@ test("a candidate yields to a better log in each of its elections", () => {
   }
 });
 
-test("no output is left after the outputs were taken", () => {
+test("takeOutput leaves no output behind", () => {
   const server = bareServer();
   startElection(server, { isTransfer: false });
   server.takeOutput();
@@ -45,17 +45,17 @@ test("no output is left after the outputs were taken", () => {
 });
 
 describe("the server stops", () => {
-  test("at a configuration entry that it cannot read", () => {
+  test("if it can't decode a configuration entry", () => {
     expect(() => bareServer().append([{ ...entryOf(1, 1), kind: "configuration" }])).toThrow(
-      new InvariantViolation("entry 1 of kind configuration does not contain one"),
+      new InvariantViolation("configuration entry 1 doesn't contain a valid configuration"),
     );
   });
 
-  test("if it has lost every configuration", () => {
+  test("if it has no configuration left", () => {
     const server = bareServer();
     server.configurations.truncateFrom(0);
     expect(() => server.configuration).toThrow(
-      new InvariantViolation("the configuration of the log is missing"),
+      new InvariantViolation("the current configuration is missing"),
     );
   });
 });

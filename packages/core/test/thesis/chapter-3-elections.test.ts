@@ -28,31 +28,31 @@ describe("3.3 terms", () => {
     expect(server.raft.status()).toMatchObject({ role: "candidate", term: 2 });
   });
 
-  test("3.3 a server whose term is smaller takes the larger one from any message", () => {
+  test("3.3 a server adopts a higher term from any message", () => {
     const server = new LoneServer(withoutPreVote);
     server.tell(ask("n2", 7));
     expect(server.raft.status().term).toBe(7);
   });
 
-  test("3.3 a candidate that learns that its term is over becomes a follower at once", () => {
+  test("3.3 a candidate whose term is out of date immediately becomes a follower", () => {
     const server = candidate();
     server.tell({ type: "voteResponse", from: "n2", term: 3, granted: false, reason: "olderTerm" });
     expect(server.raft.status()).toMatchObject({ role: "follower", term: 3 });
   });
 
-  test("3.3 a leader that learns that its term is over becomes a follower at once", () => {
+  test("3.3 a leader whose term is out of date immediately becomes a follower", () => {
     const server = new LoneServer();
     server.elect();
     server.tell({ type: "appendResponse", from: "n2", term: 3, accepted: true, matchIndex: 0 });
     expect(server.raft.status()).toMatchObject({ role: "follower", term: 3 });
   });
 
-  test("3.3 a request of an older term is rejected", () => {
+  test("3.3 a request with a stale term is rejected", () => {
     const server = new LoneServer({ term: 5 });
     expect(server.tell(ask("n2", 4, 9, 4))).toMatchObject([{ granted: false, term: 5 }]);
   });
 
-  test("3.3 servers never go back to an earlier term", () => {
+  test("3.3 a server's term never decreases", () => {
     const server = new LoneServer({ term: 5 });
     server.tell({ ...heartbeat, term: 4 });
     expect(server.raft.status()).toMatchObject({ term: 5, leaderId: undefined });
@@ -60,11 +60,11 @@ describe("3.3 terms", () => {
 });
 
 describe("3.4 leader election", () => {
-  test("3.4 a server begins as a follower", () => {
+  test("3.4 a server starts as a follower", () => {
     expect(new LoneServer().raft.status().role).toBe("follower");
   });
 
-  test("3.4 it stays one as long as it hears a leader", () => {
+  test("3.4 a server remains a follower as long as it hears from a leader", () => {
     const server = new LoneServer();
     for (let round = 1; round <= 20; round++) {
       server.wait(140);
@@ -73,7 +73,7 @@ describe("3.4 leader election", () => {
     expect(server.raft.status()).toMatchObject({ role: "follower", term: 1 });
   });
 
-  test("3.4 it stays one while it gives votes to candidates", () => {
+  test("3.4 a server remains a follower as long as it keeps granting votes", () => {
     const server = new LoneServer(withoutPreVote);
     for (let term = 1; term <= 20; term++) {
       server.wait(200);
@@ -82,22 +82,22 @@ describe("3.4 leader election", () => {
     expect(server.raft.status()).toMatchObject({ role: "follower", term: 20 });
   });
 
-  test("3.4 if it receives nothing for an election timeout, it begins an election", () => {
+  test("3.4 a follower starts an election if it hears nothing for an election timeout", () => {
     const server = new LoneServer(withoutPreVote);
     expect(server.wait(224)).toEqual([]);
     expect(server.wait(1).map(({ type }) => type)).toEqual(["voteRequest", "voteRequest"]);
   });
 
-  test("3.4 to begin one it increments its term, becomes candidate and votes for itself", () => {
+  test("3.4 a new candidate increments its term and votes for itself", () => {
     expect(candidate().raft.status()).toMatchObject({ role: "candidate", term: 1, votedFor: "n1" });
   });
 
-  test("3.4 it asks all others in parallel", () => {
+  test("3.4 a candidate requests votes from all other servers in parallel", () => {
     const server = new LoneServer({ members: five, ...withoutPreVote });
     expect(server.wait(225).map(({ to }) => to)).toEqual(["n2", "n3", "n4", "n5"]);
   });
 
-  test("3.4 a candidate wins with the votes of a majority in the same term", () => {
+  test("3.4 a candidate wins if a majority votes for it in the same term", () => {
     const server = candidate(five);
     server.tell({ type: "voteResponse", from: "n2", term: 1, granted: true });
     expect(server.raft.status().role).toBe("candidate");
@@ -105,14 +105,14 @@ describe("3.4 leader election", () => {
     expect(server.raft.status().role).toBe("leader");
   });
 
-  test("3.4 each server votes for at most one candidate in a term, first come, first served", () => {
+  test("3.4 each server votes for at most one candidate per term, the first to ask", () => {
     const server = new LoneServer(withoutPreVote);
     expect(server.tell(ask("n3", 1))).toMatchObject([{ granted: true }]);
     expect(server.tell(ask("n2", 1))).toMatchObject([{ granted: false, reason: "alreadyVoted" }]);
     expect(server.tell(ask("n2", 2))).toMatchObject([{ granted: true }]);
   });
 
-  test("3.4 a new leader sends heartbeats to all at once, to announce itself and to prevent new elections", () => {
+  test("3.4 a new leader immediately sends heartbeats to prevent further elections", () => {
     const server = candidate();
     const said = server.tell({ type: "voteResponse", from: "n2", term: 1, granted: true });
     const heartbeats = said.filter(({ type }) => type === "heartbeatRequest");
@@ -122,7 +122,7 @@ describe("3.4 leader election", () => {
     ]);
   });
 
-  test("3.4 a candidate that hears a leader of its term or a later one recognises it", () => {
+  test("3.4 a candidate recognizes a leader whose term is at least as high as its own", () => {
     for (const term of [1, 2]) {
       const server = candidate();
       server.tell({ ...heartbeat, term });
@@ -130,14 +130,14 @@ describe("3.4 leader election", () => {
     }
   });
 
-  test("3.4 a candidate that hears a leader of an earlier term rejects it and stays candidate", () => {
+  test("3.4 a candidate rejects a leader with a lower term and remains a candidate", () => {
     const server = new LoneServer({ ...withoutPreVote, term: 4 });
     server.wait(225);
     server.tell({ ...heartbeat, term: 4 });
     expect(server.raft.status()).toMatchObject({ role: "candidate", term: 5 });
   });
 
-  test("3.4 when votes are split, each candidate times out and begins a new election in a later term", () => {
+  test("3.4 after a split vote, a candidate times out and tries again in a new term", () => {
     const server = candidate(["n1", "n2", "n3", "n4"]);
     server.tell({ type: "voteResponse", from: "n2", term: 1, granted: true });
     for (const from of ["n3", "n4"]) {
@@ -148,14 +148,14 @@ describe("3.4 leader election", () => {
     expect(server.raft.status()).toMatchObject({ role: "candidate", term: 2 });
   });
 
-  test("3.4 election timeouts are drawn from a fixed interval", () => {
+  test("3.4 election timeouts are chosen at random from a fixed interval", () => {
     for (const chance of [0, 0.3, 0.999]) {
       const deadline = new LoneServer({ random: () => chance }).raft.nextDeadline();
       expect(deadline).toBe(150 + chance * 150);
     }
   });
 
-  test("3.4 a candidate restarts its timeout at the start of an election, anew at random", () => {
+  test("3.4 a candidate picks a new random timeout at the start of each election", () => {
     const chances = [0.1, 0.9];
     const server = new LoneServer({ ...withoutPreVote, random: () => chances.shift() ?? 0.5 });
     server.wait(165);
@@ -163,7 +163,7 @@ describe("3.4 leader election", () => {
     expect(server.raft.nextDeadline()).toBe(165 + 285);
   });
 
-  test("3.4 so that a leader is elected soon, whatever the seed", () => {
+  test("3.4 randomized timeouts elect a leader quickly, regardless of the seed", () => {
     for (let seed = 1; seed <= 30; seed++) {
       const cluster = new Cluster({ size: 5, seed, ...withoutPreVote });
       for (let ms = 0; ms < 3_000 && cluster.leader() === undefined; ms += 50) cluster.run(50);
@@ -175,26 +175,26 @@ describe("3.4 leader election", () => {
 describe("3.6.1 election restriction", () => {
   const voter = () => new LoneServer({ ...withoutPreVote, term: 3, log: logOf(1, 2, 2) });
 
-  test("3.6.1 a request says how far the candidate's log reaches", () => {
+  test("3.6.1 a vote request includes the index and term of the candidate's last entry", () => {
     const server = new LoneServer({ ...withoutPreVote, term: 3, log: logOf(1, 2, 2) });
     expect(server.wait(225)[0]).toMatchObject({ lastLogIndex: 3, lastLogTerm: 2 });
   });
 
-  test("3.6.1 of logs with different last terms, the later term is more up to date, however short", () => {
+  test("3.6.1 the log with the higher last term is more up to date, even if it's shorter", () => {
     expect(voter().tell(ask("n2", 4, 1, 3))).toMatchObject([{ granted: true }]);
     expect(voter().tell(ask("n2", 4, 99, 1))).toMatchObject([
       { granted: false, reason: "logBehind" },
     ]);
   });
 
-  test("3.6.1 of logs with the same last term, the longer one is more up to date", () => {
+  test("3.6.1 if the last terms are equal, the longer log is more up to date", () => {
     expect(voter().tell(ask("n2", 4, 3, 2))).toMatchObject([{ granted: true }]);
     expect(voter().tell(ask("n2", 4, 2, 2))).toMatchObject([
       { granted: false, reason: "logBehind" },
     ]);
   });
 
-  test("3.6.1 so every leader holds all committed entries from the moment of its election", () => {
+  test("3.6.1 a leader has every committed entry from the moment it's elected", () => {
     const cluster = new Cluster({ size: 5, ...withoutPreVote });
     cluster.electThis("s1");
     for (const id of ["s4", "s5"]) cluster.isolate(id);
@@ -207,7 +207,7 @@ describe("3.6.1 election restriction", () => {
 });
 
 describe("3.9 timing and availability", () => {
-  test("3.9 an election timeout that is no order of magnitude above the heartbeats is rejected", () => {
+  test("3.9 an election timeout that's too close to the heartbeat interval is rejected", () => {
     const tooShort = () =>
       new LoneServer({ timing: { electionTimeoutMs: [100, 200], heartbeatMs: 50 } });
     expect(tooShort).toThrow(
@@ -215,7 +215,7 @@ describe("3.9 timing and availability", () => {
     );
   });
 
-  test("3.9 safety does not depend on timing: a server that sleeps long only starts an election", () => {
+  test("3.9 safety doesn't depend on timing, so a long pause only causes an election", () => {
     const server = new LoneServer(withoutPreVote);
     server.raft.tick(1_000_000);
     expect(server.raft.status()).toMatchObject({ role: "candidate", term: 1 });
@@ -241,7 +241,7 @@ describe("3.10 leadership transfer", () => {
     });
   });
 
-  test("3.10 step 2: it first brings the target's log in line with its own", () => {
+  test("3.10 step 2: the prior leader brings the target's log up to date", () => {
     const server = leader();
     server.raft.propose(new Uint8Array(1));
     server.raft.transferLeadership("n2");
@@ -256,7 +256,7 @@ describe("3.10 leadership transfer", () => {
     expect(said).toContainEqual({ type: "timeoutNow", from: "n1", to: "n2", term: 1 });
   });
 
-  test("3.10 step 3: the target begins an election at once, without waiting for its timeout", () => {
+  test("3.10 step 3: the target starts an election without waiting for its timeout", () => {
     const server = new LoneServer();
     server.tell({ ...heartbeat, term: 1 });
     const said = server.tell({ type: "timeoutNow", from: "n2", term: 1 });
@@ -266,7 +266,7 @@ describe("3.10 leadership transfer", () => {
     ]);
   });
 
-  test("3.10 once the target leads, the prior leader steps down because of the higher term", () => {
+  test("3.10 the prior leader steps down when it sees the target's higher term", () => {
     const server = leader();
     server.raft.transferLeadership("n2");
     server.tell({ ...heartbeat, term: 2 });
@@ -277,7 +277,7 @@ describe("3.10 leadership transfer", () => {
     });
   });
 
-  test("3.10 if the target fails, the prior leader goes on after about an election timeout", () => {
+  test("3.10 if the target fails, the prior leader resumes after an election timeout", () => {
     const server = leader();
     server.raft.transferLeadership("n2");
     for (let round = 2; round <= 4; round++) {

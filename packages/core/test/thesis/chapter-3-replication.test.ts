@@ -35,7 +35,7 @@ function leader(members: readonly string[] = ["n1", "n2", "n3"]): LoneServer {
 }
 
 describe("3.5 log replication", () => {
-  test("3.5 the leader appends a command to its log and sends it to all others in parallel", () => {
+  test("3.5 the leader appends a command and sends it to all followers in parallel", () => {
     const server = leader();
     server.raft.propose(bytes("x"));
     const { write, messages } = server.ready();
@@ -46,12 +46,12 @@ describe("3.5 log replication", () => {
     ]);
   });
 
-  test("3.5 every entry has the term of the leader that created it and its place in the log", () => {
+  test("3.5 every entry has an index and the term of the leader that created it", () => {
     const server = leader();
     expect(server.raft.propose(bytes("x"))).toEqual({ accepted: true, index: 2, term: 1 });
   });
 
-  test("3.5 an entry is committed once it is on a majority, and only then applied", () => {
+  test("3.5 an entry is only committed and applied once a majority has stored it", () => {
     const server = leader(["n1", "n2", "n3", "n4", "n5"]);
     server.raft.propose(bytes("x"));
     server.messages();
@@ -61,7 +61,7 @@ describe("3.5 log replication", () => {
     expect(server.raft.status()).toMatchObject({ commitIndex: 2, lastApplied: 2 });
   });
 
-  test("3.5 that commits all entries before it too, also those of earlier leaders", () => {
+  test("3.5 committing an entry commits all earlier ones, even from previous leaders", () => {
     const server = new LoneServer({ term: 2, log: logOf(1, 1, 2) });
     server.elect();
     server.tell({ ...accepted, from: "n2", term: 3, matchIndex: 4 });
@@ -73,20 +73,20 @@ describe("3.5 log replication", () => {
     ]);
   });
 
-  test("3.5 the leader says with every append how far it has committed", () => {
+  test("3.5 the leader includes its commit index in every append", () => {
     const server = leader();
     server.raft.propose(bytes("x"));
     const appends = server.messages().filter((message) => message.type === "appendRequest");
     expect(appends.map(({ leaderCommit }) => leaderCommit)).toEqual([1, 1]);
   });
 
-  test("3.5 a follower that learns that an entry is committed applies it, in the order of the log", () => {
+  test("3.5 a follower applies entries in log order once it learns they're committed", () => {
     const server = new LoneServer();
     server.tell(offer(1, 0, 0, logOf(1, 1, 1), 3));
     expect(server.applied.map(({ index }) => index)).toEqual([1, 2, 3]);
   });
 
-  test("3.5 the leader retries forever when followers are slow or messages get lost", () => {
+  test("3.5 the leader retries indefinitely if followers are slow or messages are lost", () => {
     const server = leader(["n1", "n2"]);
     server.raft.propose(bytes("x"));
     server.messages();
@@ -97,13 +97,13 @@ describe("3.5 log replication", () => {
     }
   });
 
-  test("3.5 a leader creates at most one entry with a given index in its term", () => {
+  test("3.5 a leader creates at most one entry with a given index in a given term", () => {
     const server = leader();
     const places = ["a", "b", "c"].map((command) => server.raft.propose(bytes(command)));
     expect(places).toMatchObject([{ index: 2 }, { index: 3 }, { index: 4 }]);
   });
 
-  test("3.5 an append names the entry before the new ones; a follower without it rejects", () => {
+  test("3.5 a follower rejects an append if it doesn't have the preceding entry", () => {
     const server = new LoneServer({ term: 1, log: logOf(1) });
     expect(server.tell(offer(1, 2, 1, [entryOf(3, 1)]))).toMatchObject([
       { accepted: false, prevLogIndex: 2 },
@@ -113,7 +113,7 @@ describe("3.5 log replication", () => {
     ]);
   });
 
-  test("3.5 an accepted append tells the leader that the logs are equal up to the new entries", () => {
+  test("3.5 a successful append tells the leader that the logs match up to its last entry", () => {
     const server = leader();
     server.raft.propose(bytes("x"));
     server.messages();
@@ -121,20 +121,20 @@ describe("3.5 log replication", () => {
     expect(server.raft.status().peers[0]).toMatchObject({ id: "n2", matchIndex: 2, nextIndex: 3 });
   });
 
-  test("3.5 entries that conflict with the leader's are removed, with all that follow them", () => {
+  test("3.5 a follower deletes a conflicting entry and everything after it", () => {
     const server = new LoneServer({ term: 2, log: logOf(1, 1, 2, 2) });
     server.tell(offer(3, 2, 1, [entryOf(3, 3)]));
     expect(server.disk.map(({ term }) => term)).toEqual([1, 1, 3]);
   });
 
-  test("3.5 nextIndex begins right after the leader's last entry", () => {
+  test("3.5 nextIndex starts just after the leader's last entry", () => {
     const server = new LoneServer({ term: 2, log: logOf(1, 1, 2) });
     server.elect();
     const [append] = server.raft.status().peers;
     expect(append).toMatchObject({ matchIndex: 0, nextIndex: 4 });
   });
 
-  test("3.5 after a rejection the leader goes back and tries again until the logs agree", () => {
+  test("3.5 after a rejection, the leader lowers nextIndex and retries", () => {
     const server = new LoneServer({ members: ["n1", "n2"], term: 2, log: logOf(1, 1, 2) });
     server.elect();
     const rejection = { type: "appendResponse", from: "n2", term: 3, accepted: false } as const;
@@ -156,7 +156,7 @@ describe("3.5 log replication", () => {
     expect(server.raft.status()).toMatchObject({ role: "leader", lastIndex: before });
   });
 
-  test("3.5 one slow follower does not hold up a write", () => {
+  test("3.5 a single slow follower doesn't delay a write", () => {
     const cluster = new Cluster({ size: 3 });
     const leading = cluster.elect();
     const [slow = "", other = ""] = cluster.ids.filter((id) => id !== leading);
@@ -172,21 +172,21 @@ describe("3.5 log replication", () => {
 });
 
 describe("3.6.2 committing entries from previous terms", () => {
-  test("3.6.2 the leader commits by counting replicas only entries of its own term", () => {
+  test("3.6.2 only entries from the current term are committed by counting replicas", () => {
     const server = new LoneServer({ term: 2, log: logOf(1, 2) });
     server.elect();
     for (const from of ["n2", "n3"]) server.tell({ ...accepted, from, term: 3, matchIndex: 2 });
     expect(server.raft.status().commitIndex).toBe(0);
   });
 
-  test("3.6.2 once one of those is committed, everything before it is", () => {
+  test("3.6.2 committing an entry from the current term commits all earlier entries", () => {
     const server = new LoneServer({ term: 2, log: logOf(1, 2) });
     server.elect();
     server.tell({ ...accepted, from: "n2", term: 3, matchIndex: 3 });
     expect(server.raft.status().commitIndex).toBe(3);
   });
 
-  test("3.6.2 entries keep their terms when a later leader replicates them", () => {
+  test("3.6.2 entries keep their original terms when a later leader replicates them", () => {
     const server = new LoneServer({ members: ["n1", "n2"], term: 2, log: logOf(1, 2) });
     server.elect();
     const rejection = { type: "appendResponse", from: "n2", term: 3, accepted: false } as const;
@@ -196,7 +196,7 @@ describe("3.6.2 committing entries from previous terms", () => {
 });
 
 describe("3.7 follower and candidate crashes", () => {
-  test("3.7 a request that was handled before a crash gets the same response after it", () => {
+  test("3.7 a request that's retried after a crash gets the same response", () => {
     const append = offer(1, 0, 0, logOf(1, 1));
     const before = new LoneServer();
     const [response] = before.tell(append);
@@ -218,7 +218,7 @@ describe("3.7 follower and candidate crashes", () => {
     expect(server.tell(request)).toEqual(server.tell(request));
   });
 
-  test("3.7 a crashed follower catches up when it is back", () => {
+  test("3.7 a crashed follower catches up after it restarts", () => {
     const cluster = new Cluster({ size: 3 });
     const leading = cluster.elect();
     const [down = ""] = cluster.ids.filter((id) => id !== leading);
@@ -232,7 +232,7 @@ describe("3.7 follower and candidate crashes", () => {
 });
 
 describe("3.8 persisted state and server restarts", () => {
-  test("3.8 term and vote are persisted, so no server votes twice in a term", () => {
+  test("3.8 the term and vote are persisted so that a server can't vote twice in a term", () => {
     const request = {
       type: "voteRequest",
       from: "n3",
@@ -252,14 +252,14 @@ describe("3.8 persisted state and server restarts", () => {
     expect(server.completeWrites()).toMatchObject([{ matchIndex: 1 }]);
   });
 
-  test("3.8 the commit index may be lost: it starts from zero and is learned again", () => {
+  test("3.8 the commit index can safely restart from zero and be learned again", () => {
     const server = new LoneServer({ term: 1, log: logOf(1, 1) });
     expect(server.raft.status().commitIndex).toBe(0);
     server.tell(offer(1, 2, 1, [], 2));
     expect(server.raft.status().commitIndex).toBe(2);
   });
 
-  test("3.8 a state machine that is kept says how far it has come, and gets only the rest", () => {
+  test("3.8 a persistent state machine only receives the entries it hasn't applied", () => {
     const options = {
       id: "n1",
       configuration: { voters: ["n1", "n2", "n3"], learners: [] },

@@ -37,7 +37,7 @@ function votersOf(server: LoneServer): readonly string[] {
 }
 
 describe("4.1 safety", () => {
-  test("4.1 the new configuration counts on each server as soon as it is added to its log", () => {
+  test("4.1 a configuration takes effect on each server as soon as it's in the log", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: [remove("n3")] });
     expect(votersOf(server), "at the leader").toEqual(["n1", "n2"]);
@@ -55,7 +55,7 @@ describe("4.1 safety", () => {
     expect(votersOf(follower), "at a follower").toEqual(["n1", "n2"]);
   });
 
-  test("4.1 the entry with the new configuration is committed by a majority of the new configuration", () => {
+  test("4.1 a configuration entry is committed by a majority of the new configuration", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: [remove("n3")] });
     server.messages();
@@ -65,7 +65,7 @@ describe("4.1 safety", () => {
     expect(server.raft.status().commitIndex).toBe(2);
   });
 
-  test("4.1 another change may begin only when the last one is committed", () => {
+  test("4.1 a change can't start until the previous one has committed", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: [add("n4")] });
     expect(server.raft.proposeConfiguration({ changes: [add("n5")] })).toMatchObject({
@@ -77,7 +77,7 @@ describe("4.1 safety", () => {
     });
   });
 
-  test("4.1 and only when the leader has committed an entry of its own term", () => {
+  test("4.1 a change can't start until the leader has committed an entry in its term", () => {
     const server = new LoneServer({ term: 1, log: logOf(1) });
     server.elect();
     expect(server.raft.proposeConfiguration({ changes: [add("n4")] })).toMatchObject({
@@ -85,7 +85,7 @@ describe("4.1 safety", () => {
     });
   });
 
-  test("4.1 a server whose newest configuration is cut from its log falls back to the one before", () => {
+  test("4.1 a server reverts to the previous configuration if the latest is truncated", () => {
     const log = [
       ...logOf(1),
       configurationEntry(2, 1, { voters: ["n1", "n2", "n3", "n4"], learners: [] }),
@@ -104,7 +104,7 @@ describe("4.1 safety", () => {
     expect(votersOf(server)).toEqual(["n1", "n2", "n3"]);
   });
 
-  test("4.1 a server accepts appends from a leader that is not in its configuration", () => {
+  test("4.1 a server accepts appends from a leader that isn't in its configuration", () => {
     const server = new LoneServer();
     const entries = logOf(1);
     const append = {
@@ -118,7 +118,7 @@ describe("4.1 safety", () => {
     expect(server.tell({ ...append, entries })).toMatchObject([{ accepted: true, to: "n9" }]);
   });
 
-  test("4.1 a server votes for a candidate that is not in its configuration", () => {
+  test("4.1 a server can vote for a candidate that isn't in its configuration", () => {
     const server = new LoneServer(withoutPreVote);
     const request = {
       type: "voteRequest",
@@ -132,7 +132,7 @@ describe("4.1 safety", () => {
     ]);
   });
 
-  test("4.1 changes of one server need no joint configuration", () => {
+  test("4.1 single-server changes don't need a joint configuration", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: [remove("n3")] });
     expect(server.raft.status().configuration.outgoing).toBeUndefined();
@@ -140,7 +140,7 @@ describe("4.1 safety", () => {
 });
 
 describe("4.2 availability", () => {
-  test("4.2.1 a new server gets the log without a vote, so it delays no commit", () => {
+  test("4.2.1 a new server catches up as a learner, so it doesn't delay commits", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: [add("n4")] });
     const said = server.messages();
@@ -149,7 +149,7 @@ describe("4.2 availability", () => {
     expect(server.raft.status().commitIndex).toBe(2);
   });
 
-  test("4.2.1 it is not given a vote before it has caught up", () => {
+  test("4.2.1 a learner can't be promoted until it has caught up", () => {
     const server = new LoneServer({ limits: { maxPromotionLag: 3 } });
     server.elect();
     acknowledge(server, "n2", "n3");
@@ -165,7 +165,7 @@ describe("4.2 availability", () => {
     });
   });
 
-  test("4.2.2 a leader that is being removed goes on until the new configuration is committed", () => {
+  test("4.2.2 a leader that's being removed stays leader until the change commits", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: [remove("n1")] });
     server.messages();
@@ -174,7 +174,7 @@ describe("4.2 availability", () => {
     expect(server.raft.isLeader).toBe(false);
   });
 
-  test("4.2.2 meanwhile it replicates, and does not count itself in majorities", () => {
+  test("4.2.2 a leader that's being removed doesn't count itself towards a majority", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: [remove("n1")] });
     server.messages();
@@ -182,7 +182,7 @@ describe("4.2 availability", () => {
     expect(server.raft.status()).toMatchObject({ commitIndex: 1, durableIndex: 2 });
   });
 
-  test("4.2.2 a server that is not in its newest configuration may still campaign, until that is committed", () => {
+  test("4.2.2 a removed server can still campaign until its removal is committed", () => {
     const log = [...logOf(1), configurationEntry(2, 1, { voters: ["n2", "n3"], learners: [] })];
     const server = new LoneServer({ ...withoutPreVote, term: 1, log });
     expect(server.wait(225).map(({ type, to }) => `${type} ${to}`)).toEqual([
@@ -195,7 +195,7 @@ describe("4.2 availability", () => {
     expect(server.raft.isLeader).toBe(true);
   });
 
-  test("4.2.3 a server that hears a leader neither votes nor adopts the candidate's term", () => {
+  test("4.2.3 a server with a live leader doesn't vote or adopt the candidate's term", () => {
     const server = new LoneServer();
     server.tell({ type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0, round: 1 });
     const request = {
@@ -209,7 +209,7 @@ describe("4.2 availability", () => {
     expect(server.raft.status()).toMatchObject({ term: 1, leaderId: "n2" });
   });
 
-  test("4.2.3 normal elections are not hindered: each waits at least that long before it campaigns", () => {
+  test("4.2.3 normal elections still work, as the lease expires before anyone campaigns", () => {
     const server = new LoneServer();
     server.tell({ type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0, round: 1 });
     server.wait(150);
@@ -223,7 +223,7 @@ describe("4.2 availability", () => {
     expect(server.tell({ ...request, isTransfer: false })).toMatchObject([{ granted: true }]);
   });
 
-  test("4.2.3 a campaign that the leader asked for is let through", () => {
+  test("4.2.3 an election that the leader asked for bypasses the lease", () => {
     const server = new LoneServer();
     server.tell({ type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0, round: 1 });
     const request = {
@@ -236,7 +236,7 @@ describe("4.2 availability", () => {
     expect(server.tell({ ...request, isTransfer: true })).toMatchObject([{ granted: true }]);
   });
 
-  test("4.2.3 so a removed server cannot depose the leader of the others", () => {
+  test("4.2.3 a removed server can't depose the leader", () => {
     const cluster = new Cluster({ size: 4, protection: { preVote: false } });
     cluster.electThis("s1");
     cluster.run(100);
@@ -247,14 +247,14 @@ describe("4.2 availability", () => {
 });
 
 describe("4.3 arbitrary changes with joint consensus", () => {
-  test("4.3 entries are replicated to all servers of both configurations", () => {
+  test("4.3 entries are replicated to all servers in both configurations", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: swap, force: true });
     const receivers = server.messages().filter(({ type }) => type === "appendRequest");
     expect(receivers.map(({ to }) => to).toSorted()).toEqual(["n2", "n3", "n4", "n5"]);
   });
 
-  test("4.3 agreement needs separate majorities of the old and the new configuration, for entries", () => {
+  test("4.3 committing requires majorities of both the old and new configurations", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: swap, force: true });
     server.messages();
@@ -264,7 +264,7 @@ describe("4.3 arbitrary changes with joint consensus", () => {
     expect(server.raft.status().commitIndex).toBe(2);
   });
 
-  test("4.3 and for elections", () => {
+  test("4.3 an election requires majorities of both the old and new configurations", () => {
     const server = new LoneServer({
       ...withoutPreVote,
       term: 1,
@@ -280,7 +280,7 @@ describe("4.3 arbitrary changes with joint consensus", () => {
   });
 
   test.each(["n2", "n4"])(
-    "4.3 any server of either configuration may lead, for example %s",
+    "4.3 any server in either configuration can become leader, such as %s",
     (id) => {
       const log = [...logOf(1), configurationEntry(2, 1, joint)];
       const server = new LoneServer({ id, ...withoutPreVote, term: 1, log });
@@ -292,7 +292,7 @@ describe("4.3 arbitrary changes with joint consensus", () => {
     },
   );
 
-  test("4.3 once the joint configuration is committed, the leader appends the new one by itself", () => {
+  test("4.3 the leader appends the new configuration once the joint one has committed", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: swap, force: true });
     server.messages();
@@ -303,7 +303,7 @@ describe("4.3 arbitrary changes with joint consensus", () => {
     });
   });
 
-  test("4.3 with the new one committed, the old servers are irrelevant", () => {
+  test("4.3 the old servers are irrelevant once the new configuration has committed", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: swap, force: true });
     server.messages();
@@ -313,7 +313,7 @@ describe("4.3 arbitrary changes with joint consensus", () => {
     expect(server.raft.status().peers.map(({ id }) => id)).toEqual(["n4", "n5"]);
   });
 
-  test("4.3 a leader outside the new configuration steps down when that is committed", () => {
+  test("4.3 a leader that isn't in the new configuration steps down once it commits", () => {
     const server = leader();
     const away = [add("n4"), promote("n4"), remove("n1")];
     server.raft.proposeConfiguration({ changes: away, force: true });

@@ -39,7 +39,7 @@ function leader(): LoneServer {
 }
 
 describe("5.1 snapshotting", () => {
-  test("5.1 after a snapshot the log before it may go; the place and term of its last entry are kept", () => {
+  test("5.1 compaction discards entries but remembers the last included index and term", () => {
     const server = leader();
     server.raft.compact(4);
     expect(server.raft.status()).toMatchObject({ firstIndex: 5, lastIndex: 5 });
@@ -51,7 +51,7 @@ describe("5.1 snapshotting", () => {
     );
   });
 
-  test("5.1 the first entry after the snapshot can still be checked against it", () => {
+  test("5.1 the consistency check still works for the first entry after the snapshot", () => {
     const server = leader();
     server.raft.compact(5);
     server.raft.propose(bytes("6"));
@@ -60,13 +60,13 @@ describe("5.1 snapshotting", () => {
     );
   });
 
-  test("5.1 the snapshot has the latest configuration as of its last entry", () => {
+  test("5.1 a snapshot includes the latest configuration as of its last entry", () => {
     const server = leader();
     server.raft.proposeConfiguration({ changes: [{ type: "addLearner", id: "n4" }] });
     expect(server.raft.configurationAt(5)).toEqual(configuration);
   });
 
-  test("5.1 a server that restarts has at least what its snapshot has committed", () => {
+  test("5.1 a restarted server treats everything in its snapshot as committed", () => {
     const log = { base: { index: 7, term: 2 }, lastIndex: 7, termRuns: [] };
     const raft = new Raft(
       { id: "n1", configuration, random: () => 0.5 },
@@ -82,7 +82,7 @@ describe("5.1 snapshotting", () => {
 });
 
 describe("5.3 sending a snapshot", () => {
-  test("5.3 the leader sends one when it has discarded the next entry that a follower needs", () => {
+  test("5.3 the leader sends a snapshot if it has discarded an entry a follower needs", () => {
     const server = leader();
     server.raft.compact(5);
     server.raft.step(
@@ -101,33 +101,33 @@ describe("5.3 sending a snapshot", () => {
     expect(server.raft.ready().snapshotNeeded).toEqual(["n3"]);
   });
 
-  test("5.3 step 1: a chunk of an older term is rejected", () => {
+  test("5.3 step 1: a chunk from an older term is rejected", () => {
     const server = new LoneServer({ term: 6 });
     expect(server.raft.step(chunk(3, 2), 0)).toEqual({ handled: false, reason: "olderTerm" });
   });
 
-  test("5.3 step 6: if the log has the snapshot's last entry, what follows is kept", () => {
+  test("5.3 step 6: if the log has the snapshot's last entry, later entries are kept", () => {
     const server = new LoneServer({ term: 2, log: logOf(1, 2, 2, 2) });
     server.raft.step(chunk(2, 2), 0);
     server.raft.snapshotInstalled({ index: 2, term: 2, configuration });
     expect(server.raft.status()).toMatchObject({ firstIndex: 3, lastIndex: 4 });
   });
 
-  test("5.3 step 7: otherwise the whole log is discarded", () => {
+  test("5.3 step 7: if the log doesn't have the snapshot's last entry, it's discarded", () => {
     const server = new LoneServer({ term: 2, log: logOf(1, 2, 2, 2) });
     server.raft.step(chunk(3, 4), 0);
     server.raft.snapshotInstalled({ index: 3, term: 4, configuration });
     expect(server.raft.status()).toMatchObject({ firstIndex: 4, lastIndex: 3, lastTerm: 4 });
   });
 
-  test("5.3 step 8: the configuration is that of the snapshot", () => {
+  test("5.3 step 8: the follower loads the snapshot's configuration", () => {
     const server = new LoneServer({ members: ["n1"] });
     server.raft.step(chunk(3, 4), 0);
     server.raft.snapshotInstalled({ index: 3, term: 4, configuration });
     expect(server.raft.status().configuration).toEqual(configuration);
   });
 
-  test("5.3 a snapshot also counts as contact with the leader", () => {
+  test("5.3 a snapshot chunk counts as contact with the leader", () => {
     const server = new LoneServer();
     server.wait(200);
     server.raft.step(chunk(3, 2), server.now);
@@ -136,7 +136,7 @@ describe("5.3 sending a snapshot", () => {
 });
 
 describe("6.1 and 6.2 finding the leader", () => {
-  test("6.2 a server that does not lead rejects and tells who does", () => {
+  test("6.2 a follower rejects a request and tells the client who the leader is", () => {
     const server = new LoneServer();
     server.tell({ type: "heartbeatRequest", from: "n3", term: 1, commitIndex: 0, round: 1 });
     expect(server.raft.propose(bytes("x"))).toEqual({
@@ -146,7 +146,7 @@ describe("6.1 and 6.2 finding the leader", () => {
     });
   });
 
-  test("6.2 a leader that cannot reach a majority within an election timeout steps down, so clients go elsewhere", () => {
+  test("6.2 a leader steps down if it can't reach a majority within an election timeout", () => {
     const server = new LoneServer();
     server.elect();
     server.wait(299);
@@ -155,7 +155,7 @@ describe("6.1 and 6.2 finding the leader", () => {
     expect(server.raft.isLeader).toBe(false);
   });
 
-  test("6.2 a follower forgets who leads when it begins an election", () => {
+  test("6.2 a follower forgets its leader when it starts an election", () => {
     const server = new LoneServer();
     server.tell({ type: "heartbeatRequest", from: "n3", term: 1, commitIndex: 0, round: 1 });
     server.wait(225);
@@ -163,7 +163,7 @@ describe("6.1 and 6.2 finding the leader", () => {
   });
 });
 
-test("6.3 a command whose response was lost and that is sent again is in the log twice: sessions make it count once", () => {
+test("6.3 without sessions, a command that's retried after a crash is applied twice", () => {
   const cluster = new Cluster({ size: 3 });
   const first = cluster.elect();
   cluster.propose(first, "add 1");
@@ -176,7 +176,7 @@ test("6.3 a command whose response was lost and that is sent again is in the log
 });
 
 describe("6.4 read-only queries", () => {
-  test("6.4 step 1: a leader without a committed entry of its term waits for it, which its empty entry brings", () => {
+  test("6.4 step 1: a new leader holds reads until its empty entry has committed", () => {
     const server = new LoneServer({ term: 1, log: logOf(1) });
     server.elect();
     server.raft.readIndex();
@@ -199,7 +199,7 @@ describe("6.4 read-only queries", () => {
     ]);
   });
 
-  test("6.4 step 2: the read is of the commit index of its arrival", () => {
+  test("6.4 step 2: the read index is the commit index at the time the read arrives", () => {
     const server = leader();
     server.raft.readIndex();
     server.raft.propose(bytes("later"));
@@ -213,7 +213,7 @@ describe("6.4 read-only queries", () => {
     expect(server.ready().confirmedReads).toEqual([{ readId: 1, index: 5 }]);
   });
 
-  test("6.4 step 3: it waits for a round of heartbeats that a majority acknowledges", () => {
+  test("6.4 step 3: the leader waits for a majority to acknowledge a heartbeat round", () => {
     const server = leader();
     server.raft.readIndex();
     const round =
@@ -226,14 +226,14 @@ describe("6.4 read-only queries", () => {
     expect(server.ready().confirmedReads).toHaveLength(1);
   });
 
-  test("6.4 one round serves any number of reads", () => {
+  test("6.4 a single heartbeat round confirms any number of reads", () => {
     const server = leader();
     for (let count = 0; count < 50; count++) server.raft.readIndex();
     const rounds = server.ready().messages.filter((message) => message.type === "heartbeatRequest");
     expect(new Set(rounds.map(({ round }) => round)).size).toBe(1);
   });
 
-  test("6.4 a follower asks the leader for the index, waits until it has applied it, and responds itself", () => {
+  test("6.4 a follower can serve a read by asking the leader for the read index", () => {
     const cluster = new Cluster({ size: 3 });
     const leading = cluster.elect();
     cluster.run(100);
@@ -245,7 +245,7 @@ describe("6.4 read-only queries", () => {
     expect(cluster.confirmedReads(follower)).toMatchObject([{ index: 2 }]);
   });
 
-  test("6.4.1 a lease read needs no message: a confirmed read stays good until the lease ends", () => {
+  test("6.4.1 after a confirmed read, reads don't need messages until the lease expires", () => {
     const server = new LoneServer();
     server.elect();
     server.tell({ ...accepted, from: "n2", term: 1, matchIndex: 1 });
@@ -257,7 +257,7 @@ describe("6.4 read-only queries", () => {
   });
 });
 
-test("the entries behind a snapshot go on being replicated", () => {
+test("replication continues with the entries that follow a snapshot", () => {
   const server = new LoneServer({ term: 2, log: logOf(1, 2) });
   server.raft.step(chunk(5, 4), 0);
   server.raft.snapshotInstalled({ index: 5, term: 4, configuration });

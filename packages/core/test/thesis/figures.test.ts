@@ -37,13 +37,13 @@ function ask(term: number, lastLogIndex: number, lastLogTerm: number) {
 }
 
 describe("figure 2, RequestVote", () => {
-  test("figure 2, RequestVote 1: false if the term is older", () => {
+  test("figure 2, RequestVote 1: reply false if the term is stale", () => {
     expect(new LoneServer({ term: 3 }).tell(ask(2, 9, 2))).toMatchObject([
       { granted: false, term: 3 },
     ]);
   });
 
-  test("figure 2, RequestVote 2: true if it has not voted or voted for this candidate, and the log is up to date", () => {
+  test("figure 2, RequestVote 2: vote for an up-to-date log unless voted for another", () => {
     expect(new LoneServer({ term: 3 }).tell(ask(3, 0, 0))).toMatchObject([{ granted: true }]);
     expect(new LoneServer({ term: 3, votedFor: "n2" }).tell(ask(3, 0, 0))).toMatchObject([
       { granted: true },
@@ -58,26 +58,26 @@ describe("figure 2, RequestVote", () => {
 });
 
 describe("figure 2, AppendEntries", () => {
-  test("figure 2, AppendEntries 1: false if the term is older", () => {
+  test("figure 2, AppendEntries 1: reply false if the term is stale", () => {
     expect(new LoneServer({ term: 3 }).tell(offer(2, 0, 0, logOf(2)))).toMatchObject([
       { accepted: false, term: 3 },
     ]);
   });
 
-  test("figure 2, AppendEntries 2: false if the log has no entry at prevLogIndex with prevLogTerm", () => {
+  test("figure 2, AppendEntries 2: reply false if the previous entry doesn't match", () => {
     const server = new LoneServer({ term: 3, log: logOf(1, 2) });
     expect(server.tell(offer(3, 3, 2))).toMatchObject([{ accepted: false }]);
     expect(server.tell(offer(3, 2, 1))).toMatchObject([{ accepted: false }]);
     expect(server.tell(offer(3, 2, 2))).toMatchObject([{ accepted: true }]);
   });
 
-  test("figure 2, AppendEntries 3: an entry that conflicts is deleted with all that follow", () => {
+  test("figure 2, AppendEntries 3: delete a conflicting entry and all that follow it", () => {
     const server = new LoneServer({ term: 3, log: logOf(1, 2, 2) });
     server.tell(offer(3, 1, 1, [entryOf(2, 3)]));
     expect(server.disk.map(({ term }) => term)).toEqual([1, 3]);
   });
 
-  test("figure 2, AppendEntries 4: entries that are missing are appended, those that are there stay", () => {
+  test("figure 2, AppendEntries 4: append any entries that aren't already in the log", () => {
     const server = new LoneServer({ term: 1, log: logOf(1, 1) });
     server.raft.step({ ...offer(1, 0, 0, logOf(1, 1, 1)), to: "n1" }, 0);
     expect(server.ready().write).toMatchObject({
@@ -86,7 +86,7 @@ describe("figure 2, AppendEntries", () => {
     });
   });
 
-  test("figure 2, AppendEntries 5: the commit index rises to the leader's or to the last new entry, whichever is smaller", () => {
+  test("figure 2, AppendEntries 5: commit up to min(leaderCommit, last new entry)", () => {
     const server = new LoneServer({ term: 1, log: logOf(1, 1, 1) });
     server.tell(offer(2, 1, 1, [], 3));
     expect(server.raft.status().commitIndex).toBe(1);
@@ -96,40 +96,40 @@ describe("figure 2, AppendEntries", () => {
 });
 
 describe("figure 2, rules for servers", () => {
-  test("figure 2, all servers: what is committed is applied", () => {
+  test("figure 2, all servers: apply committed entries", () => {
     const server = new LoneServer();
     server.tell(offer(1, 0, 0, logOf(1, 1), 2));
     expect(server.raft.status()).toMatchObject({ commitIndex: 2, lastApplied: 2 });
   });
 
-  test("figure 2, all servers: a later term makes a follower", () => {
+  test("figure 2, all servers: become a follower on seeing a higher term", () => {
     const server = new LoneServer();
     server.elect();
     server.tell({ type: "heartbeatResponse", from: "n3", term: 8, round: 1 });
     expect(server.raft.status()).toMatchObject({ role: "follower", term: 8 });
   });
 
-  test("figure 2, followers: they respond to candidates and leaders", () => {
+  test("figure 2, followers: respond to candidates and leaders", () => {
     const server = new LoneServer();
     expect(server.tell(ask(1, 0, 0))).toMatchObject([{ type: "voteResponse" }]);
     expect(server.tell(offer(1, 0, 0))).toMatchObject([{ type: "appendResponse" }]);
   });
 
-  test("figure 2, candidates: an append of the new leader ends the candidacy", () => {
+  test("figure 2, candidates: become a follower on an append from the new leader", () => {
     const server = new LoneServer({ protection: { preVote: false } });
     server.wait(225);
     server.tell(offer(1, 0, 0, logOf(1)));
     expect(server.raft.status()).toMatchObject({ role: "follower", leaderId: "n2", lastIndex: 1 });
   });
 
-  test("figure 2, leaders: they repeat heartbeats while idle", () => {
+  test("figure 2, leaders: keep sending heartbeats while idle", () => {
     const server = new LoneServer();
     server.elect();
     const kinds = server.wait(200).map(({ type }) => type);
     expect(kinds.filter((type) => type === "heartbeatRequest")).toHaveLength(4 * 2);
   });
 
-  test("figure 2, leaders: a follower whose nextIndex is not past the last entry gets an append from there", () => {
+  test("figure 2, leaders: send a lagging follower the entries starting at nextIndex", () => {
     const server = new LoneServer({ members: ["n1", "n2"] });
     server.elect();
     server.tell({ ...accepted, from: "n2", term: 1, matchIndex: 1 });
@@ -139,7 +139,7 @@ describe("figure 2, rules for servers", () => {
     ]);
   });
 
-  test("figure 2, leaders: commitIndex is the largest index of the own term that a majority has", () => {
+  test("figure 2, leaders: commit the highest current-term entry that a majority has", () => {
     const server = new LoneServer({ members: ["n1", "n2", "n3", "n4", "n5"] });
     server.elect();
     for (let count = 0; count < 5; count++) server.raft.propose(bytes("x"));
@@ -159,14 +159,14 @@ describe("figure 2, rules for servers", () => {
 /** The terms of the entries in the log of figure 7's leader, which is elected for term 8. */
 const leaderTerms = [1, 1, 1, 4, 4, 5, 5, 6, 6, 6];
 
-describe("figure 7: whatever a follower's log looks like, it becomes the leader's", () => {
+describe("figure 7: every follower's log ends up matching the leader's", () => {
   test.each([
-    ["a", "misses one entry", [1, 1, 1, 4, 4, 5, 5, 6, 6]],
-    ["b", "misses many", [1, 1, 1, 4]],
-    ["c", "has one more", [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6]],
-    ["d", "has two more, of a term the leader has not seen", [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7]],
-    ["e", "misses some and has others", [1, 1, 1, 4, 4, 4, 4]],
-    ["f", "has two terms of its own that never got anywhere", [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]],
+    ["a", "is missing one entry", [1, 1, 1, 4, 4, 5, 5, 6, 6]],
+    ["b", "is missing many entries", [1, 1, 1, 4]],
+    ["c", "has one extra entry", [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6]],
+    ["d", "has two extra entries from a later term", [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7]],
+    ["e", "has both missing and extra entries", [1, 1, 1, 4, 4, 4, 4]],
+    ["f", "has uncommitted entries from two other terms", [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3]],
   ])("figure 7 (%s) a follower that %s", (_, __, followerTerms) => {
     const members = ["n1", "n2"];
     const leader = new LoneServer({ members, log: logOf(...leaderTerms), term: 7 });
@@ -186,14 +186,14 @@ describe("figure 7: whatever a follower's log looks like, it becomes the leader'
 describe("figure 8", () => {
   const members = ["n1", "n2", "n3", "n4", "n5"];
 
-  test("figure 8 (c) an old entry on a majority is not committed", () => {
+  test("figure 8 (c) an entry from an earlier term isn't committed, even on a majority", () => {
     const s1 = new LoneServer({ members, term: 3, log: logOf(1, 2) });
     s1.elect();
     for (const from of ["n2", "n3"]) s1.tell({ ...accepted, from, term: 4, matchIndex: 2 });
     expect(s1.raft.status().commitIndex).toBe(0);
   });
 
-  test("figure 8 (d) because it may still be overwritten: a server with a later entry can win and replace it", () => {
+  test("figure 8 (d) a server with a later entry can still win and overwrite it", () => {
     const voter = new LoneServer({
       id: "n3",
       members,
@@ -214,7 +214,7 @@ describe("figure 8", () => {
     expect(voter.disk.map(({ term }) => term)).toEqual([1, 3]);
   });
 
-  test("figure 8 (e) with an entry of its own term on a majority both are committed, and that server cannot win", () => {
+  test("figure 8 (e) once a current-term entry is on a majority, both entries are safe", () => {
     const s1 = new LoneServer({ members, term: 3, log: logOf(1, 2) });
     s1.elect();
     for (const from of ["n2", "n3"]) s1.tell({ ...accepted, from, term: 4, matchIndex: 3 });
@@ -237,7 +237,7 @@ describe("figure 8", () => {
     expect(voter.tell(request)).toMatchObject([{ granted: false, reason: "logBehind" }]);
   });
 
-  test("figure 8 in a cluster: what was applied once is never replaced, under any leader", () => {
+  test("figure 8 in a cluster: no leader ever overwrites an applied entry", () => {
     const cluster = new Cluster({ size: 5, protection: { preVote: false, leaderLease: false } });
     for (const id of ["s1", "s5", "s1", "s5"]) {
       cluster.electThis(id);

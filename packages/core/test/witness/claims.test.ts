@@ -28,7 +28,7 @@ describe("a leader", () => {
     expect(server.raft.pollTicketToClaim()).toBeUndefined();
   }
 
-  test.each([0, 40])("claims after the minimum timeout and its own pause of %i ms", (pauseMs) => {
+  test.each([0, 40])("claims after the minimum timeout plus its own %i ms pause", (pauseMs) => {
     const server = leaderOf(pair);
     server.raft.expectPause(pauseMs, server.now);
     expect(claimAfter(server, 149 + pauseMs)).toBeUndefined();
@@ -36,7 +36,7 @@ describe("a leader", () => {
     expect(server.raft.pollTicketToClaim()).toBe("t1");
   });
 
-  test("claims when the connection closes, until it has won", () => {
+  test("claims the ticket when the connection closes, and stops once it has won", () => {
     const { raft, now } = leaderOf(pair);
     raft.reportDisconnect("n2", now);
     expect(raft.pollTicketToClaim()).toBe("t1");
@@ -44,7 +44,7 @@ describe("a leader", () => {
     expect(raft.pollTicketToClaim()).toBeUndefined();
   });
 
-  test("continues its claim after it has stepped down", () => {
+  test("keeps claiming the ticket after stepping down", () => {
     const server = leaderOf(pair);
     expect(claimAfter(server, 200)).toBe("t1");
     expect(claimAfter(server, 100)).toBe("t1");
@@ -52,7 +52,7 @@ describe("a leader", () => {
     expect(claimAfter(server, 225)).toBe("t1");
   });
 
-  test("claims nothing while it is idle", () => {
+  test("doesn't claim the ticket just because the cluster is idle", () => {
     const server = leaderOf(pair);
     expect(claimAfterResponse(server, 0)).toBeUndefined();
     expect(claimAfterResponse(server, 5000)).toBeUndefined();
@@ -62,7 +62,7 @@ describe("a leader", () => {
     { disk: {}, pauseMs: 0, limitMs: 1000 },
     { disk: {}, pauseMs: 40, limitMs: 1040 },
     { disk: { slowWriteMs: 700 }, pauseMs: 0, limitMs: 1400 },
-  ])("claims if its peer responds but stores nothing: %j", ({ disk, pauseMs, limitMs }) => {
+  ])("claims if its peer responds but doesn't persist: %j", ({ disk, pauseMs, limitMs }) => {
     const server = leaderOf(pair);
     server.raft.expectPause(pauseMs, server.now);
     write(server);
@@ -70,7 +70,7 @@ describe("a leader", () => {
     expect(claimAfterResponse(server, 1, disk)).toBe("t1");
   });
 
-  test("claims nothing while a peer that is behind makes progress", () => {
+  test("doesn't claim the ticket while a lagging peer is making progress", () => {
     const server = leaderOf(pair);
     write(server);
     const first = acknowledgement(server, "n2");
@@ -80,7 +80,7 @@ describe("a leader", () => {
     expect(claimAfterResponse(server, 1)).toBeUndefined();
   });
 
-  test("does not count the wait for an entry of its earlier term", () => {
+  test("doesn't count time spent waiting for an entry in an earlier term", () => {
     const server = leaderOf(pair);
     write(server);
     server.tell({ ...heartbeat, term: 3 });
@@ -88,7 +88,7 @@ describe("a leader", () => {
     expect(claimAfterResponse(server, 999)).toBeUndefined();
   });
 
-  test("does not count the wait before the ticket, even after an earlier win", () => {
+  test("doesn't count time spent waiting before it had a ticket, even after an old win", () => {
     const server = leaderOf(twoVoters);
     server.raft.reportTicketWon("t0", server.now);
     write(server);
@@ -106,7 +106,7 @@ describe("a leader", () => {
     expect(server.raft.pollTicketToClaim()).toBeUndefined();
   });
 
-  test("continues alone again if the new voter fails during its promotion", () => {
+  test("continues alone again if the new voter fails while being promoted", () => {
     const server = leaderOf(pair);
     server.raft.reportTicketWon("t1", server.now);
     server.messages();
@@ -119,7 +119,7 @@ describe("a leader", () => {
 });
 
 describe("a follower", () => {
-  test("claims after one failed campaign, counted from the last message of a leader", () => {
+  test("claims the ticket after one failed campaign since it last heard from a leader", () => {
     const server = followerIn(pair);
     expect(claimAfter(server, 449)).toBeUndefined();
     expect(claimAfter(server, 1)).toBe("t1");
@@ -128,14 +128,14 @@ describe("a follower", () => {
     expect(claimAfter(server, 449)).toBeUndefined();
   });
 
-  test("claims at its first campaign if the connection has closed", () => {
+  test("claims the ticket on its first campaign if the connection has closed", () => {
     const server = followerIn(pair, { timing: { adaptive: true } });
     server.raft.reportDisconnect("n2", server.now);
     expect(claimAfter(server, 149)).toBeUndefined();
     expect(claimAfter(server, 76)).toBe("t1");
   });
 
-  test("claims nothing while its disk has stalled", () => {
+  test("doesn't claim the ticket while its disk is stalled", () => {
     const server = followerIn(pair);
     step(server, { ...append, prevLogIndex: 1, prevLogTerm: 1, entries: [entryOf(2, 1)] });
     server.ready();
@@ -145,7 +145,7 @@ describe("a follower", () => {
     expect(server.raft.pollTicketToClaim()).toBe("t1");
   });
 
-  test("that is suspended claims nothing, and uses a win only when it resumes", () => {
+  test("that's suspended doesn't claim the ticket or use a win until it resumes", () => {
     const server = followerIn(pair);
     server.wait(450);
     server.raft.suspend();
@@ -157,7 +157,7 @@ describe("a follower", () => {
     expect(configurationOf(server)).toEqual(alone);
   });
 
-  test("that wins leads only when its own vote is durable", () => {
+  test("that wins doesn't become leader until its own vote is durable", () => {
     const server = followerIn(pair);
     server.raft.reportTicketWon("t1", server.now);
     step(server, { type: "voteResponse", from: "n2", term: 2, granted: false });
@@ -170,7 +170,7 @@ describe("a follower", () => {
     ["is joining", { ...pair, outgoing: ["n2"] }],
     ["is leaving", { ...pair, voters: ["n2"], outgoing: ["n1", "n2"] }],
     ["has lost its store", { ...pair, records: [{ id: "n1", incarnation: "lost" }] }],
-  ])("that %s neither claims nor uses the ticket", (_, configuration) => {
+  ])("that %s doesn't claim or use the ticket", (_, configuration) => {
     const server = followerIn(configuration, { incarnation: "new" });
     expect(claimAfter(server, 450)).toBeUndefined();
     server.raft.reportTicketWon("t1", server.now);
@@ -179,7 +179,7 @@ describe("a follower", () => {
 });
 
 describe("a snapshot", () => {
-  test("gives its ticket to a server that restarts from it", () => {
+  test("preserves the ticket for a server that restarts from it", () => {
     const configuration = leaderOf(pair).raft.configurationAt(2);
     const log = { base: { index: 2, term: 2 }, lastIndex: 2, termRuns: [] };
     const raft = new Raft(
@@ -193,7 +193,7 @@ describe("a snapshot", () => {
     expect(claims).toEqual([undefined, undefined, "t1"]);
   });
 
-  test("from the leader replaces the ticket of the log", () => {
+  test("from the leader overrides the ticket in the log", () => {
     const server = followerIn(pair);
     const configuration = { ...pair, ticket: "t2" };
     server.raft.snapshotInstalled({ index: 9, term: 1, configuration });
@@ -208,7 +208,7 @@ test.each([
   { silentMs: 1000, isLost: true, adapts: false },
   { silentMs: 1000, witness: false, adapts: false },
   { silentMs: 1000, voters: ["n1", "n3"], adapts: false },
-])("a leader that runs alone adapts its timeouts to its partner's stalls: %j", (given) => {
+])("a leader running alone adapts its timeouts to its partner's stalls: %j", (given) => {
   const { silentMs, isLost = false, witness = true, voters = ["n1"], adapts } = given;
   const server = leaderOf({ voters, learners: ["n2"] }, { witness, timing: { adaptive: true } });
   const { raft } = server;

@@ -57,8 +57,8 @@ function writers(cluster: Cluster): readonly string[] {
 describe.each([
   { winner: "s1", loser: "s2" },
   { winner: "s2", loser: "s1" },
-])("if $winner wins the ticket in a partition", ({ winner, loser }) => {
-  test("only it continues, with all earlier writes, and the pair forms again later", () => {
+])("if $winner wins the ticket during a partition", ({ winner, loser }) => {
+  test("it continues alone with all earlier writes, and the pair later recovers", () => {
     const cluster = pair();
     cluster.propose("s1", "earlier");
     cluster.runUntil(() => cluster.applied("s1").includes("earlier"));
@@ -75,7 +75,7 @@ describe.each([
     expect(cluster.applied(loser)).toEqual(["earlier", winner]);
   });
 
-  test("it commits nothing before the lease of the other voter has ended", () => {
+  test("it doesn't commit anything until the other voter's lease has expired", () => {
     const cluster = pair();
     cluster.raft(loser).tick(cluster.now);
     cluster.readIndex(loser, { forward: true, lease: true });
@@ -90,7 +90,7 @@ describe.each([
   });
 });
 
-test("rule 1: a single voter that forgets a promotion in a crash is still the only writer", () => {
+test("rule 1: a single voter that loses a promotion in a crash remains the only writer", () => {
   const cluster = pair();
   change(cluster, { type: "demote", id: "s2" });
   offer(cluster, "t2");
@@ -104,7 +104,7 @@ test("rule 1: a single voter that forgets a promotion in a crash is still the on
   expect(writers(cluster)).toEqual(["s1"]);
 });
 
-test("rule 2: a voter that is being removed cannot use the ticket", () => {
+test("rule 2: a voter that's being removed can't use the ticket", () => {
   const cluster = pair();
   cluster.proposeConfiguration("s1", { changes: [{ type: "remove", id: "s2" }] });
   cluster.runUntil(() => ticketOf(cluster, "s1") === undefined, 10);
@@ -119,7 +119,7 @@ describe("rule 3", () => {
     { type: "remove", id: "s2" },
     { type: "demote", id: "s2" },
     { type: "promote", id: "s3" },
-  ] as const)("a leader cannot $type $id while s2 wins the ticket", (request) => {
+  ] as const)("a leader can't $type $id while s2 wins the ticket", (request) => {
     const cluster = pair(3);
     cluster.isolate("s2");
     change(cluster, request);
@@ -127,7 +127,7 @@ describe("rule 3", () => {
     expect(writers(cluster)).toEqual(["s2"]);
   });
 
-  test("a leader that wins the ticket completes the removal of a failed voter", () => {
+  test("a leader that wins the ticket finishes removing the failed voter", () => {
     const cluster = pair();
     cluster.isolate("s2");
     change(cluster, { type: "remove", id: "s2" });
@@ -138,8 +138,8 @@ describe("rule 3", () => {
   });
 });
 
-describe("rule 4: two voters cannot each win a ticket", () => {
-  test("if the leader gets a second offer", () => {
+describe("rule 4: two voters can't win different tickets", () => {
+  test("if the leader is offered a second ticket", () => {
     const cluster = pair();
     cluster.isolate("s2");
     offer(cluster, "t2");
@@ -147,7 +147,7 @@ describe("rule 4: two voters cannot each win a ticket", () => {
     expect(writers(cluster)).toEqual(["s2"]);
   });
 
-  test("if only the leader knows that it has dropped the first", () => {
+  test("if only the leader knows that the first ticket was dropped", () => {
     const cluster = pair();
     cluster.isolate("s2");
     cluster.raft("s1").dropTicket("t1");
@@ -157,7 +157,7 @@ describe("rule 4: two voters cannot each win a ticket", () => {
   });
 });
 
-test("rule 5: a late win of an earlier ticket makes no second leader", () => {
+test("rule 5: a late win for an old ticket doesn't create a second leader", () => {
   const cluster = pair();
   cluster.raft("s1").dropTicket("t1");
   offer(cluster, "t2");

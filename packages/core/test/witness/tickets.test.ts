@@ -17,8 +17,8 @@ import {
 const offer = { partner: "n2", ticket: "t1" };
 const single = { voters: ["n1"], learners: ["n2", "n3"] };
 
-describe("an offer", () => {
-  test("waits for the leader's first commit, and is used only once", () => {
+describe("a ticket offer", () => {
+  test("waits for the leader's first commit and is only used once", () => {
     const server = elected(storing(twoVoters));
     expect(server.raft.partner).toBe("n2");
     server.raft.offerTicket(offer);
@@ -32,7 +32,7 @@ describe("an offer", () => {
   });
 
   test.each([undefined, { ...offer, partner: "n3" }, { ...offer, ticket: undefined }])(
-    "adds no entry after %j has replaced it",
+    "doesn't add an entry after being replaced by %j",
     (later) => {
       const server = leaderOf(twoVoters);
       server.raft.offerTicket(offer);
@@ -42,14 +42,14 @@ describe("an offer", () => {
     },
   );
 
-  test("is not used during a leadership transfer", () => {
+  test("isn't used during a leadership transfer", () => {
     const server = leaderOf(twoVoters);
     server.raft.transferLeadership("n2");
     server.raft.offerTicket(offer);
     expect(configurationOf(server)).toEqual(twoVoters);
   });
 
-  test("is kept when the change that would use it is rejected", () => {
+  test("is kept if the change that would have used it is rejected", () => {
     const { raft } = leaderOf(single, { limits: { maxConfigurationBytes: 200 } });
     raft.requestPromotionTicket("n2");
     raft.offerTicket(offer);
@@ -63,7 +63,7 @@ describe("an offer", () => {
     expect(raft.latestConfiguration.configuration.ticket).toBe("t1");
   });
 
-  test("survives a change of learners, and is consumed by a promotion", () => {
+  test("survives a change to the learners, but is consumed by a promotion", () => {
     const server = leaderOf(single);
     server.raft.offerTicket(offer);
     server.raft.proposeConfiguration({ changes: [{ type: "remove", id: "n3" }] });
@@ -79,7 +79,7 @@ describe("an offer", () => {
     expect(server.raft.latestConfiguration.index).toBe(6);
   });
 
-  test("is not used by three voters", () => {
+  test("isn't used in a cluster with three voters", () => {
     const server = leaderOf(threeVoters);
     server.raft.offerTicket(offer);
     expect(configurationOf(server)).toEqual(threeVoters);
@@ -88,17 +88,17 @@ describe("an offer", () => {
 });
 
 describe("a leader drops its ticket", () => {
-  test("if it lacks the option", () => {
+  test("if its witness option is off", () => {
     expect(configurationOf(leaderOf(pair, { witness: false }))).toEqual(twoVoters);
   });
 
-  test("only if the driver names that ticket", () => {
+  test("only if the driver asks it to drop that particular ticket", () => {
     const server = leaderOf(pair);
     server.raft.dropTicket("t0");
     expect(configurationOf(server)).toEqual(pair);
   });
 
-  test("only while the other voter responds", () => {
+  test("only while the other voter is responding", () => {
     const server = leaderOf(pair);
     server.raft.reportDisconnect("n2", server.now);
     server.raft.dropTicket("t1");
@@ -108,11 +108,11 @@ describe("a leader drops its ticket", () => {
   });
 });
 
-describe("the promotion of a second voter", () => {
+describe("promoting a second voter", () => {
   const waiting: Configuration = { ...single, records: [{ id: "n2", promotes: true }] };
   const promoted = { voters: ["n1", "n2"], learners: ["n3"] };
 
-  test("waits for a ticket, and passes through a joint configuration", () => {
+  test("waits for a ticket and goes through a joint configuration", () => {
     const server = leaderOf(waiting);
     expect(configurationOf(server)).toEqual(waiting);
     expect(server.raft.partner).toBe("n2");
@@ -122,22 +122,22 @@ describe("the promotion of a second voter", () => {
     expect(configurationOf(server)).toEqual({ ...promoted, ticket: "t1" });
   });
 
-  test("waits no longer if the witness is unusable", () => {
+  test("goes ahead without a ticket if the witness is unusable", () => {
     const server = leaderOf(waiting);
     server.raft.offerTicket({ ...offer, ticket: undefined });
     expect(configurationOf(server)).toEqual(promoted);
   });
 
-  test("is the only promotion that waits, and only with the option", () => {
+  test("is the only promotion that waits, and only if the witness option is on", () => {
     expect(leaderOf(promoted).raft.requestPromotionTicket("n3")).toBe(true);
     expect(leaderOf(single, { witness: false }).raft.requestPromotionTicket("n2")).toBe(true);
   });
 
-  test("is not prepared by a follower", () => {
+  test("can't be requested on a follower", () => {
     expect(followerIn(promoted).raft.requestPromotionTicket("n3")).toBe(false);
   });
 
-  test("waits until the learner has stored the latest configuration", () => {
+  test("waits until the learner has persisted the latest configuration", () => {
     const server = leaderOf(single);
     server.raft.proposeConfiguration({ changes: [{ type: "remove", id: "n3" }] });
     server.messages();
@@ -148,7 +148,7 @@ describe("the promotion of a second voter", () => {
     expect(server.raft.requestPromotionTicket("n2")).toBe(true);
   });
 
-  test("keeps one learner as the partner until that learner fails", () => {
+  test("keeps the same learner as the partner until that learner fails", () => {
     const { raft, now } = leaderOf(single);
     raft.requestPromotionTicket("n2");
     raft.requestPromotionTicket("n3");
@@ -158,7 +158,7 @@ describe("the promotion of a second voter", () => {
     expect(raft.partner).toBe("n3");
   });
 
-  test("changes the partner if the offer for the first learner stays unused", () => {
+  test("switches partners if the offer for the first learner goes unused", () => {
     const { raft } = leaderOf(single);
     raft.requestPromotionTicket("n2");
     raft.offerTicket(offer);
@@ -172,7 +172,7 @@ describe("a change", () => {
   const promote = (id: string): MembershipChange => ({ type: "promote", id });
   const remove = (id: string): MembershipChange => ({ type: "remove", id });
 
-  test("of learners keeps the ticket, and needs no joint configuration", () => {
+  test("to the learners keeps the ticket and doesn't need a joint configuration", () => {
     const server = leaderOf(withLearner);
     server.raft.proposeConfiguration({ changes: [remove("n3")] });
     expect(configurationOf(server)).toEqual(pair);
@@ -182,8 +182,8 @@ describe("a change", () => {
     ["adds a third voter", withLearner, "n3", [promote("n3")]],
     ["replaces one of two voters", withLearner, "n3", [promote("n3"), remove("n2")]],
     ["replaces the only voter", single, "n2", [promote("n2"), remove("n1")]],
-    ["replaces it with two", single, "n2", [promote("n2"), promote("n3"), remove("n1")]],
-  ])("that %s is joint and has no ticket", (_, from, partner, changes) => {
+    ["replaces one voter with two", single, "n2", [promote("n2"), promote("n3"), remove("n1")]],
+  ])("that %s uses a joint configuration without a ticket", (_, from, partner, changes) => {
     const server = leaderOf(from);
     server.raft.offerTicket({ partner, ticket: "t2" });
     server.raft.proposeConfiguration({ changes });
@@ -206,13 +206,13 @@ describe("a ticket is invalid", () => {
   test("in the initial configuration", () => {
     expect(() => new LoneServer({ configuration: pair })).toThrow(
       expect.objectContaining({
-        message: "the configuration has a ticket",
-        hint: "pass it to offerTicket of the leader",
+        message: expect.stringContaining("can't include a ticket"),
+        hint: expect.stringContaining("offerTicket"),
       }),
     );
   });
 
-  test("in an offer if it is empty", () => {
+  test("in an offer if it's empty", () => {
     const { raft } = new LoneServer();
     expect(() => raft.offerTicket({ ...offer, ticket: "" })).toThrow(
       expect.objectContaining({

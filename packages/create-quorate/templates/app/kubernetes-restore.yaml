@@ -1,4 +1,4 @@
-# A pod in which you restore the volume of the first node, while no node runs: see the README.
+# A temporary pod for restoring the first node's volume. Stop every node first (see the README).
 apiVersion: v1
 kind: Pod
 metadata: { name: seats-restore }
@@ -14,7 +14,7 @@ spec:
     seccompProfile: { type: RuntimeDefault }
   containers:
     - name: restore
-      # Use the image of kubernetes.yaml.
+      # Use the same image as in kubernetes.yaml.
       image: seats:0.1.0
       command: [sleep, infinity]
       envFrom: [{ secretRef: { name: seats } }]

@@ -1,4 +1,5 @@
-# Nodes must find each other before they can be ready, so this name lists all of them.
+# A headless Service for peer discovery. It includes pods that aren't ready yet, because nodes have
+# to find each other before they can become ready.
 apiVersion: v1
 kind: Service
 metadata: { name: seats-peers }
@@ -13,7 +14,7 @@ kind: ConfigMap
 metadata: { name: seats }
 data: { QUORATE_PEERS: "seats-peers:7100" }
 ---
-# The address for callers. It lists only nodes that are ready.
+# Clients connect to this Service, which only routes to nodes that are ready.
 apiVersion: v1
 kind: Service
 metadata: { name: seats }
@@ -29,14 +30,15 @@ spec:
   selector:
     matchLabels: { app.kubernetes.io/name: seats }
 ---
-# A StatefulSet, for its volumes. Without volumes, the bookings are lost when all pods stop.
+# A StatefulSet gives each pod a persistent volume, so the bookings survive even if every pod stops.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: { name: seats }
 spec:
   serviceName: seats-peers
   replicas: 3
-  # No pod is ready before three have bootstrapped the cluster. Updates still replace one at a time.
+  # Start the pods in parallel, because none of them is ready until all three have bootstrapped the
+  # cluster. Rolling updates still replace one pod at a time.
   podManagementPolicy: Parallel
   selector:
     matchLabels: { app.kubernetes.io/name: seats }
@@ -44,10 +46,10 @@ spec:
     metadata:
       labels: { app.kubernetes.io/name: seats }
     spec:
-      # After SIGTERM, a node hands over its leadership and its vote.
+      # Give the node time to hand off its leadership and its vote after SIGTERM.
       terminationGracePeriodSeconds: 30
       automountServiceAccountToken: false
-      # A Service named quorate would add variables that begin with QUORATE_.
+      # Otherwise a Service named "quorate" would inject QUORATE_* environment variables.
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
@@ -62,20 +64,20 @@ spec:
             matchLabels: { app.kubernetes.io/name: seats }
       containers:
         - name: seats
-          # Replace it with the image in your registry.
+          # Replace this with the image in your registry.
           image: seats:0.1.0
-          # The secret has the variables of .env: see the README.
+          # The secret holds the environment variables from .env (see the README).
           envFrom: [{ secretRef: { name: seats } }, { configMapRef: { name: seats } }]
           ports: [{ name: http, containerPort: 8080 }, { name: peer, containerPort: 7100 }]
-          # Restarts an empty node that waits for a cluster, if its variables have changed. A node
-          # that has data, or is too busy to respond, passes.
+          # Restarts an empty node that's waiting for a cluster if its settings have changed. The
+          # probe still passes if the node has data or is too busy to respond.
           livenessProbe:
             exec:
               command:
                 - sh
                 - -c
                 - |
-                  # Kubernetes creates the second file at each start of the container.
+                  # Kubernetes recreates /dev/termination-log every time the container starts.
                   [ /settings -nt /dev/termination-log ] || exit 0
                   url='http://127.0.0.1:8101/livez?settings=changed'
                   ! timeout 10 node --eval "console.log((await fetch('$url')).status)" | grep 503
@@ -84,9 +86,9 @@ spec:
             httpGet: { path: /readyz, port: http }
             periodSeconds: 2
             timeoutSeconds: 2
-          # Requests still arrive until the Service has dropped this pod.
+          # Delay shutdown, because requests keep arriving until the Service removes this pod.
           lifecycle: { preStop: { exec: { command: [sleep, "5"] } } }
-          # No limit of CPU: a throttled leader misses heartbeats.
+          # Don't set a CPU limit, because a throttled leader will miss heartbeats.
           resources:
             requests: { cpu: 250m, memory: 512Mi }
             limits: { memory: 512Mi }
@@ -96,7 +98,8 @@ spec:
             capabilities: { drop: [ALL] }
           volumeMounts: [{ name: data, mountPath: /data }, { name: settings, mountPath: /settings }]
       volumes:
-        # Only for the liveness probe: a volume shows a change, but variables do not.
+        # Mounted only so that the liveness probe can detect changes. Unlike environment variables,
+        # volumes are updated while the pod is running.
         - name: settings
           projected:
             sources: [{ secret: { name: seats } }, { configMap: { name: seats } }]

@@ -1,4 +1,4 @@
-# Tests every change.
+# Runs the tests on every push and pull request.
 name: CI
 on: [push, pull_request]
 permissions:

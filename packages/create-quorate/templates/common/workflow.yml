@@ -1,6 +1,6 @@
-# Tests every change, and publishes each tag that `npm version` creates, with provenance.
-# To publish, set "repository" in package.json and make this workflow a trusted publisher in the
-# package's settings at npm.
+# Runs the tests on every push and pull request, and publishes to npm with provenance when you push
+# a tag created by `npm version`. To enable publishing, set "repository" in package.json and add
+# this workflow as a trusted publisher in the package's settings on npm.
 name: CI
 on: [push, pull_request]
 permissions:

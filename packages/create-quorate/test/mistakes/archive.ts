@@ -7,7 +7,7 @@ export const archiveMistakes: readonly Mistake[] = [
     mistake: "never syncs an object",
     edits: [["src/index.ts", "await file.sync().catch(fail);", ""]],
     law: SYNC,
-    rule: "wrote to a file, and resolved without a sync",
+    rule: "resolved without calling fsync",
   },
   {
     mistake: "syncs before each write instead of after the last",
@@ -20,13 +20,13 @@ export const archiveMistakes: readonly Mistake[] = [
       ],
     ],
     law: SYNC,
-    rule: "undid the unsynced writes to a+1",
+    rule: "discarded unflushed writes to a+1",
   },
   {
     mistake: "ends a listing at a deleted object",
     edits: [["src/index.ts", ".catch(ignoreAbsence)", ""]],
-    law: "deleted meanwhile",
-    rule: "list yields or omits an object that is deleted meanwhile",
+    law: "deleted concurrently",
+    rule: "yields or skips an object that's deleted",
   },
   {
     mistake: "takes an unreadable directory for an empty one",
@@ -34,7 +34,7 @@ export const archiveMistakes: readonly Mistake[] = [
       ["src/index.ts", "readdir(directory).catch(fail)", "readdir(directory).catch(() => [])"],
     ],
     law: DISK,
-    rule: "never taken for missing or corrupted data",
+    rule: "never mistaken for missing or corrupt data",
   },
   {
     mistake: "stops reading the chunks at their size",
@@ -47,7 +47,7 @@ export const archiveMistakes: readonly Mistake[] = [
       ],
     ],
     law: "after the last byte",
-    rule: "put reads the chunks to their end",
+    rule: "reads the chunk iterator to the end",
   },
   {
     mistake: "leaves a file open",
@@ -55,8 +55,8 @@ export const archiveMistakes: readonly Mistake[] = [
       ["src/index.ts", "{ createReadStream }", "{ createReadStream, openSync }"],
       ["src/index.ts", "yield* createReadStream(", 'openSync(path, "r"); yield* createReadStream('],
     ],
-    law: "release their files",
-    rule: "leaves no file or socket open",
+    law: "don't leak file descriptors",
+    rule: "doesn't leak files or sockets",
   },
   {
     mistake: "lists only the first page",

@@ -3,7 +3,7 @@
 import type { Mistake } from "./mistake.ts";
 
 const CREATE_CODEC = 'return createCodec({ name: "text", version, write, read }, options);';
-const NO_STATE = "a codec keeps no state between messages";
+const NO_STATE = "without state from earlier messages";
 
 /** Numbers the types of messages in a table, as some encoders number the shapes of objects. */
 const withTable = (table: string) => `
@@ -22,13 +22,13 @@ export const codecMistakes: readonly Mistake[] = [
   {
     mistake: "shares state between its encoder and its decoder",
     edits: [["src/index.ts", CREATE_CODEC, withTable("[]")]],
-    law: "is read by another instance",
+    law: "decoded by another instance",
     rule: NO_STATE,
   },
   {
     mistake: "shares state between all instances in a process",
     edits: [["src/index.ts", CREATE_CODEC, withTable("(Object(textCodec).types ??= [])")]],
-    law: "is read by another process",
+    law: "decoded by another process",
     rule: NO_STATE,
   },
   {
@@ -42,7 +42,7 @@ export const codecMistakes: readonly Mistake[] = [
       ["src/index.ts", "new TextEncoder().encode(", "gzipSync("],
       ["src/index.ts", "utf8.decode(bytes)", "utf8.decode(gunzipSync(bytes))"],
     ],
-    law: "expands far beyond its limit",
-    rule: "decoding compressed data of 64 times the limit throws",
+    law: "decompresses to far more than its limit",
+    rule: "decompresses to 64 times the limit throws",
   },
 ];

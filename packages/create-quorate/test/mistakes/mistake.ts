@@ -11,6 +11,6 @@ export type Mistake = {
   readonly rule: string;
 };
 
-export const KILL = "a kill at any step";
-export const DISK = "a failure of the disk is reported";
-export const SYNC = "only after a successful sync";
+export const KILL = "killed at any step";
+export const DISK = "reports disk failures";
+export const SYNC = "only resolve after a successful fsync";

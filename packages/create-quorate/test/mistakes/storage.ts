@@ -18,7 +18,7 @@ export const storageMistakes: readonly Mistake[] = [
       [LOG, "async close() {", "async close() { await file?.appendFile(waiting);"],
     ],
     law: KILL,
-    rule: "a call resolves only when its data is durable",
+    rule: "only resolves once its data is durable",
   },
   {
     mistake: "stores a batch that is not atomic",
@@ -35,25 +35,25 @@ export const storageMistakes: readonly Mistake[] = [
       ],
     ],
     law: KILL,
-    rule: "an interrupted call is whole or absent",
+    rule: "applied completely or not at all",
   },
   {
     mistake: "swallows the error of a write",
     edits: [[LOG, APPEND, "await file.appendFile(lineOf(changes)).catch(() => {});"]],
     law: DISK,
-    rule: "had resolved, and is lost after a failure of appendFile()",
+    rule: "lost after an I/O error in appendFile()",
   },
   {
     mistake: "takes an unreadable file for a missing one",
     edits: [["src/disk.ts", 'error.code === "ENOENT"', "error.code !== undefined"]],
     law: DISK,
-    rule: "never taken for missing or corrupted data",
+    rule: "never mistaken for missing or corrupt data",
   },
   {
     mistake: "retries a failed sync",
     edits: [[LOG, LOG_SYNC, "const { fd } = file; await sync(fd).catch(() => sync(fd));"]],
     law: SYNC,
-    rule: "resolved although its sync had failed",
+    rule: "resolved even though its fsync failed",
   },
   {
     mistake: "replaces its log at a start without a sync",
@@ -68,7 +68,7 @@ export const storageMistakes: readonly Mistake[] = [
       ],
     ],
     law: SYNC,
-    rule: "undid the unsynced writes to raft-log.journal",
+    rule: "discarded unflushed writes to raft-log.journal",
   },
   {
     mistake: "syncs before its last write",
@@ -77,7 +77,7 @@ export const storageMistakes: readonly Mistake[] = [
       [LOG, LOG_SYNC, `${LOG_SYNC} await file.appendFile("\\n");`],
     ],
     law: SYNC,
-    rule: "undid the unsynced writes to raft-log.journal",
+    rule: "discarded unflushed writes to raft-log.journal",
   },
   {
     mistake: "syncs a snapshot only after its rename",
@@ -90,12 +90,12 @@ export const storageMistakes: readonly Mistake[] = [
       ],
     ],
     law: `journalSnapshotStore .* ${SYNC}`,
-    rule: "undid the unsynced writes to snapshot",
+    rule: "discarded unflushed writes to snapshot",
   },
   {
     mistake: "stores a Buffer as the result of its toJSON",
     edits: [[LOG, "const original = this[key];", "const original = value;"]],
-    law: "data that is a Buffer",
+    law: "accepts a Buffer as entry data",
     rule: "data: got [object Object], expected [1 2 255]",
   },
   {
@@ -109,7 +109,7 @@ export const storageMistakes: readonly Mistake[] = [
       [LOG, "String(lineCount)", "String(0)"],
     ],
     law: KILL,
-    rule: "the store keeps the calls that follow its recovery",
+    rule: "persists new writes after recovering",
   },
   {
     mistake: "overwrites its snapshot in place",
@@ -117,14 +117,14 @@ export const storageMistakes: readonly Mistake[] = [
       ["src/snapshot-store.ts", "{ mkdir, rm }", "{ mkdir, rm, writeFile }"],
       ["src/snapshot-store.ts", "=> replaceFile(", "=> writeFile("],
     ],
-    law: "journalSnapshotStore .* a kill at any step",
-    rule: "the store opens after a kill halfway through writeFile",
+    law: `journalSnapshotStore .* ${KILL}`,
+    rule: "reopened after a SIGKILL halfway through writeFile",
   },
   {
     mistake: "takes a lock that other processes do not see",
     edits: [["src/lock.ts", "new DatabaseSync(path)", "new DatabaseSync(path + process.pid)"]],
     law: "the lock excludes other processes",
-    rule: "load beside another process rejects with QUORATE_DATA_LOCKED",
+    rule: "another process holds the lock rejects with QUORATE_DATA_LOCKED",
   },
   {
     mistake: "goes on writing to a large file that it has replaced",
@@ -138,8 +138,8 @@ export const storageMistakes: readonly Mistake[] = [
       ],
       [LOG, "file = await when", "file = isLarge ? old : await when"],
     ],
-    law: "a log of megabytes",
-    rule: "keeps the later writes",
+    law: "a multi-megabyte log",
+    rule: "without losing later writes",
   },
   {
     mistake: "takes older corruption for an interrupted write",
@@ -153,7 +153,7 @@ export const storageMistakes: readonly Mistake[] = [
       ],
     ],
     law: "after a kill, a flipped bit",
-    rule: "only the last write counts as interrupted",
+    rule: "only the last write is treated as torn",
   },
   {
     mistake: "reads a snapshot later than it opens it",
@@ -168,7 +168,7 @@ export const storageMistakes: readonly Mistake[] = [
       ],
     ],
     law: "before their first read",
-    rule: "keep their snapshot even if it is replaced",
+    rule: "can read a snapshot that was replaced",
   },
   {
     mistake: "takes all blocks of a snapshot for equally long",
@@ -179,7 +179,7 @@ export const storageMistakes: readonly Mistake[] = [
         "void blocks.push(block.subarray(0, blocks[0]?.length))",
       ],
     ],
-    law: "chunks of different sizes",
-    rule: "may be written in chunks of different sizes",
+    law: "chunks of varying sizes",
+    rule: "accepts chunks of varying sizes",
   },
 ];

@@ -6,20 +6,20 @@ export const transportMistakes: readonly Mistake[] = [
   {
     mistake: "ignores addresses",
     edits: [["src/transport.ts", "this.#peers.get(peer) ?? this.#givenPeers", "this.#givenPeers"]],
-    law: "delivers in both directions",
-    rule: "at the address that setPeers gave",
+    law: "delivers messages in both directions",
+    rule: "at the address passed to `setPeers`",
   },
   {
     mistake: "never reconnects",
     edits: [["src/link.ts", "this.#redialTimer = setTimeout(() => this.dial(), REDIAL_MS);", ""]],
-    law: "every new link",
-    rule: "reconnects without traffic",
+    law: "every new connection",
+    rule: "reconnects while idle",
   },
   {
     mistake: "leaves an error of a socket unhandled",
     edits: [["src/listener.ts", 'socket.on("error", () => {});', ""]],
     law: "broken connections",
-    rule: "handles every error of its sockets",
+    rule: "handles all socket errors",
   },
   {
     mistake: "hides its codec from the node",
@@ -42,7 +42,7 @@ export const transportMistakes: readonly Mistake[] = [
       ],
     ],
     law: "exposes its codec",
-    rule: "a node accepts only commands that fit",
+    rule: "has a `codec` property",
   },
   {
     mistake: "never resets its backoff",
@@ -50,8 +50,8 @@ export const transportMistakes: readonly Mistake[] = [
       ["src/link.ts", "const REDIAL_MS = 100;", "let redialMs = 100;"],
       ["src/link.ts", "this.dial(), REDIAL_MS)", "this.dial(), (redialMs *= 2))"],
     ],
-    law: "after many restarts",
-    rule: "a success resets the pause between attempts",
+    law: "restarted many times",
+    rule: "must reset the backoff",
   },
   {
     mistake: "keeps all messages for a peer that is down",
@@ -68,8 +68,8 @@ export const transportMistakes: readonly Mistake[] = [
         "=== undefined) return this.backlog.push(message) > 0;",
       ],
     ],
-    law: "between two attempts",
-    rule: "at most 64 of 200 large messages were kept",
+    law: "between reconnection attempts",
+    rule: "at most 64 of the 200 large messages are queued",
   },
   {
     mistake: "lets silent connections lock a peer out",
@@ -80,8 +80,8 @@ export const transportMistakes: readonly Mistake[] = [
         "this.#receiver = receiver; this.#server.maxConnections = 64;",
       ],
     ],
-    law: "connections send nothing",
-    rule: "unknown senders never lock a peer out",
+    law: "many idle connections",
+    rule: "must not lock out a peer",
   },
   {
     mistake: "throws on noise",
@@ -92,8 +92,8 @@ export const transportMistakes: readonly Mistake[] = [
         'if (socket.bytesRead > 0) throw new Error("an invalid frame");',
       ],
     ],
-    law: "noise inside an established connection",
-    rule: "handles every error of its sockets",
+    law: "garbage on an established connection",
+    rule: "handles all socket errors",
   },
   {
     mistake: "leaves the rest of a burst unread",
@@ -105,6 +105,6 @@ export const transportMistakes: readonly Mistake[] = [
       ],
     ],
     law: "the end of a burst",
-    rule: "a receiver delivers every message that it has read",
+    rule: "delivers every message it has read",
   },
 ];

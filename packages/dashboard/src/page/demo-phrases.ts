@@ -34,6 +34,7 @@ const chinese: readonly (readonly [RegExp, string])[] = [
   [/^network is good$/, "网络已恢复"],
   [/^network is bad$/, "网络已恶化"],
   [/^(\d+) nodes?, (\S+), (\S+) storage$/, "$1 个节点，传输 $2，存储 $3"],
+  [/^2 nodes and a witness, (\S+), (\S+) storage$/, "2 个节点和 1 个见证者，传输 $1，存储 $2"],
 ];
 
 /** Translates the demo's text in `picture` into the dashboard's current language. */

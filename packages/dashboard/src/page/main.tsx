@@ -12,14 +12,14 @@ import { readDemo, readNode, ResponseError, token } from "./requests.ts";
 
 const texts = translated(
   {
-    noResponse: "The server does not respond.",
-    retrying: "Trying again …",
+    noResponse: "The server isn't responding.",
+    retrying: "Retrying …",
     enterToken: "Enter a token",
-    demoToken: "The token is part of the address that the demo printed.",
-    nodeToken: "This cluster requires a token. The role read is enough.",
+    demoToken: "The token is in the URL that the demo printed.",
+    nodeToken: "This cluster requires a token. The read role is enough.",
     storage: "The token is stored until you close this tab.",
     token: "Token",
-    rejected: "The token was not accepted. It may be incomplete or revoked.",
+    rejected: "The token was rejected. It may be incomplete or revoked.",
     submit: "Show the cluster",
   },
   {

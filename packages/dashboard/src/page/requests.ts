@@ -52,7 +52,7 @@ export async function request(
   if (response.ok) return response;
   const { status } = response;
   const body = await response.json().catch(() => ({}));
-  const error = new ResponseError(body.detail ?? `The server responded with status ${status}.`);
+  const error = new ResponseError(body.detail ?? `The server returned HTTP ${status}.`);
   error.status = status;
   error.hint = body.hint;
   throw error;

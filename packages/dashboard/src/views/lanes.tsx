@@ -6,7 +6,7 @@ import { translated } from "../language.ts";
 import type { Lane, Period } from "../picture.ts";
 
 const leadsTerm = translated(
-  (term: number) => `leads term ${term}`,
+  (term: number) => `leader, term ${term}`,
   (term) => `任期 ${term} 的领导者`,
 );
 

@@ -63,7 +63,7 @@ function delta({ f, input }: Action): number {
 function valueAfter({ f, completion }: Action): number {
   const value = completion.kind === "ok" ? completion.value : undefined;
   const after = f === "add" && isList(value) ? value[1] : (value ?? 0);
-  if (typeof after !== "number") throw new Error(`ok of ${f} without a number`);
+  if (typeof after !== "number") throw new Error(`${f} completed without a numeric result`);
   return after;
 }
 
@@ -73,10 +73,8 @@ function valueBefore(action: Action): number {
 
 function problemWithCall(f: string, input: Json | undefined): string | undefined {
   if (f === "read") return problemWithReadInput(f, input);
-  if (f !== "add") return `unknown f "${f}": a counter has add and read`;
-  return Number.isSafeInteger(input)
-    ? undefined
-    : "the value of add must be its delta, a whole number";
+  if (f !== "add") return `unknown function "${f}"; the counter model supports add and read`;
+  return Number.isSafeInteger(input) ? undefined : "the input to add must be an integer delta";
 }
 
 function problemWithResult(
@@ -87,13 +85,13 @@ function problemWithResult(
   if (f === "read") {
     return result === null || Number.isSafeInteger(result)
       ? undefined
-      : "ok of read must carry a whole number or null";
+      : "the result of read must be an integer or null";
   }
   const isPair = isList(result) && result.length === 2 && result.every(Number.isSafeInteger);
-  if (!isPair) return "ok of add must carry [delta, valueAfter], two whole numbers";
+  if (!isPair) return "the result of add must be a pair of integers, [delta, valueAfter]";
   const [echo] = result;
   if (echo === input) return undefined;
-  return `ok of add carries delta ${canonicalText(echo)}, but ${canonicalText(input)} was invoked`;
+  return `add completed with delta ${canonicalText(echo)}, but was invoked with ${canonicalText(input)}`;
 }
 
 function describeAction(action: Action): string {

@@ -22,7 +22,7 @@ export type LockState = { readonly holder: string | null; readonly token: number
  * about the state. A former holder must still never pass a `check`.
  */
 export function lock(options: { readonly expires?: boolean } = {}): Model<LockState> {
-  checkArgument(isObject(options), "options must be an object");
+  checkArgument(isObject(options), "`options` must be an object");
   const { expires = false } = options;
   const step = (state: LockState, { f, input, completion }: Action): LockState | undefined => {
     const holds = state.holder === input;
@@ -49,15 +49,15 @@ export function lock(options: { readonly expires?: boolean } = {}): Model<LockSt
     problemWithResult: (f, _input, result) =>
       f !== "acquire" || (Number.isSafeInteger(result) && Number(result) > 0)
         ? undefined
-        : "ok of acquire must carry the token, an integer from 1",
+        : "the result of acquire must be the fencing token, a positive integer",
   };
 }
 
 function problemWithCall(f: string, input: Json | undefined): string | undefined {
   if (!["acquire", "check", "release"].includes(f)) {
-    return `unknown f "${f}": a lock has acquire, check and release`;
+    return `unknown function "${f}"; the lock model supports acquire, check and release`;
   }
   return typeof input === "string"
     ? undefined
-    : `the value of ${f} must be a string that names the holder`;
+    : `the input to ${f} must be a string that identifies the holder`;
 }

@@ -74,12 +74,14 @@ function standInFor(operations: readonly Action[]): (state: Json) => Json {
 function problemWithCall(f: string, input: Json | undefined): string | undefined {
   if (f === "read") return problemWithReadInput(f, input);
   if (f === "write") {
-    return input === undefined ? "write has no value: give the value that is written" : undefined;
+    return input === undefined ? "write is missing the value to be written" : undefined;
   }
-  if (f !== "cas") return `unknown f "${f}": a register has read, write and cas`;
+  if (f !== "cas") {
+    return `unknown function "${f}"; the register model supports read, write and cas`;
+  }
   return isList(input) && input.length === 2
     ? undefined
-    : "the value of cas must be [expected, new]";
+    : "the input to cas must be [expected, new]";
 }
 
 function problemWithResult(
@@ -89,7 +91,7 @@ function problemWithResult(
 ): string | undefined {
   if (f !== "read") return problemWithEcho(f, input, result);
   return result === undefined
-    ? "ok of read has no value: give what was read, null for absent"
+    ? "read completed without a value; include the value that was read, or null if there was none"
     : undefined;
 }
 
@@ -105,7 +107,9 @@ function describeAction({ f, input, completion }: Action): string {
 
 function comparison(input: Json | undefined): { readonly expected: Json; readonly next: Json } {
   const [expected, next] = isList(input) ? input : [];
-  if (expected === undefined || next === undefined) throw new Error("cas without [expected, new]");
+  if (expected === undefined || next === undefined) {
+    throw new Error("the input to cas must be [expected, new]");
+  }
   return { expected, next };
 }
 

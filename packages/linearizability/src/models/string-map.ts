@@ -70,16 +70,18 @@ function observed({ f, completion }: Action): string | undefined {
 }
 
 function text(value: Json | undefined): string {
-  if (typeof value !== "string") throw new Error("a string map holds strings only");
+  if (typeof value !== "string") {
+    throw new Error("the string-map model only supports string values");
+  }
   return value;
 }
 
 function problemWithCall(f: string, input: Json | undefined): string | undefined {
   if (f === "get") return problemWithReadInput(f, input);
   if (f !== "put" && f !== "append") {
-    return `unknown f "${f}": a string map has get, put and append`;
+    return `unknown function "${f}"; the string-map model supports get, put and append`;
   }
-  return typeof input === "string" ? undefined : `the value of ${f} must be a string`;
+  return typeof input === "string" ? undefined : `the input to ${f} must be a string`;
 }
 
 function problemWithResult(
@@ -88,7 +90,9 @@ function problemWithResult(
   result: Json | undefined,
 ): string | undefined {
   if (f !== "get") return problemWithEcho(f, input, result);
-  return typeof result === "string" ? undefined : 'ok of get must carry a string, "" for absent';
+  return typeof result === "string"
+    ? undefined
+    : 'the result of get must be a string; use "" for a missing key';
 }
 
 function describeAction({ f, input, completion }: Action): string {

@@ -4,7 +4,9 @@
 /** Returns the number at `index`, or throws if the index is out of range. */
 export function at(cells: Int32Array | Uint32Array | readonly number[], index: number): number {
   const value = cells[index];
-  if (value === undefined) throw new RangeError(`index ${index} of ${cells.length}`);
+  if (value === undefined) {
+    throw new RangeError(`index ${index} is out of range for length ${cells.length}`);
+  }
   return value;
 }
 
@@ -14,7 +16,9 @@ export function at(cells: Int32Array | Uint32Array | readonly number[], index: n
  */
 export function itemAt<Item>(items: readonly Item[], index: number): Item {
   const item = items[index];
-  if (item === undefined) throw new RangeError(`index ${index} of ${items.length}`);
+  if (item === undefined) {
+    throw new RangeError(`index ${index} is out of range for length ${items.length}`);
+  }
   return item;
 }
 

@@ -20,14 +20,16 @@ export function jobLogOf({ monitor }: InternalCaller): JobLog {
     };
   }
   return {
-    onError: (err) => logger.error({ err }, `a job has failed: ${messageOf(err)}`),
+    onError: (err) => logger.error({ err }, `job failed: ${messageOf(err)}`),
     onIncomplete: (run) => logger.warn({ run }, describeIncomplete(run)),
   };
 }
 
 function describeIncomplete(run: NamedRun): string {
   const dueAt = new Date(run.dueAt).toISOString();
-  if (run.reason === "interrupted") return `job "${run.name}": the run of ${dueAt} was interrupted`;
+  if (run.reason === "interrupted") {
+    return `job "${run.name}": the run scheduled for ${dueAt} was interrupted`;
+  }
   const after = new Date(run.after).toISOString();
-  return `job "${run.name}": every run after ${after} was missed, up to and including ${dueAt}`;
+  return `job "${run.name}": missed every run scheduled after ${after}, up to and including ${dueAt}`;
 }

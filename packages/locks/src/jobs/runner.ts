@@ -52,7 +52,7 @@ export class Runner {
   async runOnce(name: string, options: RunOptions, work: Work): Promise<boolean> {
     const { activity } = this.#parts;
     if (options.isManual === true && !activity.startsRuns) {
-      const message = `job "${name}" does not start, because its node, client or locks are closing`;
+      const message = `can't start job "${name}" because its node, client or \`Locks\` instance is closing`;
       throw new QuorateError({ code: "QUORATE_CLOSED", message, outcome: "none" });
     }
     if (!activity.startsRuns) return false;
@@ -257,8 +257,8 @@ function explainBlock(error: unknown): unknown {
   if (!isQuorateError(error) || error.code !== "QUORATE_JOB_BLOCKED") return error;
   const details = error.details["rejection"] as Blocked; // guaranteed by the error code
   const message =
-    `job "${details.name}" is blocked: a wrong clock has started its due time ` +
-    `${new Date(details.latestDueAt).toISOString()}, ` +
-    `and the leader's clock now shows ${new Date(details.now).toISOString()}`;
+    `job "${details.name}" is blocked: an incorrect clock caused the run scheduled for ` +
+    `${new Date(details.latestDueAt).toISOString()} to start early (the leader's clock now ` +
+    `reads ${new Date(details.now).toISOString()})`;
   return new QuorateError({ code: error.code, message, details, cause: error });
 }

@@ -87,7 +87,7 @@ export class Activity {
   /** Throws `QUORATE_CLOSED` if locks can no longer be acquired. */
   checkOpen(): void {
     if (!this.isClosed) return;
-    const message = "the locks, or their node or client, were closed";
+    const message = "the `Locks` instance, or its node or client, has been closed";
     throw new QuorateError({ code: "QUORATE_CLOSED", message, outcome: "none" });
   }
 
@@ -149,7 +149,7 @@ export class Activity {
     for (const lease of Array.from(this.#leases)) {
       // Abort the signal before releasing the lock. Otherwise the next holder could start while
       // this one is still working.
-      lease.end("QUORATE_CLOSED", "its node, client or locks were closed");
+      lease.end("QUORATE_CLOSED", "its node, client or `Locks` instance was closed");
       void lease.release();
     }
     const releaseLimitMs = this.#latestReleaseMs + RELEASE_MS - this.#clock.now();

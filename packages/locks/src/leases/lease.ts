@@ -232,7 +232,7 @@ export class Lease {
         this.#stopWatching();
         // Renewals can outlive the request that acquired the lock, so keep them out of its trace.
         inEmptyContext(() => this.#keepRenewed({ key, token })).catch((error: unknown) =>
-          this.end("QUORATE_LOCK_LOST", "its renewal failed", error),
+          this.end("QUORATE_LOCK_LOST", "renewal failed", error),
         );
         return result;
       } else {
@@ -241,7 +241,7 @@ export class Lease {
         lateGrants += 1;
       }
     }
-    const reason = `the cluster responds too slowly for a time to live of ${ttlMs} ms`;
+    const reason = `the cluster is responding too slowly for a TTL of ${ttlMs} ms`;
     this.end("QUORATE_LOCK_LOST", reason);
     throw this.signal.reason;
   }
@@ -310,7 +310,10 @@ export class Lease {
   }
 
   #expire(): void {
-    this.end("QUORATE_LOCK_LOST", `not renewed within its time to live of ${this.claim.ttlMs} ms`);
+    this.end(
+      "QUORATE_LOCK_LOST",
+      `expired because it wasn't renewed within its ${this.claim.ttlMs} ms TTL`,
+    );
   }
 
   /**

@@ -46,11 +46,11 @@ export function once<Context = undefined>(
   work: (run: JobRun, context: Context) => unknown,
   options: JobOptions = {},
 ): (job: CronerJob, context: Context) => Promise<void> {
-  checkArgument(schema.port("Locks", "runOnce"), "locks", locks);
+  checkArgument(schema.port("a `Locks` instance", "runOnce"), "locks", locks);
   checkArgument(schema.callback, "work", work);
   checkArgument(jobOptions, "options", options);
   return async function guard(job, context) {
-    checkArgument(schema.text, "the option name of the Cron", job.name);
+    checkArgument(schema.text, "the Cron's `name` option", job.name);
     const now = locks.clock.wallTime();
     const onError = options.onError ?? catcherOf(job) ?? locks.logError;
     const isManual = isTriggered(job, guard);
@@ -133,6 +133,6 @@ function catcherOf(job: CronerJob): ((error: unknown) => void) | undefined {
 }
 
 function internalsOf(job: CronerJob): Internals {
-  checkArgument(schema.object({ _states: schema.anyObject }), "the Cron of croner 11", job);
+  checkArgument(schema.object({ _states: schema.anyObject }), "the Croner 11 job", job);
   return job as unknown as Internals; // checked above
 }

@@ -26,7 +26,7 @@ const periodOptions = schema.exactObject<PeriodOptions>({
  * setInterval(oncePer(locks(node), { name: "cleanup", everyMs: 60_000 }, cleanUp), 1000);
  */
 export function oncePer(locks: Locks, options: PeriodOptions, work: Work): () => Promise<void> {
-  checkArgument(schema.port("Locks", "runOnce"), "locks", locks);
+  checkArgument(schema.port("a `Locks` instance", "runOnce"), "locks", locks);
   checkArgument(periodOptions, "options", options);
   checkArgument(schema.callback, "work", work);
   return guardPeriods(locks, options, work);

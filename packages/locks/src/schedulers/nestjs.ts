@@ -70,7 +70,7 @@ export function OncePer(options: OncePerOptions = {}) {
   return (_prototype: Service, key: string | symbol, descriptor: PropertyDescriptor): void => {
     const method = descriptor.value as Work; // the decorated method
     async function guarded(this: Service): Promise<void> {
-      checkArgument(schema.port("Locks", "runOnce"), "this.locks", this.locks);
+      checkArgument(schema.port("a `Locks` instance", "runOnce"), "this.locks", this.locks);
       // Check both methods, because another decorator may have wrapped the guard before `@Cron` was
       // applied.
       const schedule = scheduleOf([Reflect.get(this, key), guarded]);
@@ -105,8 +105,10 @@ function scheduleOf(methods: readonly unknown[]): Schedule {
   if (read("SCHEDULE_TIMEOUT_OPTIONS") !== undefined) {
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
-      message: "@OncePer cannot guard @Timeout: each node counts it from its own start",
-      hint: "Use @Cron with a Date, or acquire a lock in the method.",
+      message:
+        "`@OncePer` can't be used with `@Timeout`, because each node measures the timeout from " +
+        "its own startup",
+      hint: "Use `@Cron` with a `Date`, or acquire a lock inside the method.",
     });
   }
   // These casts match the metadata that the `@nestjs/schedule` decorators store.
@@ -133,8 +135,10 @@ function intervalTiming(intervalMs: number | undefined, now: number): RunOptions
   if (intervalMs === undefined) {
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
-      message: "a method with @OncePer has no schedule",
-      hint: "Add @Cron or @Interval. If you call the method from your own timer, pass everyMs.",
+      message: "a method decorated with `@OncePer` doesn't have a schedule",
+      hint:
+        "Add `@Cron` or `@Interval`. If you call the method from your own timer, set the " +
+        "`everyMs` option.",
     });
   }
   return { dueAt: now, minGapMs: Math.floor(intervalMs * SHORTEST_SHARE_OF_INTERVAL) };
@@ -155,8 +159,10 @@ function calledOutsideSchedule(name: string, dueAt: number): QuorateError {
   return new QuorateError({
     code: "QUORATE_ARGUMENT_INVALID",
     message:
-      `job "${name}" did not run: it was called more than a minute after its due time ` +
-      `${new Date(dueAt).toISOString()}, which does not start again`,
-    hint: "To run the work outside the schedule, move it into a method without @OncePer.",
+      `job "${name}" didn't run: it was called more than a minute after its due time ` +
+      `(${new Date(dueAt).toISOString()}), and a due time can't be run again`,
+    hint:
+      "To run the job outside its schedule, move the code into a method that doesn't use " +
+      "`@OncePer`.",
   });
 }

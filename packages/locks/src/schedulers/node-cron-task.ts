@@ -36,7 +36,7 @@ export type Task = ScheduledTask & {
   readonly forkProcess?: Record<"once" | "off", (event: "exit", listener: () => void) => void>;
 };
 
-const hasCalendar = schema.object({ timeMatcher: schema.port("TimeMatcher", "getNextMatch") });
+const hasCalendar = schema.object({ timeMatcher: schema.port("a TimeMatcher", "getNextMatch") });
 
 /**
  * Finds a task by name. If several tasks share the name, the one that uses `coordinator` is
@@ -59,8 +59,8 @@ export function findTask(
   if (found !== undefined) return found;
   throw new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
-    message: `the options of the task "${name}" cannot be read, so it does not run`,
-    hint: "Use node-cron 4.6. If it is bundled or installed twice, pass the option getTasks.",
+    message: `can't run task "${name}" because its options couldn't be read`,
+    hint: "Use node-cron 4.6. If it's bundled or installed twice, pass the `getTasks` option.",
   });
 }
 
@@ -71,13 +71,18 @@ export function settingsOf(task: Task, { maxAttempts = 1 }: { maxAttempts?: numb
   const reject = (option: string, reason: string) =>
     new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
-      message: `the background task "${task.name}" cannot have ${option}: ${reason}`,
+      message: `background task "${task.name}" can't use \`${option}\`: ${reason}`,
       hint: "Remove the option, or schedule a function instead of a file.",
     });
   if ((settings.maxRandomDelay ?? 0) > 0) {
-    throw reject("maxRandomDelay", "a stop during the delay would never release its lock");
+    throw reject(
+      "maxRandomDelay",
+      "its lock would never be released if the task were stopped during the delay",
+    );
   }
-  if (maxAttempts > 1) throw reject("maxAttempts", "it cannot be started for a past due time");
+  if (maxAttempts > 1) {
+    throw reject("maxAttempts", "a background task can't be started for a past due time");
+  }
   return settings;
 }
 

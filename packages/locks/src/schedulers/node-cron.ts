@@ -47,7 +47,7 @@ const executionsByTask = new WeakMap<object, Executions>();
  * cron.schedule("0 3 * * *", report, { name: "report", distributed: true });
  */
 export function coordinator(locks: Locks, options: CoordinatorOptions = {}): RunCoordinator {
-  checkArgument(schema.port("Locks", "runOnce"), "locks", locks);
+  checkArgument(schema.port("a `Locks` instance", "runOnce"), "locks", locks);
   checkArgument(coordinatorOptions, "options", options);
   const { getTasks: registry, ...job } = options;
   const finishing = new Map<string, Promise<void>>();
@@ -102,7 +102,7 @@ export function coordinator(locks: Locks, options: CoordinatorOptions = {}): Run
 export function runOf(
   context: Pick<TaskContext, "task" | "date" | "execution">,
 ): JobRun | undefined {
-  checkArgument(schema.object({ date: schema.port("Date", "getTime") }), "context", context);
+  checkArgument(schema.object({ date: schema.port("a Date", "getTime") }), "context", context);
   if (context.task === undefined || context.execution?.reason === "invoked") return undefined;
   return executionsByTask.get(context.task)?.runs.get(context.date.getTime());
 }
@@ -134,7 +134,7 @@ class Executions {
   async awaitEnd(run: JobRun): Promise<void> {
     const end = Promise.withResolvers<void>();
     const { forkProcess } = this.#task;
-    const onExit = () => end.reject(new Interruption("the process of the task has ended"));
+    const onExit = () => end.reject(new Interruption("the task's child process exited"));
     forkProcess?.once("exit", onExit);
     this.#ends.set(run.dueAt, end);
     this.runs.set(run.dueAt, run);
@@ -207,7 +207,7 @@ class Executions {
     const latest = this.#latest;
     const hasDelay = (this.#task.runner?.maxRandomDelay ?? 0) > 0;
     if (!hasDelay || latest === undefined || latest.execution?.startedAt !== undefined) return;
-    this.#endOf(latest)?.reject(new Interruption("the task was stopped during its delay"));
+    this.#endOf(latest)?.reject(new Interruption("the task was stopped during its random delay"));
   }
 
   #endOf({ date, execution }: TaskContext): PromiseWithResolvers<void> | undefined {

@@ -69,7 +69,7 @@ export function standardSchema<T>(findMismatch: schema.Schema): StandardSchema<T
   const validate = (value: unknown) => {
     const mismatch = findMismatch(value, "");
     if (mismatch === undefined) return { value: value as T }; // validated above
-    const path = [mismatch.isName ? `the field ${String(mismatch.value)}` : mismatch.path];
+    const path = [mismatch.isName ? `field name "${String(mismatch.value)}"` : mismatch.path];
     return { issues: [{ path, message: `must be ${mismatch.expected}` }] };
   };
   return { "~standard": { version: 1, vendor: "quorate", validate } };

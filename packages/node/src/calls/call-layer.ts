@@ -133,7 +133,7 @@ export class CallLayer {
    */
   submit(submission: Submission): void {
     const log = this.#log;
-    if (log === undefined) throw new Error("the layer for calls is not connected to a log");
+    if (log === undefined) throw new Error("the call layer is not connected to a log");
     const { request } = submission;
     if (request.type === "call" && request.body.length > log.maxCommandBytes) {
       const sizes = { sizeBytes: request.body.length, limitBytes: log.maxCommandBytes };

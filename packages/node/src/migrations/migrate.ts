@@ -95,8 +95,10 @@ async function runSliceWithRetries(migrator: Migrator, step: Step, options: Call
       const isLate = clock.now() + PAUSE_MS >= deadlineMs;
       if (isOver || isLate || machine.outdated !== undefined || !isTemporary(error)) throw error;
       if (attempts === 0) {
-        const detail = `the migration ${step.name} waits: ${error.message}`;
-        const hint = "it continues when a node with this step leads; complete the rollout";
+        const detail = `migration "${step.name}" is waiting: ${error.message}`;
+        const hint =
+          "finish the rollout; the migration will resume once the leader is running a release " +
+          "that includes this step";
         const condition = { ...conditionOf(error), detail, hint };
         monitor.keptConditions.begin(migrator, condition);
         publish({ type: "condition", ...condition });
@@ -157,10 +159,12 @@ async function requireOnAllMembers(parts: NodeParts, step: string): Promise<void
 function blocked(details: { step: string; lacking: NodeId[]; silent: NodeId[] }): QuorateError {
   const { step, lacking, silent } = details;
   const reasons = [
-    ...lacking.map((id) => `the release of ${id} lacks it`),
-    ...silent.map((id) => `${id} does not respond`),
+    ...lacking.map((id) => `node "${id}" is running a release without it`),
+    ...silent.map((id) => `node "${id}" isn't responding`),
   ];
-  const message = `the breaking migration ${step} needs every node, but ${reasons.join(", ")}`;
-  const hint = "deploy the release to every node, remove those that will not return, and migrate";
+  const message = `breaking migration "${step}" must be available on every node, but ${reasons.join(", ")}`;
+  const hint =
+    "deploy the new release to every node, remove any nodes that are permanently down, then " +
+    "run the migration again";
   return new QuorateError({ code: "QUORATE_MIGRATION_BLOCKED", message, hint, details });
 }

@@ -20,7 +20,7 @@ export function stepAsideIfOutdated(parts: NodeParts, leaderChanges: LeaderChang
     if (machine.outdated === undefined) return;
     unsubscribe();
     const { code, message, hint } = machine.outdated;
-    const detail = `${id} rejects commands and queries: ${message}`;
+    const detail = `node "${id}" is rejecting commands and queries: ${message}`;
     publish({ type: "condition", code, detail, hint });
     void avoidLeading(parts, leaderChanges);
   };

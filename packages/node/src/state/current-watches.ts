@@ -186,10 +186,10 @@ export class CurrentWatches {
 function notCurrent(id: string, cause: unknown): QuorateError {
   return new QuorateError({
     code: "QUORATE_STALE_TOO_OLD",
-    message: `the watch has ended, because ${id} may have missed writes: ${messageOf(cause)}`,
+    message: `the watch ended because node "${id}" may have missed writes: ${messageOf(cause)}`,
     hint:
-      "watch again, here or at another node; if this lasts, check that this node belongs to " +
-      "the cluster and reaches a majority",
+      "restart the watch on this node or another one; if the problem persists, check that this " +
+      "node is a cluster member and can reach a majority",
     details: { causeCode: isQuorateError(cause) ? cause.code : "QUORATE_INTERNAL" },
     cause,
   });

@@ -42,46 +42,52 @@ function* stateConditions(machine: Observed, id: NodeId): Generator<Condition> {
     yield { ...rejecting(rejection.code, rejection.message), reason: reasonOf(rejection) };
   }
   if (outdated !== undefined) {
-    yield rejecting(outdated.code, `${id} rejects commands and queries: ${outdated.message}`);
+    yield rejecting(
+      outdated.code,
+      `node "${id}" is rejecting commands and queries: ${outdated.message}`,
+    );
   }
   if (divergence !== undefined) {
     const { code, detail } = divergence;
-    yield { code, detail: `the state of ${id} differs from that of the leader: ${detail}` };
+    yield { code, detail: `the state on node "${id}" has diverged from the leader's: ${detail}` };
   }
   yield* machine.database?.conditions?.() ?? [];
   const limit = machine.reachedLimit();
   if (limit !== undefined) {
     const code = limit === "maxStateBytes" ? "QUORATE_STATE_FULL" : "QUORATE_BUSY";
-    const detail = `the state has reached its limit ${limit} of ${machine.limits[limit]} bytes`;
+    const detail = `the state has reached its \`${limit}\` limit of ${machine.limits[limit]} bytes`;
     yield rejecting(code, detail);
   }
 }
 
 function stateMetrics(machine: Observed): MetricTable {
   return {
-    quorate_state_keys: ["Keys in all tables", () => machine.size().keys],
-    quorate_state_bytes: ["Memory of all records", () => machine.size().bytes],
-    quorate_state_limit_bytes: ["The quota of the state", () => machine.limits.maxStateBytes],
+    quorate_state_keys: ["Number of keys across all tables", () => machine.size().keys],
+    quorate_state_bytes: ["Memory used by all records", () => machine.size().bytes],
+    quorate_state_limit_bytes: [
+      "Maximum allowed size of the state",
+      () => machine.limits.maxStateBytes,
+    ],
     quorate_state_diverged: [
-      "1 while the state differs from that of the leader",
+      "1 if this node's state has diverged from the leader's",
       () => machine.divergence !== undefined,
     ],
     quorate_command_runs_total: [
-      "Runs of a command on this node",
+      "Number of times each command has run on this node",
       () => Array.from(machine.effects, ([command, { runs }]) => [{ command }, runs]),
     ],
     quorate_effect_bytes_total: [
-      "Size of the writes and results of those runs",
+      "Total size of the writes and results produced by each command on this node",
       () => Array.from(machine.effects, ([command, { sizeBytes }]) => [{ command }, sizeBytes]),
     ],
-    quorate_sessions: ["Open sessions", () => machine.size().sessions],
-    quorate_sessions_limit: ["The quota of sessions", () => machine.limits.maxSessions],
+    quorate_sessions: ["Number of open sessions", () => machine.size().sessions],
+    quorate_sessions_limit: ["Maximum number of sessions", () => machine.limits.maxSessions],
     quorate_results_bytes: [
-      "Size of the results that are kept for retried calls",
+      "Size of the results cached for retried calls",
       () => machine.size().resultBytes,
     ],
     quorate_results_limit_bytes: [
-      "The quota of those results",
+      "Maximum size of the results cached for retried calls",
       () => machine.limits.maxResultBytes,
     ],
   };
@@ -93,11 +99,11 @@ function jobMetrics(machine: Observed): MetricTable {
     machine.jobs().map((job) => [{ name: job.name }, read(job)] as const);
   return {
     quorate_job_failing: [
-      "1 if the last run of a job has failed or was interrupted, or if the job is blocked",
+      "1 if the job's last run failed or was interrupted, or if the job is blocked",
       byName(({ isFailing }) => isFailing),
     ],
     quorate_job_last_run_timestamp_seconds: [
-      "End of the last finished run of a job, since 1970",
+      "Unix time at which the job's last run finished",
       byName(({ lastRun }) => lastRun && lastRun.finishedAt / 1000),
     ],
   };
@@ -108,22 +114,25 @@ function databaseMetrics(machine: Observed): MetricTable {
   if (now === undefined) return {};
   return {
     quorate_database_bytes: ["Size of the database", () => now().sizeBytes],
-    quorate_database_wal_bytes: ["Changed pages that wait for a checkpoint", () => now().walBytes],
-    quorate_database_checkpoints_total: ["Stored checkpoints", () => now().checkpoints],
+    quorate_database_wal_bytes: [
+      "Size of the modified pages awaiting a checkpoint",
+      () => now().walBytes,
+    ],
+    quorate_database_checkpoints_total: ["Number of checkpoints written", () => now().checkpoints],
     quorate_database_checkpoint_seconds: [
       "Duration of the last checkpoint",
       () => (now().lastCheckpointMs ?? 0) / 1000,
     ],
     quorate_database_transaction_seconds: [
-      "Leader: age of the open transaction",
+      "Age of the open transaction (leader only)",
       () => (now().transaction?.openMs ?? 0) / 1000,
     ],
     quorate_database_repaired_pages_total: [
-      "Corrupted pages that were repaired",
+      "Number of corrupted pages repaired",
       () => now().repairedPages ?? 0,
     ],
     quorate_database_waiting_writes: [
-      "Leader: writes that wait for the write lock",
+      "Number of writes waiting for the write lock (leader only)",
       () => now().waitingWrites,
     ],
   };

@@ -109,9 +109,9 @@ function outvoted(id: NodeId, sample: Sample, witnesses: readonly NodeId[]): Quo
   return new QuorateError({
     code: "QUORATE_STATE_CORRUPT",
     message:
-      `at revision ${sample.revision}, the records of ${id} differ from those of ` +
-      `${witnesses.join(" and ")}, which agree and are a majority`,
-    hint: "check the memory of the machine; then move the data directory aside, and start again",
+      `at revision ${sample.revision}, the records on node "${id}" differ from those on ` +
+      `${witnesses.join(" and ")}, which agree with each other and form a majority`,
+    hint: "check the host for faulty memory, then move the data directory aside and restart the node",
     details: { ...sample, witnesses },
   });
 }

@@ -76,7 +76,7 @@ const conditionSchema = object<Condition>({
   peer: optional(text),
   rejectsWrites: optional(flag),
   lacksInitialVoters: optional(flag),
-  rivals: optional(listOf(text)),
+  competingVoters: optional(listOf(text)),
 });
 const viewSchema = object<LeaderView>({
   id: text,

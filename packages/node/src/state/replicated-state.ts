@@ -313,7 +313,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
   #knownClusterId(): string {
     const clusterId = this.clusterId();
     if (clusterId !== undefined) return clusterId;
-    const message = "this node has not stored the id of its cluster yet";
+    const message = "this node hasn't stored its cluster ID yet";
     throw new QuorateError({ code: "QUORATE_NO_LEADER", message });
   }
 

@@ -68,14 +68,14 @@ async function make(adapter: AdapterModule, option: string): Promise<unknown> {
   const url = String(module);
   const exported: Readonly<Record<string, unknown>> = await import(/* @vite-ignore */ url).catch(
     (cause: unknown) => {
-      const message = `the worker thread cannot import ${url}: ${messageOf(cause)}`;
-      const hint = "install the package, and keep it external if you bundle your program";
+      const message = `the worker thread couldn't import "${url}": ${messageOf(cause)}`;
+      const hint = "install the package, and mark it as external if you bundle your application";
       throw invalid(`${option}.module`, { message, hint, cause });
     },
   );
   const factory = exported[name];
   if (typeof factory !== "function") {
-    const message = `${url} exports no function "${name}"`;
+    const message = `module "${url}" doesn't export a function named "${name}"`;
     const hint = `use one of its exports: ${Object.keys(exported).join(", ")}`;
     throw invalid(`${option}.export`, { message, hint });
   }
@@ -84,8 +84,8 @@ async function make(adapter: AdapterModule, option: string): Promise<unknown> {
     return await factory(options);
   } catch (cause) {
     if (isQuorateError(cause)) throw cause;
-    const message = `${name} of ${url} threw an error: ${messageOf(cause)}`;
-    throw invalid(option, { message, hint: "correct the options of this adapter", cause });
+    const message = `function "${name}" in module "${url}" threw an error: ${messageOf(cause)}`;
+    throw invalid(option, { message, hint: "check this adapter's options", cause });
   }
 }
 
@@ -104,7 +104,7 @@ async function withAdapters(value: unknown, option: string): Promise<unknown> {
 }
 
 function checkAdapter(expected: schema.Schema, name: string, value: unknown): void {
-  check(expected, { name, value, hint: "name an export that returns such an adapter" });
+  check(expected, { name, value, hint: "specify an export that returns this kind of adapter" });
 }
 
 function invalid(

@@ -93,24 +93,27 @@ export class Block {
 }
 
 const hints = {
-  read: "add an index or read fewer rows: a node serves no other request during a read",
+  read: "add an index or read fewer rows, because a node can't serve other requests during a read",
   write:
-    "split the write, or give its call a timeoutMs that suffices: all other writes wait for it",
-  command: "look for an endless loop in the command, or split its work into several calls",
-  other: "split the work that blocks the event loop, or raise the option worker.hangMs",
+    "split up the write, which blocks all other writes while it runs, or call it with a long " +
+    "enough `timeoutMs`",
+  command: "check the command for an infinite loop, or split its work across several calls",
+  other: "break up the work that's blocking the event loop, or increase the `worker.hangMs` option",
 };
 
 type BlockDetails = Pick<Block, "durationMs" | "isHang"> & {
   readonly work: Pick<RunningWork, "kind" | "name"> | undefined;
 };
 
+/** Describes a blocked event loop. If `id` is undefined, the message refers to "this node". */
 export function blockIncident(
-  id: string,
+  id: string | undefined,
   { work, durationMs, isHang }: BlockDetails,
 ): IncidentEvent {
   const cause = work === undefined ? "the application" : `a ${work.kind}`;
-  const fact = `${cause} has blocked the thread of ${id} for ${Math.round(durationMs)} ms`;
-  const consequence = isHang ? `, so ${id} must not lead` : "";
+  const node = id === undefined ? "this node" : `node "${id}"`;
+  const fact = `${cause} has blocked the event loop on ${node} for ${Math.round(durationMs)} ms`;
+  const consequence = isHang ? ", so the node can't act as leader" : "";
   const name = work?.name === undefined ? "" : `: ${work.name}`;
   return {
     type: "incident",

@@ -86,8 +86,8 @@ export class HangNotices {
       return new QuorateError({
         code: mayRetry ? "QUORATE_BUSY" : "QUORATE_POISON_COMMAND",
         ...(mayRetry && { reason: "earlierLeader" }),
-        message: `the same write took too long on an earlier leader (${detail})`,
-        hint: "it had no effect. Correct or split the write, or give its call a higher timeoutMs",
+        message: `the same write took too long on a previous leader (${detail})`,
+        hint: "the write had no effect; fix it, split it up, or call it with a higher `timeoutMs`",
         details: { limitMs: culprit.limitMs },
       });
     }

@@ -36,7 +36,7 @@ export class Mirror {
 
   /** The latest report. The first one always arrives before startup completes. */
   get report(): Report {
-    if (this.#report === undefined) throw new Error("the worker has not reported yet");
+    if (this.#report === undefined) throw new Error("the worker hasn't sent a status report yet");
     return this.#report;
   }
 

@@ -74,19 +74,19 @@ const MAX_DEPTH = 32;
 const { is, object, optional, text } = schema;
 
 const hint =
-  "correct this option. If an adapter needs more than plain data, create it in a module of " +
-  'your own for the worker: { module: import.meta.resolve("./adapters.js"), export: "create" }';
+  "fix this option. If an adapter needs more than plain data, create it in your own module and " +
+  'point the worker to it: `{ module: import.meta.resolve("./adapters.js"), export: "create" }`';
 
 const moduleUrl = is(
-  "an absolute URL, as import.meta.resolve returns it",
+  "an absolute URL, such as one returned by `import.meta.resolve`",
   (value) => value instanceof URL || (typeof value === "string" && URL.canParse(value)),
 );
 const notAnObject = is(
-  "a portable adapter or { module, export, options }, because the worker thread creates it",
+  "a portable adapter or `{ module, export, options }`, because the worker thread has to create it",
   (value) => isPlainObject(value) && "module" in value,
 );
 const absent = is(
-  "absent with the option worker, because the worker thread cannot call it",
+  "omitted when the `worker` option is set, because the worker thread can't call it",
   (value) => value === undefined,
 );
 const adapter: schema.Schema = (value, path) =>
@@ -155,8 +155,10 @@ function urlOf({ meta, file, export: name }: AdapterOrigin): string {
   throw new QuorateError({
     code: "QUORATE_WORKER_FAILED",
     reason: "notStarted",
-    message: `the worker thread cannot import ${name}, probably because of a bundler`,
-    hint: "keep the packages external, as with --external:quorate --external:@quorate/* of esbuild",
+    message: `the worker thread can't import \`${name}\`, probably because it was bundled`,
+    hint:
+      "mark the Quorate packages as external; for example, pass `--external:quorate " +
+      "--external:@quorate/*` to esbuild",
   });
 }
 
@@ -187,13 +189,14 @@ function moduleAt(depth: number): schema.Schema {
  */
 function plainAt(depth: number): schema.Schema {
   return (value, path) => {
-    if (depth > MAX_DEPTH) return { path, expected: "data without a cycle", value };
+    if (depth > MAX_DEPTH) return { path, expected: "data without circular references", value };
     if (isAdapterModule(value)) return moduleAt(depth)(value, path);
     if (Array.isArray(value)) return schema.listOf(plainAt(depth + 1))(value, path);
     if (isPlainObject(value)) return schema.recordOf(plainAt(depth + 1))(value, path);
     const isPrimitive = Object(value) !== value && typeof value !== "symbol";
     if (isPrimitive || ArrayBuffer.isView(value)) return undefined;
-    const expected = "plain data or { module, export, options }, because a worker thread gets it";
+    const expected =
+      "plain data or `{ module, export, options }`, because it's sent to a worker thread";
     return { path, expected, value };
   };
 }

@@ -71,7 +71,7 @@ export class RemoteCalls {
       options,
       outcome: "unknown",
       finish: () => proposed,
-      timeout: (timeoutMs) => outcomeUnknown(`the command was not applied within ${timeoutMs} ms`),
+      timeout: (timeoutMs) => outcomeUnknown(`the command wasn't applied within ${timeoutMs} ms`),
     });
   }
 

@@ -109,6 +109,6 @@ function ifOpen<Handle>(handle: Handle | undefined): Handle {
 }
 
 function ownedByWorker(): QuorateError {
-  const message = "only the worker thread loads and closes its snapshot store";
+  const message = "only the worker thread can load or close its snapshot store";
   return new QuorateError({ code: "QUORATE_INVARIANT_VIOLATED", message });
 }

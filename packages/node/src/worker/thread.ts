@@ -25,8 +25,8 @@ export function startThread(
   const { process: runtime } = globalThis as { readonly process?: Partial<typeof process> };
   const threads = runtime?.getBuiltinModule?.("node:worker_threads");
   if (threads === undefined) {
-    const message = "this runtime has no worker threads of Node";
-    const hint = "remove the option worker, and pass the adapters as objects";
+    const message = "this runtime doesn't support Node.js worker threads";
+    const hint = "remove the `worker` option and pass the adapters as objects";
     throw new QuorateError({ code: "QUORATE_WORKER_FAILED", reason: "notStarted", message, hint });
   }
   // The worker inherits this process's flags, such as `--conditions`. If they include
@@ -69,18 +69,19 @@ function mainUrl(): string {
   const main = url.replace(/\/worker\/thread\.([jt]s)(\?.*)?$/, "/worker/main.$1");
   const { existsSync } = process.getBuiltinModule("node:fs");
   if (main !== url && existsSync(new URL(main))) return main;
-  const message = "the file of the worker thread is missing, probably because of a bundler";
+  const message =
+    "the worker thread's entry point is missing, probably because Quorate was bundled";
   throw new QuorateError({ code: "QUORATE_WORKER_FAILED", reason: "notStarted", message });
 }
 
 function crashed(cause: unknown, exitCode: number): QuorateError {
   const code = "QUORATE_WORKER_FAILED";
   if (codeOf(cause) === "ERR_WORKER_OUT_OF_MEMORY") {
-    const message = "the worker thread of Raft has exhausted its heap";
-    const hint = "raise worker.maxHeapBytes, or store the log in files; then start the node again";
+    const message = "the Raft worker thread ran out of heap memory";
+    const hint = "increase `worker.maxHeapBytes` or store the log in files, then restart the node";
     return new QuorateError({ code, message, hint, cause });
   }
   const reason = cause === undefined ? `it exited with code ${exitCode}` : messageOf(cause);
-  const message = `the worker thread of Raft has crashed: ${reason}`;
+  const message = `the Raft worker thread crashed: ${reason}`;
   return new QuorateError({ code, message, cause });
 }

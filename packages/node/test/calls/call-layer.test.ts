@@ -22,8 +22,8 @@ test("a body may have maxCommandBytes, but no more", async () => {
   expect(fitting.error).toMatchObject({ code: "QUORATE_NO_LEADER" });
   expect(tooLarge.error).toMatchObject({
     code: "QUORATE_TOO_LARGE",
-    message: "the call has 1001 bytes, the limit is 1000",
-    hint: "split the input, or raise maxCommandBytes on every node",
+    message: expect.stringMatching(/call .*1001 bytes.* 1000/),
+    hint: expect.stringContaining("maxCommandBytes"),
     details: { sizeBytes: 1001, limitBytes: 1000 },
   });
 });

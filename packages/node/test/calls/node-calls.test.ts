@@ -86,7 +86,7 @@ test("a layer takes no request before it has a log, but remembers its role", () 
   const callbacks = { onResult() {}, onFailure() {} };
   layer.setRole(2);
   expect(() => layer.submit({ request: task, isCancelled: false, ...callbacks })).toThrow(
-    "the layer for calls is not connected to a log",
+    "not connected to a log",
   );
   expect(layer.leadingTerm).toBeUndefined();
   layer.connect(log);
@@ -95,7 +95,7 @@ test("a layer takes no request before it has a log, but remembers its role", () 
 
 test.each([
   { leaderId: "b", error: { code: "QUORATE_NOT_LEADER", details: { leaderId: "b", term: 2 } } },
-  { leaderId: "a", error: { code: "QUORATE_NO_LEADER", message: "a knows no leader in term 2" } },
+  { leaderId: "a", error: { code: "QUORATE_NO_LEADER", details: { term: 2 } } },
 ])("a node that cannot run a request names only another leader: $leaderId", async (row) => {
   const { calls, status } = started();
   status.leaderId = row.leaderId;
@@ -107,7 +107,7 @@ test.each([undefined, "a"])("nothing is forwarded while the leader is %s", async
   Object.assign(status, { leaderId });
   const end = endOf(calls.keepSession({ timeoutMs: 5 }));
   await clock.run(5);
-  expect(end.error).toMatchObject({ message: "a knows no leader in term 2" });
+  expect(end.error).toMatchObject({ code: "QUORATE_NO_LEADER", message: expect.stringMatching(/"a".* term 2/) });
   expect(raft.peerCalls.call).not.toHaveBeenCalled();
 });
 
@@ -165,7 +165,7 @@ test.each([
     error: {
       code: "QUORATE_INPUT_INVALID",
       details: { reason: "malformedBytes" },
-      message: "clients can call only tables, but the request is for the engine 1",
+      message: expect.stringMatching(/tables.* engine 1$/),
     },
   },
 ])("the rejection $error.code of a client's request is counted", ({ request, options, error }) => {
@@ -180,7 +180,7 @@ test("a former leader rejects a forwarded request, and names the leader", async 
   layer.setRole(undefined);
   status.leaderId = "b";
   const response = await calls.onForwarded(forwarded(opening));
-  expect(() => throwFailureIn(response)).toThrow("a is not the leader of term 2; b is");
+  expect(() => throwFailureIn(response)).toThrow(/"a" is not the leader.* term 2 is "b"/);
 });
 
 test("a malformed message gets an empty response", async () => {

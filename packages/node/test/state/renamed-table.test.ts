@@ -26,7 +26,7 @@ async function deploy(shop: State[string]) {
 
 test("a release that has changed the stored name of a table does not become ready", async () => {
   const node = await deploy(defineState({ tables: { orders: table<number>("orders2") } }));
-  const rejection = { hint: expect.stringContaining('restore table("orders")') };
+  const rejection = { hint: expect.stringContaining('table("orders")') };
   await expect(cluster.settle(node.ready())).rejects.toMatchObject(rejection);
   await expect(cluster.settle(node.ready())).rejects.toMatchObject(rejection);
 });
@@ -41,6 +41,6 @@ test("a release that drops the old table becomes ready", async () => {
 test("a release that may be a rollback becomes ready with a warning", async () => {
   const node = await deploy(defineState({ tables: { users: table<number>("users") } }));
   await cluster.settle(node.ready());
-  const hint = expect.stringContaining('restore table("orders")');
+  const hint = expect.stringContaining('table("orders")');
   expect(cluster.problems).toMatchObject([{ event: { type: "incident", hint } }]);
 });

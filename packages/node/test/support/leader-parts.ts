@@ -3,6 +3,7 @@
 import type { QuorateError } from "@quorate/contracts";
 import type { Engine, EngineContext, EngineRun } from "@quorate/state";
 import { type CallRequest, encodeCompletion, type Request } from "@quorate/state/protocol";
+import { expect } from "vitest";
 import type { EncodedResult, Submission } from "../../src/calls/submission.ts";
 
 /** Returns a call to the second engine. Its body is one byte. */
@@ -81,4 +82,9 @@ export class RecordedEngine implements Engine {
   read = (): undefined => undefined;
   snapshot = (): Uint8Array[] => [];
   restore = (): Promise<void> => Promise.resolve();
+}
+
+/** Matches a rejected completion by its code, its details and a key phrase in its message. */
+export function rejectionMatching(code: string, message: RegExp, details: object = {}) {
+  return { type: "rejected", code, details, message: expect.stringMatching(message) };
 }

@@ -89,9 +89,9 @@ test("a snapshot in the worker's store can be read", async () => {
 });
 
 test.each([
-  ["throw", "has crashed: a defect of the adapter"],
+  ["throw", "crashed: a defect of the adapter"],
   ["exit", "it exited with code 3"],
-  ["fill", "has exhausted its heap"],
+  ["fill", "out of heap memory"],
 ])("a worker that ends by %s fails its node", async (how, text) => {
   const network = randomUUID();
   await using node = await startNode({ ...optionsOf(network), worker: { maxHeapBytes: 2 ** 25 } });
@@ -148,5 +148,5 @@ test("without the worker's file, the start says what to keep external", async ()
   await cp(join(root, "src"), join(directory, "src"), { recursive: true, filter });
   await symlink(join(root, "node_modules"), join(directory, "node_modules"));
   const output = await outputOf(pathToFileURL(join(directory, "src/index.ts")));
-  expect(output).toMatch(/^QUORATE_WORKER_FAILED notStarted Keep @quorate\/node .* external/);
+  expect(output).toMatch(/^QUORATE_WORKER_FAILED notStarted .*@quorate\/node.* external/);
 });

@@ -96,7 +96,7 @@ test("a change of membership shows in the status, the events and the explanation
   const events = raft.events();
   await cluster.settle(raft.changeMembership([{ type: "demote", id }]));
   expect(raft.currentStatus().configuration.learners).toEqual([id]);
-  expect(raft.explain()).toContain(`${leader} leads term`);
+  expect(raft.explain()).toContain(`"${leader}" is the leader`);
   await cluster.settle(raft.close());
   const types = [];
   for await (const { type } of events) types.push(type);
@@ -110,7 +110,7 @@ test("the rejection of a follower keeps its code, hint and details", async () =>
   await expect(rejection).rejects.toBeInstanceOf(QuorateError);
   await expect(rejection).rejects.toMatchObject({
     code: "QUORATE_NOT_LEADER",
-    hint: `send the request to ${leaderId}`,
+    hint: expect.stringContaining(`"${leaderId}"`),
     retryable: true,
     details: { leaderId },
   });

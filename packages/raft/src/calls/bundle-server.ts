@@ -35,7 +35,9 @@ export function serveBundles<Result>({ raft, clock }: Loop, host: Host<Result>):
 
   async function serve(bytes: Uint8Array): Promise<readonly CommandOutcome[]> {
     const request = decodeBundle(bytes);
-    if (request === undefined) throw outcomeUnknown(`${id} cannot read a forwarded proposal`);
+    if (request === undefined) {
+      throw outcomeUnknown(`node "${id}" couldn't decode a forwarded proposal`);
+    }
     const { term, commands } = request;
     if (term !== host.lastLedTerm()) throw mayHaveRun(id, term);
     const nowMs = clock.now();
@@ -43,7 +45,7 @@ export function serveBundles<Result>({ raft, clock }: Loop, host: Host<Result>):
   }
 
   async function propose({ data, timeoutMs }: BundledCommand, term: number, nowMs: number) {
-    if (serving >= MAX_SERVING) return fieldsOf(busy("forwarded proposals at the leader"));
+    if (serving >= MAX_SERVING) return fieldsOf(busy("forwarded proposals on the leader"));
     const caller = new Waiting<Proposed<Result>>(nowMs, { timeoutMs }, "unknown");
     host.propose({ type: "proposal", data, caller, term });
     serving += 1;

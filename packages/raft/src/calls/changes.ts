@@ -69,7 +69,7 @@ export class PendingChanges {
   expire(nowMs: number): void {
     for (const call of [this.#transfer, this.#change]) {
       if (call === undefined || call.isSettled || nowMs < call.deadlineMs) continue;
-      call.reject(outcomeUnknown(`not finished within ${call.timeoutMs} ms`));
+      call.reject(outcomeUnknown(`the operation didn't finish within ${call.timeoutMs} ms`));
     }
   }
 
@@ -112,7 +112,7 @@ export class PendingChanges {
     // Seeing a higher term is expected during a transfer, since it means that the target has
     // started its election.
     if (reason === "higherTerm") return;
-    const message = `leadership was lost before it was handed over: ${detail}`;
+    const message = `leadership was lost before the transfer completed: ${detail}`;
     this.#transfer?.reject(outcomeUnknown(message));
   }
 }
@@ -128,8 +128,8 @@ function isPending(call: { readonly isSettled: boolean } | undefined): boolean {
 function transferAborted(event: Extract<RaftEvent, { type: "transferAborted" }>): QuorateError {
   const { to, isTargetTold } = event;
   const message = isTargetTold
-    ? `${to} did not take over in time, but may still do so; the outcome is unknown`
-    : `${to} did not catch up in time to take over`;
+    ? `node "${to}" didn't take over as leader in time, but it still might; the outcome is unknown`
+    : `node "${to}" didn't catch up in time to take over as leader`;
   const outcome = isTargetTold ? "unknown" : "none";
   return new QuorateError({ code: "QUORATE_TRANSFER_ABORTED", message, outcome, details: { to } });
 }
@@ -144,14 +144,14 @@ type Rejection<Result> = Result extends { reason: infer Reason }
 
 const transferRejections: Readonly<Record<Rejection<TransferResult>, string>> = {
   inProgress: "another transfer is in progress",
-  alreadyLeader: "it leads already",
-  notAVoter: "it is not a voter of the configuration",
-  noOtherVoter: "there is no other voter",
+  alreadyLeader: "it is already the leader",
+  notAVoter: "it isn't a voter",
+  noOtherVoter: "there are no other voters",
 };
 
 function transferRejected(reason: Rejection<TransferResult>, to: NodeId | undefined): QuorateError {
-  const target = to ?? "another node";
-  const message = `leadership cannot be handed to ${target}: ${transferRejections[reason]}`;
+  const target = to === undefined ? "another node" : `node "${to}"`;
+  const message = `cannot transfer leadership to ${target}: ${transferRejections[reason]}`;
   const retryable = reason === "inProgress";
   return new QuorateError({
     code: "QUORATE_TRANSFER_REJECTED",
@@ -171,57 +171,64 @@ type ChangeRejection = {
 
 const changeRejections: Readonly<Record<Rejection<ChangeResult>, ChangeRejection>> = {
   notYetCommitted: {
-    problem: "the leader has not committed an entry of its own term yet",
+    problem: "the leader hasn't committed an entry in its current term yet",
     hint: "retry in a moment",
   },
   awaitingVoters: {
-    problem: "the leader is new, and too few of the future voters have responded to it",
+    problem: "the leader was just elected and hasn't heard from enough of the proposed voters yet",
     hint: "retry in a moment",
   },
   changeInProgress: {
-    problem: "another change is not finished",
-    hint: "wait until it is committed",
+    problem: "another membership change is in progress",
+    hint: "wait for that change to commit",
   },
   configurationChanged: {
-    problem: "the configuration is no longer the expected one",
-    hint: "read the status again before you retry the change",
+    problem: "the configuration has changed and no longer matches the expected one",
+    hint: "check the current status before retrying the change",
   },
   notCaughtUp: {
-    problem: "lacks too much of the log to vote",
-    hint: "wait until it has caught up, or force the change",
+    problem: "is too far behind to become a voter",
+    hint: "wait for it to catch up, or force the change",
   },
   wouldLoseQuorum: {
-    problem: "the voters that respond now would be no majority afterwards",
-    hint: "bring the other nodes back first, or force the change if they are gone for good",
+    problem:
+      "the voters that are currently responding wouldn't form a majority in the new configuration",
+    hint: "bring the other nodes back first, or force the change if they are permanently gone",
   },
   tooLarge: {
-    problem: "the configuration would not fit into a message of the transport",
-    hint: "remove members first, or raise maxMessageBytes of the transport on every node",
+    problem: "the new configuration wouldn't fit in a single transport message",
+    hint: "remove some members first, or raise the transport's `maxMessageBytes` on every node",
   },
   listsTooFew: {
-    problem: "would list less than a majority of the voters, and could bootstrap a second cluster",
+    problem:
+      "would be configured with a member list that doesn't include a majority of the voters, " +
+      "and could bootstrap a second cluster",
     hint:
-      "restart each of them with all members in its list, or with a bootstrapUntil that has passed. " +
-      "Remove those that are gone for good, all in one change",
+      "restart each of these nodes with the full member list, or with `bootstrapUntil` set to " +
+      "a time in the past. Remove any that are permanently gone in a single change",
   },
-  alreadyMember: { problem: "is a member already" },
-  contradictory: { problem: "is named by changes that contradict each other" },
+  alreadyMember: { problem: "is already a member" },
+  contradictory: { problem: "appears in conflicting changes" },
   unknownServer: { problem: "is not a member" },
   notALearner: { problem: "is not a learner" },
   notAVoter: { problem: "is not a voter" },
-  noVotersLeft: { problem: "no voter would be left" },
+  noVotersLeft: { problem: "there would be no voters left" },
   noContactYet: {
-    problem: "has not responded yet, so it is unknown which store would have the vote",
-    hint: "start it and wait until it has responded to the leader",
+    problem:
+      "hasn't responded yet, so the leader doesn't know which data directory the vote would " +
+      "belong to",
+    hint: "start the node and wait for it to respond to the leader",
   },
-  notAPriority: { problem: "was to get a priority that is not a whole number from 0 to 100" },
-  addressTooLong: { problem: "would have an address of more than 1024 characters" },
+  notAPriority: { problem: "must have an integer priority from 0 to 100" },
+  addressTooLong: { problem: "would have an address longer than 1024 characters" },
   malformed: {
-    problem: "would have an invalid id or address, or an incarnation that is empty or too long",
+    problem: "would have an invalid ID or address, or an incarnation that is empty or too long",
   },
   readmitAlone: {
-    problem: "comes back with another store, and several voters would change at once",
-    hint: "readmit it in a change of its own",
+    problem:
+      "is rejoining with a new data directory, which can't be combined with other changes to " +
+      "the voters",
+    hint: "readmit it in a separate change",
   },
 };
 
@@ -229,13 +236,13 @@ function changeRejected(
   reason: Rejection<ChangeResult>,
   { id, ids }: { readonly id?: NodeId; readonly ids?: readonly NodeId[] },
 ): QuorateError {
-  const subject = ids?.join(", ") ?? id;
+  const subject = ids?.join(", ") ?? (id === undefined ? undefined : `node "${id}"`);
   const { problem, hint } = changeRejections[reason];
   const cause = subject === undefined ? problem : `${subject} ${problem}`;
   return new QuorateError({
     code: "QUORATE_CHANGE_REJECTED",
-    message: `the membership was not changed: ${cause}`,
-    hint: hint ?? "compare the change with the members that the status shows",
+    message: `membership change rejected: ${cause}`,
+    hint: hint ?? "check the change against the members listed in the status",
     retryable: ["notYetCommitted", "awaitingVoters", "changeInProgress"].includes(reason),
     details: ids === undefined ? { reason, id } : { reason, id, ids },
   });

@@ -146,7 +146,9 @@ export class ForwardedProposals<Result> {
     for (const [{ proposals, leaderId }, cancellation] of this.#sent) {
       for (const { caller } of proposals) {
         if (caller.isSettled || nowMs < caller.deadlineMs) continue;
-        caller.reject(outcomeUnknown(`${leaderId} did not respond to a forwarded proposal`));
+        caller.reject(
+          outcomeUnknown(`leader "${leaderId}" didn't respond to a forwarded proposal`),
+        );
       }
       if (proposals.every(({ caller }) => caller.isSettled)) cancellation.abort();
     }
@@ -235,8 +237,9 @@ export class ForwardedProposals<Result> {
       deliver(caller, kept);
     } else {
       const message =
-        `this node lacks the result of index ${entry.index}: ` +
-        "a snapshot of the leader has replaced it, or the leader's response came too late";
+        `the result for index ${entry.index} isn't available on this node, because either the ` +
+        "entry was replaced by a snapshot from the leader or the leader's response arrived too " +
+        "late";
       caller.reject(outcomeUnknown(message, { ...entry, reason: "resultLost" }));
     }
   }

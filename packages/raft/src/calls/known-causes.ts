@@ -28,13 +28,17 @@ export function withRemoval<Thrown>(
   const { id, isRemoved, isLeaving, desiredVoters } = node.currentStatus();
   if (!isRemoved) return error;
   const willReturn = desiredVoters !== undefined && !isLeaving;
-  const remedy = willReturn ? "The leader adds this node again" : "Stop this node, or add it again";
+  const remedy = willReturn
+    ? "The leader will add this node back"
+    : "Stop this node, or add it back to the cluster";
   // Avoid adding the prefix twice when an error passes through several layers, such as a node
   // method and then an HTTP route.
   const isNamed = [error, error.cause].some((each) => Object(each).details?.isRemoved === true);
   return copyError(error, {
-    message: isNamed ? error.message : `${id} was removed from the cluster: ${error.message}`,
-    hint: `send further calls to a member of the cluster. ${remedy}`,
+    message: isNamed
+      ? error.message
+      : `node "${id}" was removed from the cluster: ${error.message}`,
+    hint: `send future calls to a current member of the cluster. ${remedy}`,
     retryable: error.retryable && (willReturn || !isCallerLocal),
     details: { ...error.details, isRemoved },
   });
@@ -47,11 +51,12 @@ export function withRemoval<Thrown>(
 export function withLongApply(error: unknown, applyingMs: number): unknown {
   if (applyingMs < LONG_APPLY_MS) return error;
   if (!isQuorateError(error) || !TIMEOUTS.includes(error.code)) return error;
-  const cause = `apply of the state machine has not ended for ${Math.round(applyingMs)} ms`;
+  const cause = `the state machine's \`apply()\` has been running for ${Math.round(applyingMs)} ms`;
   return copyError(error, {
     message: `${cause}: ${error.message}`,
     hint:
-      "check what apply awaits. It must not await a call of its own node, because that call " +
-      "waits for apply. If apply is only slow, raise timeoutMs",
+      "check what `apply()` is waiting for. Awaiting a call to its own node causes a deadlock, " +
+      "because that call waits for `apply()` to finish. If `apply()` is just slow, raise " +
+      "`timeoutMs`",
   });
 }

@@ -39,6 +39,8 @@ export function resultOf(bytes: Uint8Array, expected: schema.Schema, from: NodeI
   // The cast is safe because `decodeJson` validates the value.
   const response = decodeJson(bytes, responseSchema) as Response | undefined;
   if (response?.failure !== undefined) throw new QuorateError(response.failure);
-  if (response?.result === undefined) throw outcomeUnknown(`${from} has sent no readable response`);
+  if (response?.result === undefined) {
+    throw outcomeUnknown(`node "${from}" sent an invalid response`);
+  }
   return response.result;
 }

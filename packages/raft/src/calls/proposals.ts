@@ -99,7 +99,7 @@ export class Proposals<Result> {
       if (index > lastIndex) continue;
       this.#byIndex.delete(index);
       for (const { term, caller } of waiting) {
-        const message = `a snapshot of the leader has replaced index ${index} (term ${term})`;
+        const message = `the entry at index ${index} (term ${term}) was replaced by a snapshot from the leader`;
         caller.reject(outcomeUnknown(message, { index, term, reason: "resultLost" }));
       }
     }
@@ -124,7 +124,7 @@ export class Proposals<Result> {
     for (const [index, waiting] of this.#byIndex.entries()) {
       for (const { term, caller } of waiting) {
         if (caller.isSettled || nowMs < caller.deadlineMs) continue;
-        const message = `index ${index} (term ${term}) was not committed in time`;
+        const message = `the entry at index ${index} (term ${term}) wasn't committed in time`;
         caller.reject(outcomeUnknown(message, { index, term }));
         timeouts += 1;
       }
@@ -205,8 +205,8 @@ export class Proposals<Result> {
  */
 function dropped({ index, term: committedTerm }: Entry, term: number): QuorateError {
   const message =
-    `the proposal at index ${index} (term ${term}) was lost: ` +
-    `that index is now committed in term ${committedTerm}`;
+    `the proposal at index ${index} (term ${term}) was dropped because an entry from term ` +
+    `${committedTerm} was committed at that index instead`;
   return new QuorateError({
     code: "QUORATE_PROPOSAL_DROPPED",
     message,

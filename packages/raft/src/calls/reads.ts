@@ -27,9 +27,9 @@ type PendingRead<Query, Result> = {
 };
 
 const rejections = {
-  leadershipLost: "lost its leadership before it could confirm the read",
-  leaderChanged: "follows another leader now than the one that it asked about the read",
-  noResponse: "asked its leader about the read and got no response",
+  leadershipLost: "lost leadership before it could confirm the read",
+  leaderChanged: "saw the leader change while it was waiting to confirm the read",
+  noResponse: "asked the leader to confirm the read but got no response",
 };
 
 /** Returns true if a follower should serve this read rather than reject it. */
@@ -100,7 +100,7 @@ export class PendingReads<Query, Result> {
       if (read !== undefined) this.#confirmed.push({ index: Math.max(index, read.minIndex), read });
     }
     for (const { readId, reason } of rejectedReads) {
-      const message = `${this.#loop.raft.options.id} ${rejections[reason]}`;
+      const message = `node "${this.#loop.raft.options.id}" ${rejections[reason]}`;
       const hint = "retry with backoff: an election may be in progress";
       const error = new QuorateError({ code: "QUORATE_NO_LEADER", message, hint });
       this.#unconfirmed.get(readId)?.caller.reject(error);

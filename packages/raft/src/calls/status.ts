@@ -97,7 +97,7 @@ export function diagnoseRunningNode(
   const { raft, clock } = loop;
   const { id } = raft.options;
   const { notBootstrapped, conditions, isWaitingToBeAdded } = members;
-  if (isWaitingToBeAdded) return plainLines(`${id} waits to be added to the cluster.`);
+  if (isWaitingToBeAdded) return plainLines(`Node "${id}" is waiting to be added to the cluster.`);
   if (notBootstrapped !== undefined) return conditionLines(notBootstrapped);
   const lines = [...plainLines(raft.explain(clock.now())), ...conditions.flatMap(conditionLines)];
   return isDiskLow ? [...lines, ...plainLines(storageFull(id).message)] : lines;

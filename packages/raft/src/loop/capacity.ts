@@ -33,9 +33,9 @@ export function capacityOf(
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
       message:
-        `${origin}. That leaves ${commandBytes} bytes for data, ` +
-        `and a node needs ${MIN_COMMAND_BYTES}`,
-      hint: "raise maxMessageBytes of the transport, or use a more compact codec",
+        `${origin}. That leaves ${commandBytes} bytes for data, but a node needs at least ` +
+        `${MIN_COMMAND_BYTES}`,
+      hint: "raise the transport's `maxMessageBytes`, or use a more compact codec",
       details: { option: "transport" },
     });
   }

@@ -72,15 +72,15 @@ export function endlessLog(nodeId: string): ConditionEvent {
     code: "QUORATE_NO_SNAPSHOTS",
     until: "restart",
     detail:
-      `${nodeId} keeps its whole log: ` +
-      "it grows until the disk is full, and every start applies all of it",
+      `node "${nodeId}" never compacts its log, so the log will grow until the disk is full ` +
+      "and must be replayed in full on every restart",
     hint:
-      "set the option snapshots, for example { store: fileSnapshotStore({ directory }) }. " +
-      "A state machine of your own must start empty until it has a snapshot",
+      "set the `snapshots` option, for example to `{ store: fileSnapshotStore({ directory }) " +
+      "}`. A custom state machine must start out empty until it has a snapshot",
   };
 }
 
 /** Formats a hint as a sentence. Hints from the error catalogue already end with a full stop. */
 export function toDo(hint: string): string {
-  return hint.endsWith(".") ? `To do: ${hint}` : `To do: ${hint}.`;
+  return hint.endsWith(".") ? `Hint: ${hint}` : `Hint: ${hint}.`;
 }

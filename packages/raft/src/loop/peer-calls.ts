@@ -68,7 +68,7 @@ export class PeerCalls {
     const caller = new Waiting<Uint8Array>(clock.now(), options, "unknown");
     const cancel = clock.schedule(caller.deadlineMs, () => {
       caller.reject(
-        outcomeUnknown(`${to} did not respond to a call within ${caller.timeoutMs} ms`),
+        outcomeUnknown(`node "${to}" didn't respond to a call within ${caller.timeoutMs} ms`),
       );
     });
     this.#waiting.set(requestId, caller);
@@ -141,7 +141,7 @@ function isBusyResponse(data: Uint8Array): boolean {
  * before restarting.
  */
 function peerBusy(peer: NodeId): Error {
-  return outcomeUnknown(`too many calls of other nodes are waiting at ${peer}`, {
+  return outcomeUnknown(`peer "${peer}" has too many pending calls from other nodes`, {
     isPeerBusy: true,
   });
 }

@@ -171,12 +171,12 @@ function endOf(
   if (kind === "own") return { type: "conditionEnded", code };
   const state = members.find(({ id }) => id === peer)?.state ?? "removed";
   const details = {
-    ok: `${peer} responds and is up to date`,
-    behind: `${peer} responds`,
-    replaced: `${peer} responds with another disk`,
-    silent: `${peer} no longer responds`,
-    unknown: `the connection to ${peer} has no error`,
-    removed: `${peer} is no longer a member`,
+    ok: `peer "${peer}" is responding and up to date`,
+    behind: `peer "${peer}" is responding`,
+    replaced: `peer "${peer}" is responding, but with a different data directory`,
+    silent: `peer "${peer}" has stopped responding`,
+    unknown: `reconnected to peer "${peer}"`,
+    removed: `peer "${peer}" is no longer a member`,
   };
   const detail = kind === "slow" ? `last seen ${delays.slow.endMs / 1000} s ago` : details[state];
   return { type: "conditionEnded", code, reason, peer, detail };

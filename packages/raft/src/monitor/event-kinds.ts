@@ -42,10 +42,10 @@ type Kind<Event> = {
 type ConfigurationChanged = Extract<NodeEvent, { type: "configurationChanged" }>;
 
 const rejections = {
-  olderTerm: "the candidate's term is older",
+  olderTerm: "the candidate's term is stale",
   logBehind: "the candidate's log is behind",
-  alreadyVoted: "the vote went to another candidate",
-  hearsLeader: "the leader still responds",
+  alreadyVoted: "already voted for another candidate",
+  hearsLeader: "the current leader is still responding",
 };
 
 const vote = ({ preVote, term }: { preVote: boolean; term: number }) =>
@@ -62,14 +62,14 @@ const kinds: {
   started: {
     level: "info",
     sampling: "always",
-    describe: (event) => `started in term ${event.term}; the log ends at index ${event.lastIndex}`,
+    describe: (event) => `started in term ${event.term} with last log index ${event.lastIndex}`,
   },
   // Log this as a warning, because only an operator can tell a real first start from a lost disk
   // combined with a misspelt archive prefix.
   archiveEmpty: {
     level: "warn",
     sampling: "always",
-    describe: (event) => `began a new cluster, because the archive ${event.archive} is empty`,
+    describe: (event) => `bootstrapped a new cluster because archive "${event.archive}" is empty`,
   },
   roleChanged: {
     level: "debug",
@@ -85,7 +85,9 @@ const kinds: {
     level: "info",
     sampling: "once",
     describe: (event) =>
-      event.leaderId === undefined ? "has no leader" : `${event.leaderId} leads term ${event.term}`,
+      event.leaderId === undefined
+        ? "no known leader"
+        : `node "${event.leaderId}" is the leader for term ${event.term}`,
   },
   electionStarted: {
     level: "info",
@@ -95,34 +97,35 @@ const kinds: {
   voteGranted: {
     level: "debug",
     sampling: "once",
-    describe: (event) => `granted ${event.to} its ${vote(event)}`,
+    describe: (event) => `granted ${vote(event)} to node "${event.to}"`,
   },
   voteRejected: {
     level: "debug",
     sampling: "once",
-    describe: (event) => `rejected ${event.to} its ${vote(event)}: ${rejections[event.reason]}`,
+    describe: (event) => `denied ${vote(event)} to node "${event.to}": ${rejections[event.reason]}`,
   },
   voteReceived: { level: "debug", sampling: "once", describe: describeVote },
   electionWon: {
     level: "debug",
     sampling: "always",
-    describe: (event) => `won term ${event.term} with the votes of ${list(event.votes)}`,
+    describe: (event) =>
+      `won the election for term ${event.term} with votes from ${list(event.votes)}`,
   },
   electionCompleted: { level: "info", sampling: "always", describe: describeElection },
   steppedDown: {
     level: "info",
     sampling: "always",
-    describe: (event) => `stopped leading term ${event.term}: ${event.detail}`,
+    describe: (event) => `stepped down as leader in term ${event.term}: ${event.detail}`,
   },
   transferStarted: {
     level: "info",
     sampling: "minutely",
-    describe: (event) => `transfers its leadership to ${event.to}`,
+    describe: (event) => `transferring leadership to node "${event.to}"`,
   },
   transferAborted: {
     level: "info",
     sampling: "minutely",
-    describe: (event) => `${event.to} did not take over the leadership in time`,
+    describe: (event) => `leadership transfer to node "${event.to}" timed out`,
   },
   commitAdvanced: {
     level: "debug",
@@ -136,73 +139,77 @@ const kinds: {
     describe: (event) =>
       "detail" in event
         ? event.detail
-        : `was removed from the cluster at index ${event.index}. Stop it, or add it again`,
+        : `this node was removed from the cluster at index ${event.index}; stop it or add it back`,
   },
   incarnationChanged: {
     level: "warn",
     sampling: "once",
-    describe: (event) => `${event.peer} has another disk and does not count until it is readmitted`,
+    describe: (event) =>
+      `peer "${event.peer}" came back with a new data directory; it can't vote until it is ` +
+      "readmitted",
   },
   entriesTruncated: {
     level: "info",
     sampling: "always",
     describe: (event) =>
-      `${event.leaderId} replaced the entries ${event.fromIndex} to ${event.lastIndex}`,
+      `leader "${event.leaderId}" overwrote log entries ${event.fromIndex} to ${event.lastIndex}`,
   },
   appendRejected: {
     level: "debug",
     sampling: "minutely",
     describe: (event) =>
-      `the log differs from that of ${event.leaderId} at index ${event.prevLogIndex}`,
+      `log doesn't match leader "${event.leaderId}" at index ${event.prevLogIndex}`,
   },
   messageIgnored: {
     level: "debug",
     sampling: "minutely",
-    describe: (event) => `ignored a ${event.messageType} from ${event.from}: ${event.reason}`,
+    describe: (event) => `ignored ${event.messageType} from node "${event.from}": ${event.reason}`,
   },
   peerBehindLog: {
     level: "info",
     sampling: "once",
     describe: (event) =>
-      `${event.peer} needs a snapshot: the log no longer has entry ${event.nextIndex}`,
+      `peer "${event.peer}" needs a snapshot because entry ${event.nextIndex} has been compacted`,
   },
   snapshotInstalled: {
     level: "info",
     sampling: "always",
-    describe: (event) => `installed a snapshot that ends at index ${event.index}`,
+    describe: (event) => `installed snapshot at index ${event.index}`,
   },
   snapshotOutrun: {
     level: "warn",
     sampling: "minutely",
-    describe: (event) => `the log was shortened before snapshot ${event.sendingIndex} was sent`,
+    describe: (event) =>
+      `the log was compacted past index ${event.sendingIndex} while the snapshot at that index ` +
+      "was still being sent",
   },
   snapshotPostponed: {
     level: "warn",
     sampling: "once",
-    describe: (event) => `postponed a snapshot: ${event.detail}`,
+    describe: (event) => `snapshot postponed: ${event.detail}`,
   },
   spaceChanged: {
     level: "warn",
     sampling: "always",
     describe: (event) =>
       event.isDiskLow
-        ? "the disk is full, or no file descriptor is free"
-        : "the disk takes writes again",
+        ? "the disk is full or the process is out of file descriptors"
+        : "the disk is writable again",
   },
   loopStalled: {
     level: "debug",
     sampling: "minutely",
-    describe: (event) => `the process did not run for ${event.stalledMs} ms`,
+    describe: (event) => `the process was stalled for ${event.stalledMs} ms`,
   },
   peerConnected: {
     level: "info",
     sampling: "always",
-    describe: (event) => `connected to ${event.peer}`,
+    describe: (event) => `connected to peer "${event.peer}"`,
   },
   peerStopping: {
     level: "info",
     sampling: "always",
-    describe: (event) => `${event.peer} is shutting down`,
+    describe: (event) => `peer "${event.peer}" is shutting down`,
   },
   peerDisconnected: {
     level: "info",
@@ -217,12 +224,13 @@ const kinds: {
   peerRejected: {
     level: "warn",
     sampling: "once",
-    describe: (event) => coded(event, `rejected ${event.peer} from ${event.from}: ${event.detail}`),
+    describe: (event) =>
+      coded(event, `rejected peer "${event.peer}" from ${event.from}: ${event.detail}`),
   },
   brokerConnected: {
     level: "info",
     sampling: "always",
-    describe: (event) => `connected to the broker ${event.broker}`,
+    describe: (event) => `connected to broker ${event.broker}`,
   },
   brokerDisconnected: {
     level: "warn",
@@ -243,12 +251,12 @@ const kinds: {
     level: "warn",
     sampling: "minutely",
     describe: (event) =>
-      `dropped ${event.count} ${event.lane} messages to ${event.peer}: ${event.reason}`,
+      `dropped ${event.count} ${event.lane} messages to peer "${event.peer}": ${event.reason}`,
   },
   certificateLoaded: {
     level: "info",
     sampling: "always",
-    describe: (event) => `the peer certificate expires ${new Date(event.validUntilMs).toJSON()}`,
+    describe: (event) => `the peer certificate expires at ${new Date(event.validUntilMs).toJSON()}`,
   },
   condition: { level: "warn", sampling: "always", describe: codedDetail },
   // Use the same level as `condition`. Otherwise a log that only includes warnings would show a
@@ -288,12 +296,9 @@ function isUsualInDeploys(event: MonitoredEvent): boolean {
   return event.type === "peerRejected" && fullCodeOf(event) === "QUORATE_NODE_MISMATCH/peer";
 }
 
-/**
- * Describes a connection error. The peer is always named, because each transport words its errors
- * differently and may not mention it.
- */
+/** Describes a connection error, adding the peer's name because not every transport includes it. */
 export function aboutPeer(peer: string, error: string): string {
-  return error.startsWith(`${peer} `) ? error : `cannot reach ${peer}: ${error}`;
+  return `no connection to peer "${peer}": ${error}`;
 }
 
 /**
@@ -305,19 +310,19 @@ function describeConfiguration(
   previous?: ConfigurationChanged,
 ): string {
   const { voters, learners, ticket } = configuration;
-  const nodes = `nodes at index ${index}: voters ${list(voters)}; learners ${list(learners)}`;
-  if (ticket !== undefined) return `${nodes}; the witness has the ticket ${ticket} for a failover`;
+  const nodes = `configuration at index ${index}: voters ${list(voters)}; learners ${list(learners)}`;
+  if (ticket !== undefined) return `${nodes}; the witness holds failover ticket "${ticket}"`;
   const dropped = previous?.configuration.ticket;
-  return dropped === undefined ? nodes : `${nodes}; the witness's ticket ${dropped} has ended`;
+  return dropped === undefined ? nodes : `${nodes}; witness ticket "${dropped}" was dropped`;
 }
 
 function describeEnd(event: Extract<NodeEvent, { type: "conditionEnded" }>): string {
-  const fact = `${fullCodeOf(event)} has ended on this node`;
+  const fact = `${fullCodeOf(event)} resolved`;
   return event.detail === undefined ? fact : `${fact}: ${event.detail}`;
 }
 
 function describeVote(event: Extract<NodeEvent, { type: "voteReceived" }>): string {
-  const text = `${event.from} ${event.granted ? "granted" : "rejected"} its ${vote(event)}`;
+  const text = `node "${event.from}" ${event.granted ? "granted" : "denied"} its ${vote(event)}`;
   return event.reason === undefined ? text : `${text}: ${rejections[event.reason]}`;
 }
 
@@ -326,19 +331,22 @@ function describeElection(election: ElectionCompleted): string {
   const { leaderId, term, reason, previousLeaderId, silentMs, rounds, asked, votes, pauseMs } =
     election;
   const cause = {
-    start: `it found no leader for ${silentMs} ms after its start`,
-    leaderDisconnected: `its connection to ${previousLeaderId} closed`,
-    leaderSilent: `it received nothing from ${previousLeaderId} for ${silentMs} ms`,
-    steppedDown: "it had stepped down and found no other leader",
-    transfer: `${previousLeaderId} transferred the leadership`,
+    start: `no leader was found within ${silentMs} ms of startup`,
+    leaderDisconnected: `it lost its connection to leader "${previousLeaderId}"`,
+    leaderSilent: `it hadn't heard from leader "${previousLeaderId}" for ${silentMs} ms`,
+    steppedDown: "it had stepped down and no other leader was found",
+    transfer: `node "${previousLeaderId}" transferred leadership to it`,
   }[reason];
   const round = rounds > 1 ? ` in round ${rounds}` : "";
   const isByWitness = asked.length > 0 && votes.every((id) => id === leaderId);
-  const result = isByWitness ? "the witness let it continue alone" : `${list(votes)} voted for it`;
-  const voting = `it asked ${list(asked)}; ${result}${round}`;
+  const result = isByWitness
+    ? "the witness allowed it to continue alone"
+    : `${list(votes)} voted for it`;
+  const voting = `it requested votes from ${list(asked)}; ${result}${round}`;
   const pause =
     pauseMs === undefined
-      ? `it committed ${election.committedAtMs - election.startedAtMs} ms after its first request`
-      : `writes paused for ${pauseMs} ms`;
-  return `${leaderId} won term ${term}: ${cause}; ${voting}; ${pause}`;
+      ? `its first commit came ${election.committedAtMs - election.startedAtMs} ms after the ` +
+        "election began"
+      : `writes were paused for ${pauseMs} ms`;
+  return `node "${leaderId}" won the election for term ${term}: ${cause}; ${voting}; ${pause}`;
 }

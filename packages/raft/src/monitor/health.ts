@@ -110,7 +110,7 @@ function rejecting(code: string, detail: string): Condition {
 export function describeProgress({ receivedBytes, sizeBytes }: IncomingSnapshot): string {
   const inMiB = (bytes: number): string => (bytes / 2 ** 20).toFixed(1);
   const percent = Math.floor((100 * receivedBytes) / Math.max(1, sizeBytes));
-  return `${inMiB(receivedBytes)} of ${inMiB(sizeBytes)} MiB (${percent} %)`;
+  return `${inMiB(receivedBytes)} of ${inMiB(sizeBytes)} MiB (${percent}%)`;
 }
 
 /**
@@ -162,17 +162,17 @@ export function memberConditions(member: MemberHealth, status: NodeStatus): read
   const incoming = peer === status.id ? status.incomingSnapshot : undefined;
   const progress =
     incoming === undefined
-      ? `it has acknowledged index ${matchIndex}`
-      : `it installs a snapshot, and has received ${describeProgress(incoming)}`;
+      ? `it has only acknowledged entries up to index ${matchIndex}`
+      : `it's installing a snapshot and has received ${describeProgress(incoming)}`;
   const conditions = {
     silent: {
       code: "QUORATE_PEER_UNREACHABLE",
-      detail: `${peer} has not responded for ${lastContactMs} ms`,
+      detail: `peer "${peer}" hasn't responded for ${lastContactMs} ms`,
     },
-    behind: { code: "QUORATE_MEMBER_BEHIND", detail: `${peer} is behind: ${progress}` },
+    behind: { code: "QUORATE_MEMBER_BEHIND", detail: `node "${peer}" is behind: ${progress}` },
     replaced: {
       code: "QUORATE_MEMBER_REPLACED",
-      detail: `${peer} has another disk and waits for its readmission`,
+      detail: `peer "${peer}" has a new data directory and is waiting to be readmitted`,
     },
   };
   return [{ ...conditions[state], peer }];
@@ -182,27 +182,28 @@ function* nodeConditions(monitor: NodeMonitor, status: NodeStatus): Generator<Co
   const { id } = status;
   const hasCause = status.conditions.some(({ code }) => code === "QUORATE_NO_LEADER");
   if (status.state !== "running") {
-    const cause = status.state === "failed" ? "its log has the cause" : "it was closed";
-    const hint = status.state === "failed" ? "repair the cause, and restart it" : "restart it";
-    yield { code: "QUORATE_CLOSED", detail: `${id} has stopped; ${cause}`, hint };
+    const cause = status.state === "failed" ? "see its log for the cause" : "it was closed";
+    const hint =
+      status.state === "failed" ? "fix the cause, then restart the node" : "restart the node";
+    yield { code: "QUORATE_CLOSED", detail: `node "${id}" has stopped; ${cause}`, hint };
   } else if (status.leaderId === undefined && !hasCause) {
     yield { code: "QUORATE_NO_LEADER", detail: `no leader for ${monitor.leaderlessMs} ms` };
   }
   yield* status.conditions;
   yield* status.archive?.conditions ?? [];
   if (status.isDiskLow) {
-    const detail = `the disk of ${id} is full, or no file descriptor is free`;
+    const detail = `node "${id}" is out of disk space or file descriptors`;
     yield rejecting("QUORATE_STORAGE_FULL", detail);
   }
   if (status.role === "leader" && monitor.commitWaitMs > MAX_COMMIT_WAIT_MS) {
-    const detail = `no entry was committed for ${monitor.commitWaitMs} ms`;
+    const detail = `no entries have been committed for ${monitor.commitWaitMs} ms`;
     yield rejecting("QUORATE_COMMIT_STALLED", detail);
   }
   for (const { id: peer, matchIndex } of status.peers) {
     if (matchIndex === status.lastIndex || !monitor.hasDroppedLargeMessage(peer)) continue;
     const detail =
-      `${id} cannot send an entry to ${peer}: ` +
-      "raise limits.maxMessageBytes of its transport until the entry fits after encoding";
+      `node "${id}" can't send an entry to peer "${peer}" because it's too large; increase the ` +
+      "transport's `limits.maxMessageBytes` option so that the encoded entry fits";
     yield { code: "QUORATE_TOO_LARGE", detail, peer };
   }
 }
@@ -212,7 +213,7 @@ function* connectionConditions(monitor: NodeMonitor, id: NodeId): Generator<Cond
   const { name, lastError } = monitor.links.broker ?? {};
   if (lastError?.current === true) {
     const { code, reason, detail } = lastError;
-    yield { code, reason, detail: `cannot reach the broker ${name}: ${detail}` };
+    yield { code, reason, detail: `no connection to broker ${name}: ${detail}` };
   }
   for (const [use, { validUntilMs }] of monitor.certificates) {
     const days = (validUntilMs - monitor.wallClock()) / DAY_MS;
@@ -220,7 +221,9 @@ function* connectionConditions(monitor: NodeMonitor, id: NodeId): Generator<Cond
     const code = days < 0 ? "QUORATE_CERTIFICATE_EXPIRED" : "QUORATE_CERTIFICATE_EXPIRING";
     yield {
       code,
-      detail: `the ${use} certificate of ${id} is valid until ${new Date(validUntilMs).toJSON()}`,
+      detail:
+        `the ${use} certificate for node "${id}" ${days < 0 ? "expired" : "expires"} at ` +
+        `${new Date(validUntilMs).toJSON()}`,
     };
   }
 }

@@ -26,7 +26,7 @@ export function formatLogLine(line: LogLine, usesColor = false): string {
   const { time, level, node = "-", text, hint, repeats, stack } = line;
   const label = level.toUpperCase().padEnd(5);
   const shownLabel = usesColor ? `\u001b[${ANSI_COLOURS[level]}m${label}\u001b[39m` : label;
-  const fact = repeats === undefined ? text : `${text} (and ${repeats} like it)`;
+  const fact = repeats === undefined ? text : `${text} (${repeats} similar suppressed)`;
   const message = hint === undefined ? fact : `${fact.replace(/\.$/, "")}. ${toDo(hint)}`;
   const parts = [message, ...(stack?.split("\n") ?? [])];
   // Strip control characters. Some of this text comes from remote hosts, which could otherwise

@@ -132,34 +132,43 @@ function raftMetrics({ raft, monitor }: MonitoredNode): OwnMetrics {
     configuration.learners.includes(id) ? "learner" : role;
   return {
     quorate_role: [
-      "1 for the role of this node",
+      "1 for this node's current role, 0 for the other roles",
       () => roles.map((name) => [{ role: name }, name === roleOf(now())]),
     ],
-    quorate_has_leader: ["1 while this node has a leader", () => now().leaderId !== undefined],
-    quorate_term: ["The current term", () => now().term],
-    quorate_voters: ["Nodes with a vote", () => now().configuration.voters.length],
-    quorate_commit_index: ["The last committed entry", () => now().commitIndex],
-    quorate_applied_index: ["The last applied entry", () => now().lastApplied],
-    quorate_log_entries: ["Entries in the log", () => now().lastIndex - now().firstIndex + 1],
-    quorate_disk_full: ["1 while the disk is too full for writes", () => now().isDiskLow],
+    quorate_has_leader: [
+      "1 if this node knows of a leader, 0 otherwise",
+      () => now().leaderId !== undefined,
+    ],
+    quorate_term: ["Current Raft term", () => now().term],
+    quorate_voters: ["Number of voting members", () => now().configuration.voters.length],
+    quorate_commit_index: ["Index of the last committed log entry", () => now().commitIndex],
+    quorate_applied_index: ["Index of the last applied log entry", () => now().lastApplied],
+    quorate_log_entries: [
+      "Number of entries in the log",
+      () => now().lastIndex - now().firstIndex + 1,
+    ],
+    quorate_disk_full: [
+      "1 if the disk is too full to accept writes, 0 otherwise",
+      () => now().isDiskLow,
+    ],
     quorate_incoming_snapshot_bytes: [
-      "Size of the snapshot that this node receives",
+      "Total size of the snapshot being received",
       () => now().incomingSnapshot?.sizeBytes ?? 0,
     ],
     quorate_incoming_snapshot_received_bytes: [
-      "The part of that snapshot that has arrived",
+      "Bytes of the incoming snapshot received so far",
       () => now().incomingSnapshot?.receivedBytes ?? 0,
     ],
     quorate_peer_lag_entries: [
-      "Leader: entries that a peer lacks",
+      "Number of entries by which a peer is behind (leader only)",
       byPeer((peer) => now().lastIndex - peer.matchIndex),
     ],
     quorate_peer_silence_seconds: [
-      "Leader: time since a peer responded",
+      "Time since a peer last responded (leader only)",
       byPeer((peer) => peer.lastContactMs / 1000),
     ],
     quorate_peer_inflight_bytes: [
-      "Leader: sent bytes without acknowledgement",
+      "Bytes sent to a peer but not yet acknowledged (leader only)",
       byPeer((peer) => peer.inflightBytes),
     ],
   };
@@ -193,18 +202,18 @@ function healthMetrics(node: MonitoredNode): OwnMetrics {
     healthOf(node).conditions.some(({ rejectsWrites }) => rejectsWrites === true);
   return {
     quorate_tolerated_failures: [
-      "Leader: voters that may still fail",
+      "Number of additional voter failures the cluster can tolerate (leader only)",
       () => healthOf(node).tolerates,
     ],
-    quorate_writes_rejected: ["1 while this node would reject writes as the leader", rejects],
-    quorate_peer_state: ["1 for the state of a peer, as this node sees it", peerStates],
-    quorate_condition: ["1 for the code and the reason of a current condition", conditions],
+    quorate_writes_rejected: ["1 if this node would reject writes as leader, 0 otherwise", rejects],
+    quorate_peer_state: ["1 for each peer's current state, as seen by this node", peerStates],
+    quorate_condition: ["1 for each active condition, by code and reason", conditions],
     quorate_broker_connected: [
-      "1 while the broker is connected",
+      "1 if this node is connected to the broker, 0 otherwise",
       () => monitor.links.broker?.connected,
     ],
     quorate_certificate_remaining_days: ["Days until a certificate expires", expiries],
-    quorate_queue_length: ["Calls, entries or disk writes that wait", queues],
+    quorate_queue_length: ["Number of pending calls, log entries or disk writes, by queue", queues],
   };
 }
 
@@ -219,25 +228,25 @@ function archiveMetrics({ raft }: MonitoredNode): OwnMetrics {
   };
   return {
     quorate_archive_lag_seconds: [
-      "Age of the oldest write that the archive lacks",
+      "Age of the oldest write that hasn't been archived yet",
       ofArchive(({ lagMs }) => lagMs / 1000),
     ],
     quorate_archived_index: [
-      "The last entry that the archive can restore",
+      "Index of the last entry that can be restored from the archive",
       ofArchive(({ archivedIndex }) => archivedIndex),
     ],
     quorate_archive_gaps_total: [
-      "Gaps that this node has left in the archive",
+      "Number of gaps this node has left in the archive",
       ofArchive(({ gaps }) => gaps),
     ],
     quorate_archive_behind: [
-      "1 while the uploads are more than 30 s late",
+      "1 if archive uploads are more than 30 seconds behind, 0 otherwise",
       ofArchive(({ conditions }) =>
         conditions.some(({ code }) => code === "QUORATE_ARCHIVE_BEHIND"),
       ),
     ],
     quorate_archive_failing: [
-      "1 while this node cannot use the archive",
+      "1 if this node can't use the archive, 0 otherwise",
       ofArchive(({ conditions }) =>
         conditions.some(({ code }) => code === "QUORATE_ARCHIVE_FAILED"),
       ),
@@ -253,11 +262,13 @@ function witnessMetrics({ raft }: MonitoredNode): OwnMetrics {
   };
   return {
     quorate_on_one_disk: [
-      "Leader of a pair: 1 while it acknowledges writes that are on one disk",
+      "1 if acknowledged writes are only stored on one disk, 0 otherwise (leader of a two-node " +
+        "cluster only)",
       () => ofLeader()?.isOnOneDisk,
     ],
     quorate_witness_ready: [
-      "Leader of a pair: 1 while the witness would let either node continue alone",
+      "1 if the witness would allow either node to continue alone, 0 otherwise (leader of a " +
+        "two-node cluster only)",
       () => ofLeader()?.isReady,
     ],
   };
@@ -280,38 +291,47 @@ function measuredMetrics({ monitor }: MonitoredNode): OwnMetrics {
     by("reason", Object.entries(counts), Number);
   return {
     quorate_operation_duration_seconds: [
-      "Duration of successful operations",
+      "Latency of successful operations",
       durations,
       "histogram",
     ],
-    quorate_operation_errors_total: ["Operations that ended with an error", errors],
-    quorate_peer_round_trip_seconds: ["Time from a heartbeat to its response", trips, "histogram"],
+    quorate_operation_errors_total: ["Number of failed operations", errors],
+    quorate_peer_round_trip_seconds: ["Heartbeat round-trip time", trips, "histogram"],
     quorate_fsync_duration_seconds: [
-      "Time until a write to the log is durable",
+      "Time taken to flush a log write to disk",
       () => traffic.syncsMs,
       "histogram",
     ],
     quorate_batch_entries: [
-      "Entries in one write to the log",
+      "Number of entries per log write",
       () => traffic.batchEntries,
       "histogram",
     ],
     quorate_batch_bytes: [
-      "Bytes of entries in one write to the log",
+      "Bytes of entry data per log write",
       () => traffic.batchBytes,
       "histogram",
     ],
-    quorate_elections_total: ["Election rounds that this node started", byReason(elections.rounds)],
-    quorate_step_downs_total: ["Leaderships that this node gave up", byReason(all.stepDowns)],
-    quorate_leader_changes_total: ["Times that this node found a leader", () => all.leaderChanges],
+    quorate_elections_total: [
+      "Number of election rounds started by this node",
+      byReason(elections.rounds),
+    ],
+    quorate_step_downs_total: [
+      "Number of times this node stepped down as leader",
+      byReason(all.stepDowns),
+    ],
+    quorate_leader_changes_total: [
+      "Number of leader changes seen by this node",
+      () => all.leaderChanges,
+    ],
     quorate_stalled_seconds_total: [
-      "Time in which the process did not run",
+      "Total time for which the process was stalled",
       () => all.stalledMs / 1000,
     ],
     quorate_messages_dropped_total: [
-      "Messages that the transport dropped",
+      "Number of messages dropped by the transport",
       byReason(all.droppedMessages),
     ],
-    quorate_events_skipped_total: ["Repeated events that were not recorded", () => history.skipped],
+    quorate_events_skipped_total: ["Number of events suppressed as repeats", () => history.skipped],
   };
 }

@@ -14,16 +14,16 @@ export function* slowConditions(status: NodeStatus, monitor: NodeMonitor): Gener
   const { isLoopLate } = monitor.traffic;
   const hasSlowWrites = slowWriteMs >= 2 * monitor.timing.heartbeatMs;
   if (hasSlowWrites && !isLoopLate) {
-    const detail = `the disk of ${id} is slow: many writes take ${slowWriteMs} ms or more`;
+    const detail = `node "${id}" has a slow disk: many writes are taking ${slowWriteMs} ms or more`;
     yield { code: "QUORATE_SLOW", reason: "disk", detail };
   }
   const stallMs = monitor.measurements.repeatedStallMs();
   if (stallMs > 0 || (hasSlowWrites && isLoopLate)) {
     const symptom =
       stallMs > 0
-        ? `it stalls repeatedly for ${stallMs} ms or more`
-        : `it makes many writes take ${slowWriteMs} ms or more`;
-    const detail = `the event loop of ${id} is slow: ${symptom}`;
+        ? `it keeps stalling for ${stallMs} ms or more`
+        : `it's causing many writes to take ${slowWriteMs} ms or more`;
+    const detail = `the event loop on node "${id}" is slow: ${symptom}`;
     yield { code: "QUORATE_SLOW", reason: "eventLoop", detail };
   } else {
     // Only check the links if the event loop is healthy, because a slow event loop makes every link
@@ -32,7 +32,9 @@ export function* slowConditions(status: NodeStatus, monitor: NodeMonitor): Gener
   }
   yield* slowFollowers(status, monitor);
   if (leaderId === undefined && electionBackoffMs > 0) {
-    const detail = `votes are slow: ${id} has extended its timeout by ${electionBackoffMs} ms`;
+    const detail =
+      `elections are slow: node "${id}" has extended its election timeout by ` +
+      `${electionBackoffMs} ms`;
     yield { code: "QUORATE_SLOW", reason: "election", detail };
   }
 }
@@ -42,7 +44,7 @@ function* slowLinks({ peers }: NodeStatus, monitor: NodeMonitor): Generator<Cond
   for (const { id: peer } of peers) {
     const roundTripMs = Math.round(monitor.traffic.lastingRoundTripMs(peer));
     if (roundTripMs < minTimeoutMs) continue;
-    const detail = `the link to ${peer} is slow: each round trip takes ${roundTripMs} ms or more`;
+    const detail = `the link to peer "${peer}" is slow: round trips are taking ${roundTripMs} ms or more`;
     yield { code: "QUORATE_SLOW", reason: "link", detail, peer };
   }
 }
@@ -54,8 +56,9 @@ function* slowLinks({ peers }: NodeStatus, monitor: NodeMonitor): Generator<Cond
 function* slowFollowers({ peers }: NodeStatus, monitor: NodeMonitor): Generator<Condition> {
   for (const { id: peer, slowWriteMs = 0 } of peers) {
     if (slowWriteMs < 2 * monitor.timing.heartbeatMs) continue;
-    const detail = `${peer} is slow: many of its writes take ${slowWriteMs} ms or more`;
-    const hint = "See the conditions of that node, which tell its disk from its CPU.";
+    const detail = `peer "${peer}" is slow: many of its writes are taking ${slowWriteMs} ms or more`;
+    const hint =
+      "Check that node's own conditions to see whether its disk or its CPU is the cause.";
     yield { code: "QUORATE_SLOW", reason: "disk", detail, hint, peer };
   }
 }

@@ -121,10 +121,11 @@ function snapshotSlow(id: string, ms: number): Condition {
   return {
     code: "QUORATE_SNAPSHOT_SLOW",
     detail:
-      `a snapshot of the state machine has held up the calls of ${id} for ${Math.round(ms)} ms. ` +
-      "Only a machine with zeroCopy can write its state in pieces",
+      `a state machine snapshot blocked calls on node "${id}" for ${Math.round(ms)} ms. ` +
+      "Snapshots can only be written incrementally if the state machine sets `zeroCopy`",
     hint:
-      "Let snapshot make small chunks on demand, for which the machine needs the property " +
-      'zeroCopy. First read the rules under "Handle a large state" in the state machine guide',
+      "Set `zeroCopy: true` on the state machine and have `snapshot()` yield small chunks on " +
+      'demand. Before you do, read the rules under "Handle a large state" in the state machine ' +
+      "guide",
   };
 }

@@ -39,7 +39,7 @@ export class SnapshotChunks {
    */
   next(): Uint8Array | undefined {
     if (this.#isReleased) {
-      const message = "a later snapshot has replaced the state while it was being written";
+      const message = "the state was replaced by a newer snapshot while it was being written";
       throw new QuorateError({ code: "QUORATE_SNAPSHOT_STALE", message });
     }
     const chunk = wrapSnapshotErrors(() => this.#fillChunk());
@@ -94,9 +94,10 @@ function wrapSnapshotErrors<Value>(work: () => Value): Value {
     return work();
   } catch (cause) {
     if (isQuorateError(cause)) throw cause;
-    const message = `the state machine could not make its snapshot: ${messageOf(cause)}`;
+    const message = `the state machine failed to take a snapshot: ${messageOf(cause)}`;
     const hint =
-      "a state machine must not throw while it is asked for its state: fix it before restarting";
+      "a state machine must not throw while producing a snapshot; fix the bug before " +
+      "restarting the node";
     throw new QuorateError({ code: "QUORATE_SNAPSHOT_FAILED", message, hint, cause });
   }
 }
@@ -107,8 +108,8 @@ function wrapSnapshotErrors<Value>(work: () => Value): Value {
  */
 export function restoreFailed(cause: unknown): unknown {
   if (isQuorateError(cause)) return cause;
-  const message = `the state machine could not restore a snapshot: ${messageOf(cause)}`;
-  const hint = "start the node with a state machine that can read the snapshots of this cluster";
+  const message = `the state machine failed to restore a snapshot: ${messageOf(cause)}`;
+  const hint = "start the node with a state machine that can read this cluster's snapshots";
   return new QuorateError({ code: "QUORATE_SNAPSHOT_FAILED", message, hint, cause });
 }
 

@@ -47,7 +47,7 @@ export class ChecksumReader {
     if (range.endBytes < sizeBytes) return { data };
     const checksum = this.#checksum;
     if (stored !== undefined && stored !== checksum) {
-      throw this.#corrupt(`its checksum is ${checksum} instead of ${stored}`);
+      throw this.#corrupt(`expected checksum ${stored}, but got ${checksum}`);
     }
     return { data, checksum };
   }
@@ -80,7 +80,7 @@ export class ChecksumReader {
   async #readAndCheck({ offsetBytes, endBytes }: ByteRange): Promise<Uint8Array> {
     const data = await this.#reader.read(offsetBytes, endBytes - offsetBytes);
     if (offsetBytes + data.byteLength !== endBytes) {
-      throw this.#corrupt(`it ends after ${offsetBytes + data.byteLength} bytes`);
+      throw this.#corrupt(`it's truncated after ${offsetBytes + data.byteLength} bytes`);
     }
     if (endBytes > this.#checkedBytes) {
       this.#checksum = crc32(data.subarray(this.#checkedBytes - offsetBytes), this.#checksum);
@@ -93,7 +93,7 @@ export class ChecksumReader {
     const { index, sizeBytes } = this.#reader.snapshot;
     return new QuorateError({
       code: "QUORATE_SNAPSHOT_CORRUPT",
-      message: `the snapshot at index ${index}, of ${sizeBytes} bytes, is corrupted: ${problem}`,
+      message: `the snapshot at index ${index} (${sizeBytes} bytes) is corrupt: ${problem}`,
     });
   }
 }

@@ -132,12 +132,14 @@ function snapshotsDiffer(index: number, groups: ReadonlyMap<string, readonly Nod
   return {
     code: "QUORATE_SNAPSHOTS_DIFFER",
     detail:
-      `at index ${index}, the snapshots of the state machine differ (${found.join("; ")}). ` +
-      "Either the states have diverged, or snapshot writes equal states as different bytes",
+      `state machine snapshots differ between nodes at index ${index} (${found.join("; ")}). ` +
+      "Either the states have diverged, or `snapshot()` serializes the same state in different " +
+      "ways",
     hint:
-      "Let apply use no clock, random numbers or other input besides its commands, and let " +
-      "snapshot and restore cover the whole state. Without a snapshot store, the machine must " +
-      'start empty. Before any restart, read "Fix nodes whose states differ" in the state ' +
-      "machine guide. If only the bytes differ, sort them, or set compareSnapshots to false",
+      "Make sure that `apply()` only depends on its commands, not on the clock, random numbers " +
+      "or other input, and that `snapshot()` and `restore()` cover the entire state. Without a " +
+      "snapshot store, the state machine must start out empty. Before restarting any node, " +
+      'read "Fix nodes whose states differ" in the state machine guide. If only the ' +
+      "serialization differs, sort the output or set `compareSnapshots: false`",
   };
 }

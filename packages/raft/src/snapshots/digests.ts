@@ -135,7 +135,10 @@ export class Digests {
       this.#tooLargeAtSnapshot = this.#parts.snapshots?.latestIndex ?? 0;
       this.#reportOnce("tooLarge", `its snapshot is larger than ${MAX_BYTES / MiB} MiB`);
     } catch (error) {
-      this.#reportOnce("failed", `snapshot of the state machine failed: ${messageOf(error)}`);
+      this.#reportOnce(
+        "failed",
+        `the state machine's \`snapshot()\` method failed: ${messageOf(error)}`,
+      );
     }
     return undefined;
   }
@@ -156,7 +159,7 @@ export class Digests {
     if (this.#hasReported) return;
     this.#hasReported = true;
     const { raft, publish } = this.#loop;
-    const detail = `the state of ${raft.options.id} is not compared with the others: ${cause}`;
+    const detail = `the state on node "${raft.options.id}" can't be compared with the other nodes: ${cause}`;
     publish({ type: "incident", code: "QUORATE_SNAPSHOTS_NOT_COMPARED", reason, detail });
   }
 }

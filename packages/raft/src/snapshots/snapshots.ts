@@ -184,7 +184,7 @@ export class SnapshotWork {
     if (reader !== undefined) return reader;
     throw new QuorateError({
       code: "QUORATE_SNAPSHOT_FAILED",
-      message: "there is no snapshot yet",
+      message: "no snapshot has been taken yet",
     });
   }
 

@@ -129,13 +129,13 @@ class SnapshottingMachine<Query, QueryResult, Result>
     if (this.snapshots !== undefined) return this.snapshots;
     throw new QuorateError({
       code: "QUORATE_SNAPSHOT_FAILED",
-      message: "this state machine has no snapshot store",
-      hint: "pass a store as the option snapshots.store",
+      message: "no snapshot store is configured for this state machine",
+      hint: "set the `snapshots.store` option",
     });
   }
 }
 
 function notLatest({ index }: StoredSnapshot): QuorateError {
-  const message = `the snapshot at index ${index} is not the latest one in its store`;
+  const message = `the snapshot at index ${index} isn't the latest one in the store`;
   return new QuorateError({ code: "QUORATE_SNAPSHOT_STALE", message, details: { index } });
 }

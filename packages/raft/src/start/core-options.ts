@@ -66,7 +66,7 @@ const duration = { type: "number", minimum: 1, maximum: 3_600_000 };
 const bounds: Omit<Rule, "default"> = {
   isValid: (value) =>
     [value].flat().every((ms) => Number(ms) >= duration.minimum && Number(ms) <= duration.maximum),
-  hint: `use milliseconds from ${duration.minimum} to ${duration.maximum}`,
+  hint: `specify a duration between ${duration.minimum} and ${duration.maximum} milliseconds`,
 };
 const milliseconds: Kind = { json: duration, argument: "ms", bounds };
 const range: Kind = {
@@ -121,7 +121,7 @@ export const tuningOptions: OptionTable<keyof RaftTuning> = {
   readmission: rowOf(
     membership.readmission,
     { json: { type: "string", enum: ["automatic", "manual"] } },
-    "how to readmit a member that lost its data; manual requires running members readmit",
+    "how to readmit a member that lost its data; `manual` requires running `members readmit`",
   ),
 };
 
@@ -201,7 +201,7 @@ function rowOf(rule: Rule, { bounds: own = rule, ...kind }: Kind, description: s
   const check = (value: unknown, option: string): undefined => {
     const { hint } = [rule, own].find(({ isValid }) => !isValid(value)) ?? {};
     if (hint === undefined) return;
-    const message = `${option} is ${describe(value)}, which is invalid`;
+    const message = `invalid value for \`${option}\`: ${describe(value)}`;
     throw new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint, details: { option } });
   };
   return { ...kind, check, description, default: rule.default };

@@ -87,8 +87,10 @@ function claimStateMachine<Q, A, R>(
 function usedByOtherNode(): QuorateError {
   return new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
-    message: "another node has already called apply or restore of this stateMachine",
-    hint: "create a new, empty state machine for each call of RaftNode.start",
+    message:
+      "this `stateMachine` instance has already been used by another node, which called its " +
+      "`apply()` or `restore()` method",
+    hint: "create a new, empty state machine for each call to `RaftNode.start`",
     details: { option: "stateMachine" },
   });
 }

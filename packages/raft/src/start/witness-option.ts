@@ -12,15 +12,21 @@ type Options = {
 export function checkWitness({ witness, voters, archive }: Options): void {
   if (witness !== true) return;
   if (archive === undefined) {
-    const message = "witness needs an archive, which decides which node continues";
-    throw invalid(message, "set archive to a bucket that both nodes reach, or remove witness");
+    const message = "the `witness` option requires an archive to act as the tiebreaker";
+    throw invalid(
+      message,
+      "set `archive` to a bucket that both nodes can reach, or remove the `witness` option",
+    );
   }
   if (archive.whyNoWitness !== undefined) {
-    const message = `the archive ${archive.name} cannot be a witness: ${archive.whyNoWitness}`;
+    const message = `archive "${archive.name}" can't be used as a witness: ${archive.whyNoWitness}`;
     throw invalid(message, "use a bucket, such as s3://shop/production, or run three nodes");
   }
   if (voters === 1) {
-    throw invalid("witness needs two voters, but voters is 1", "remove voters or witness");
+    throw invalid(
+      "the `witness` option requires two voters, but `voters` is 1",
+      "remove either the `voters` or the `witness` option",
+    );
   }
 }
 

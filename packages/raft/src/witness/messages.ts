@@ -9,25 +9,30 @@ import { type Obstacle, START_WAIT_MS } from "./claims.ts";
 import type { Problem } from "./tickets.ts";
 
 export function onOneDisk(id: NodeId): Condition {
-  const detail = `${id} runs alone: an acknowledged write is on one disk until the archive has it`;
+  const detail =
+    `node "${id}" is running alone, so acknowledged writes are only stored on one disk until ` +
+    "they're archived";
   return { code: "QUORATE_ON_ONE_DISK", detail };
 }
 
 export function unusable({ reason, id, cause = "" }: Problem, archive: string): Condition {
   const causes = {
-    unreachable: `${id} cannot use the archive: ${printable(cause)}`,
-    optionMissing: `${id} lacks the option witness`,
-    probeFailed: `a listing of ${archive} lacks an object that the other node has just stored`,
-    missing: `${id} does not find the ticket in ${archive}`,
-    marked: `the ticket in ${archive} has the mark of an unfinished claim`,
+    unreachable: `node "${id}" can't use the archive: ${printable(cause)}`,
+    optionMissing: `node "${id}" doesn't have the \`witness\` option set`,
+    probeFailed: `a listing of "${archive}" didn't include an object that the other node had just written`,
+    missing: `node "${id}" can't find the ticket in "${archive}"`,
+    marked: `the ticket in "${archive}" has an unfinished claim on it`,
   };
   return unusableBecause(reason, causes[reason]);
 }
 
-export const noTicket: Condition = unusableBecause("noTicket", "the leader has created no ticket");
+export const noTicket: Condition = unusableBecause(
+  "noTicket",
+  "the leader hasn't created a ticket",
+);
 
 function unusableBecause(reason: string, cause: string): Condition {
-  const detail = `the witness is unusable, so the failure of one node may stop the other: ${cause}`;
+  const detail = `the witness is unusable, so the cluster may stop if either node fails: ${cause}`;
   return { code: "QUORATE_WITNESS_UNUSABLE", reason, detail };
 }
 
@@ -35,10 +40,11 @@ export type WaitCause = Obstacle | { readonly type: "noVote" | "noTicket" };
 
 /** Explains why a node can't continue without `partner`, and what the operator can do about it. */
 export function adviceFor(cause: WaitCause, partner: NodeId): Advice {
-  const start = `start ${partner} with its data, or repair the connection to it`;
+  const start = `start node "${partner}" with its existing data, or fix the connection to it`;
   const afterLoss =
-    "If its disk is lost, use the copy with the higher index: this disk (quorate recover) or the " +
-    `archive (quorate archive list, quorate restore). Both lose writes that only ${partner} had`;
+    "If its data is lost, recover from whichever copy has the higher index: this node's data " +
+    "(`quorate recover`) or the archive (`quorate archive list`, `quorate restore`). Either " +
+    `way, you'll lose any writes that only node "${partner}" had`;
   const advice = (reason: string, detail: string, hint = `${start}. ${afterLoss}`) => ({
     reason,
     detail,
@@ -47,24 +53,31 @@ export function adviceFor(cause: WaitCause, partner: NodeId): Advice {
   switch (cause.type) {
     case "noVote":
     case "marked":
-      return advice("partnerRanAlone", `It waits for ${partner}, which may have run alone`);
+      return advice(
+        "partnerRanAlone",
+        `It's waiting for node "${partner}", which may have been running alone`,
+      );
     case "archiveAhead":
-      return advice("partnerRanAlone", "The archive has entries that this disk lacks");
+      return advice("partnerRanAlone", "The archive contains entries that this node doesn't have");
     case "missing":
-      return advice("witnessUnusable", "Its ticket is not in the archive");
+      return advice("witnessUnusable", "Its witness ticket is missing from the archive");
     case "noTicket":
-      return advice("witnessUnusable", "The pair has no ticket of the witness");
+      return advice("witnessUnusable", "The cluster doesn't have a witness ticket");
     case "unreachable": {
-      const detail = `It cannot use the witness: ${printable(cause.cause)}`;
-      return advice("witnessUnusable", detail, `repair the access to the archive, or ${start}`);
+      const detail = `It can't use the witness: ${printable(cause.cause)}`;
+      return advice("witnessUnusable", detail, `restore access to the archive, or ${start}`);
     }
     case "restored": {
-      const hint = "move the data directory aside, so that this node joins the restored cluster";
-      const loss = "That cluster lacks the writes that were not in the archive";
-      return advice("witnessUnusable", "A restore has replaced its cluster", `${hint}. ${loss}`);
+      const hint = "move the data directory aside so that this node can join the restored cluster";
+      const loss = "The restored cluster doesn't include any writes that hadn't been archived";
+      return advice(
+        "witnessUnusable",
+        "Its cluster has been replaced by a restored one",
+        `${hint}. ${loss}`,
+      );
     }
     case "starting": {
-      const detail = `It asks the witness ${START_WAIT_MS / 1000} s after its start`;
+      const detail = `It won't contact the witness until ${START_WAIT_MS / 1000} seconds after startup`;
       return advice("witnessPending", detail, `wait, or ${start}`);
     }
   }

@@ -10,7 +10,7 @@
 //
 // If the winner's mark were deleted while `open` still existed, the ticket could be won a second
 // time. To prevent that, `open` is both older than the marks and sorts before them, so a tool that
-// empties the bucket in either order will delete it first.
+// empties the bucket in age or key order will delete it first.
 
 import type { Archive, Random } from "@quorate/contracts";
 import { crc32 } from "@quorate/contracts/adapter-kit";

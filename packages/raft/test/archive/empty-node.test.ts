@@ -20,7 +20,7 @@ function termsOf({ nodes }: ArchivedCluster): number[] {
   return Array.from(nodes.values(), (node) => node.currentStatus().term);
 }
 
-test("a sole voter reports a used archive at once, and in the errors of its calls", async () => {
+test("a sole voter immediately reports a non-empty archive in its status and errors", async () => {
   const cluster = await fillArchive(new ArchivedCluster(1));
   const node = await cluster.start("n1");
   await cluster.clock.run(1);
@@ -32,7 +32,7 @@ test("a sole voter reports a used archive at once, and in the errors of its call
   await expect(ready).rejects.toMatchObject({ hint });
 });
 
-test("a node bootstraps when its archive is emptied, even if foreign objects remain", async () => {
+test("a node bootstraps once its archive is emptied, even if unrelated files remain", async () => {
   const cluster = await fillArchive(new ArchivedCluster(1));
   const node = await cluster.start("n1");
   await cluster.clock.run(1000);
@@ -46,8 +46,8 @@ test("a node bootstraps when its archive is emptied, even if foreign objects rem
 
 test.each([
   { fault: "fails", before: () => Promise.reject(new Error("refused")), cause: /refused/ },
-  { fault: "hangs", before: () => new Promise<void>(() => {}), cause: /has not responded/ },
-])("a node waits while the listing $fault, and then bootstraps", async ({ before, cause }) => {
+  { fault: "hangs", before: () => new Promise<void>(() => {}), cause: /hasn't responded/ },
+])("a node delays bootstrapping while the listing $fault", async ({ before, cause }) => {
   const cluster = new ArchivedCluster(1);
   cluster.before = before;
   const node = await cluster.start("n1");
@@ -61,7 +61,7 @@ test.each([
   expect(node.currentStatus()).toMatchObject({ role: "leader", archive: { conditions: [] } });
 });
 
-test.each([1, 3])("a new cluster of %i names its archive only at its first start", async (size) => {
+test.each([1, 3])("a %i-node cluster logs its archive only at bootstrap", async (size) => {
   const cluster = new ArchivedCluster(size);
   const ids = ["n1", "n2", "n3"].slice(0, size);
   const lines: string[] = [];
@@ -76,24 +76,24 @@ test.each([1, 3])("a new cluster of %i names its archive only at its first start
   await cluster.clock.run(3000);
 
   expect(lines.filter((line) => line.includes("archive"))).toEqual([
-    `began a new cluster, because the archive ${cluster.archive.name} is empty`,
+    expect.stringContaining(`archive "${cluster.archive.name}" is empty`),
   ]);
 });
 
-test("a used archive is reported instead of a bootstrapUntil that has passed", async () => {
+test("a non-empty archive is reported in preference to an expired bootstrapUntil", async () => {
   const cluster = await fillArchive(new ArchivedCluster(3));
   const node = await cluster.start("n1", { bootstrapUntil: "2020-01-01T00:00Z" });
 
   await cluster.clock.run(4000);
 
-  const detail = expect.stringContaining("No response: n2");
+  const detail = expect.stringContaining("No response from n2");
   expect(node.currentStatus().conditions).toMatchObject([{ ...used, detail }]);
 });
 
 test.each([
   { listing: "finds a cluster", before: () => Promise.resolve() },
   { listing: "hangs", before: () => new Promise<void>(() => {}) },
-])("one voter holds all back if its next listing $listing", async ({ before }) => {
+])("one voter blocks bootstrap if its next listing $listing", async ({ before }) => {
   const cluster = new ArchivedCluster(3);
   await cluster.start("n3");
   await cluster.clock.run(1000);
@@ -108,7 +108,7 @@ test.each([
   expect(termsOf(cluster)).toEqual([0, 0, 0]);
 });
 
-test.each([false, true])("an empty node joins its peers (archive away: %s)", async (isAway) => {
+test.each([false, true])("an empty node can rejoin (archive down: %s)", async (isAway) => {
   const cluster = await new ArchivedCluster(3).startAll();
   await cluster.write("a");
   await cluster.stop("n3");
@@ -123,7 +123,7 @@ test.each([false, true])("an empty node joins its peers (archive away: %s)", asy
   expect(events).not.toContainEqual(expect.objectContaining({ type: "archiveEmpty" }));
 });
 
-test("an initial voter that lists the first upload joins, even if the leader dies", async () => {
+test("an initial voter that sees the first upload joins, even if the leader dies", async () => {
   const cluster = new ArchivedCluster(3);
   const events: NodeEvent[] = [];
   const late = await cluster.start("n3", { onEvent: (event) => events.push(event) });
@@ -136,7 +136,7 @@ test("an initial voter that lists the first upload joins, even if the leader die
   });
   await cluster.write("a", 1500);
   await cluster.stop("n1");
-  expect(late.explain()).toContain("already has a cluster");
+  expect(late.explain()).toContain("already contains a cluster");
 
   cluster.network.heal();
   await cluster.clock.settle(late.ready({ timeoutMs: 5000 }));

@@ -12,7 +12,7 @@ function segment(firstIndex: number, index: number): [string, Uint8Array] {
   return [key, new Uint8Array(1)];
 }
 
-test("a long segment that closes a gap is found behind later segments", async () => {
+test("finds a long segment that fills a gap, even if it's listed after later ones", async () => {
   const archive = memoryArchive(new Map([segment(1, 2), segment(6, 7), segment(3, 9)]));
   const clusters = await clustersIn(archive);
   assert(clusters[0]);

@@ -6,7 +6,7 @@ import { ArchivedCluster } from "../support/archived-cluster.ts";
 const minute = { archiveIntervalMs: 60_000 };
 const hour = { archiveIntervalMs: 3_600_000 };
 
-test.each([200, 1500, 60_000])("ten intervals of %i ms make ten uploads", async (intervalMs) => {
+test.each([200, 1500, 60_000])("uploads once per %i ms interval", async (intervalMs) => {
   const cluster = await new ArchivedCluster(1, { archiveIntervalMs: intervalMs }).startAll();
   await cluster.write("x".repeat(20), intervalMs / 4);
   const calls: string[] = [];
@@ -18,7 +18,7 @@ test.each([200, 1500, 60_000])("ten intervals of %i ms make ten uploads", async 
   expect(cluster.reports).toEqual([]);
 });
 
-test("60 uploads in an hour need at most ten listings", async () => {
+test("60 uploads in an hour list the archive at most ten times", async () => {
   const cluster = await new ArchivedCluster(1, minute).startAll();
   await cluster.write("x".repeat(40), 60_000);
   const calls: string[] = [];
@@ -29,7 +29,7 @@ test("60 uploads in an hour need at most ten listings", async () => {
   expect(calls.filter((action) => action === "list").length).toBeLessThanOrEqual(10);
 });
 
-test("a follower reports only the lag beyond the interval of its leader", async () => {
+test("a follower only reports lag that exceeds the leader's upload interval", async () => {
   const cluster = await new ArchivedCluster(3, minute).startAll();
   const id = (await cluster.elect()) === "n1" ? "n2" : "n1";
   await cluster.stop(id);
@@ -43,7 +43,7 @@ test("a follower reports only the lag beyond the interval of its leader", async 
   expect(cluster.reports).toContain(`${id} QUORATE_ARCHIVE_BEHIND`);
 });
 
-test("a snapshot does not wait for the interval", async () => {
+test("taking a snapshot triggers an upload without waiting for the interval", async () => {
   const cluster = await new ArchivedCluster(1, hour).startAll();
   await cluster.write("ab");
 
@@ -53,7 +53,7 @@ test("a snapshot does not wait for the interval", async () => {
   expect(await cluster.restore()).toBe("ab");
 });
 
-test("entries are uploaded before they outgrow the limit of the log", async () => {
+test("entries are uploaded early, before the log outgrows its size limit", async () => {
   const limits = { retainEntries: 0, retainBytes: 400_000, pinnedBytes: 400_000 };
   const snapshots = { ...limits, everyEntries: 10 };
   const cluster = await new ArchivedCluster(1, { ...hour, snapshots }).startAll();
@@ -79,7 +79,7 @@ test("a failed upload is retried before the next interval", async () => {
   expect(await cluster.restore()).toBe("a");
 });
 
-test("a transfer to a restarted node keeps the times of the waiting writes", async () => {
+test("a transfer to a restarted node preserves the timestamps of unarchived writes", async () => {
   const cluster = await new ArchivedCluster(3, minute).startAll();
   await cluster.write("a", 5000);
   const at = new Date(cluster.now.getTime() - 1);
@@ -96,7 +96,7 @@ test("a transfer to a restarted node keeps the times of the waiting writes", asy
   expect(await cluster.restore({ at })).toBe("a");
 });
 
-test("a node that leaves no longer waits for the interval", async () => {
+test("a node that is leaving uploads without waiting for the interval", async () => {
   const cluster = await new ArchivedCluster(1, hour).startAll();
   await cluster.clock.settle(cluster.node("n1").leave("drain"));
 

@@ -26,7 +26,7 @@ async function switchTo(cluster: ArchivedCluster, disk = memoryDisk()) {
   await cluster.startAll();
 }
 
-test("the end, an index and a time are found across three lives", async () => {
+test("restores the latest state, an index or a time across a three-cluster lineage", async () => {
   const cluster = await archived("a", 28_000);
   const inFirst = new Date(cluster.now.getTime() - 1);
   await cluster.write("bcdef");
@@ -43,7 +43,7 @@ test("the end, an index and a time are found across three lives", async () => {
   expect(cluster.reports).toEqual([]);
 });
 
-test("a return to a moment of an ancestor continues the lineage, and can be undone", async () => {
+test("restoring to a point in an ancestor continues the lineage and can be undone", async () => {
   const cluster = await archived("abc");
   const beforeReturn = cluster.now;
   await nextLife(cluster, "x", { at: 2 });
@@ -54,7 +54,7 @@ test("a return to a moment of an ancestor continues the lineage, and can be undo
   expect(await cluster.restore()).toBe("abcd");
 });
 
-test("a cluster that is lost during its first uploads loses no inherited write", async () => {
+test("inherited writes survive if a successor is lost during its first uploads", async () => {
   const cluster = await archived("abcdefg", 28_000);
   await cluster.loseAndRestore();
   cluster.before = (action, key) => {
@@ -89,7 +89,7 @@ async function withLateFirstUpload(retainBytes: number) {
   return { cluster, afterX };
 }
 
-test("the first moments of a successor stay restorable if its first upload is late", async () => {
+test("a successor's earliest writes stay restorable if its first upload is late", async () => {
   const { cluster, afterX } = await withLateFirstUpload(2 ** 20);
 
   expect(await cluster.restore({ at: afterX })).toBe("abcdefgx");
@@ -98,14 +98,14 @@ test("the first moments of a successor stay restorable if its first upload is la
   expect(postponed?.index).toBe(cluster.node("n1").currentStatus().commitIndex);
 });
 
-test("a successor whose log outgrows the pin before its first upload leaves a gap", async () => {
+test("a successor leaves a gap if its log outgrows the limit before it can upload", async () => {
   const { cluster, afterX } = await withLateFirstUpload(1);
 
   await expect(cluster.restore({ at: afterX })).rejects.toThrow("inside a gap");
   expect(await cluster.restore()).toBe("abcdefgxyz");
 });
 
-test("the first upload of a successor does not depend on a listing of the whole lineage", async () => {
+test("a successor's first upload doesn't depend on listing the whole archive", async () => {
   const cluster = await archived("a");
   cluster.before = (_, key) => {
     if (key === "") throw new Error("connection reset");
@@ -116,7 +116,7 @@ test("the first upload of a successor does not depend on a listing of the whole 
   expect(await cluster.restore()).toBe("ab");
 });
 
-test("a node that has joined a restored cluster knows its parent", async () => {
+test("a node that joins a restored cluster learns which cluster is its parent", async () => {
   const cluster = await new ArchivedCluster(2).startAll();
   await cluster.write("a");
   await cluster.loseAndRestore();
@@ -136,7 +136,7 @@ test("a node that has joined a restored cluster knows its parent", async () => {
   expect(await cluster.restore()).toBe("ab");
 });
 
-test("a parent that grows is a fork: both report it, and no ancestor expires", async () => {
+test("writing to a parent is a fork: both clusters report it and no ancestor expires", async () => {
   const cluster = await archived("a", 7000);
   const parent = { disk: cluster.disks.get("n1"), id: cluster.node("n1").clusterId };
   await nextLife(cluster, "b");
@@ -153,7 +153,7 @@ test("a parent that grows is a fork: both report it, and no ancestor expires", a
   expect(await cluster.restore({ clusterId: child.id })).toBe("abcde");
 });
 
-test("two successors of one parent are a fork, until one folder is moved away", async () => {
+test("two successors of one parent are a fork until one is removed from the archive", async () => {
   const cluster = await archived("a");
   const { clusterId } = cluster.node("n1");
   await nextLife(cluster, "x");
@@ -170,7 +170,7 @@ test("two successors of one parent are a fork, until one folder is moved away", 
   expect(cluster.node("n1").currentStatus().archive?.conditions).toEqual([]);
 });
 
-test("a cluster with data uploads nothing to the archive of another lineage", async () => {
+test("a cluster with data doesn't upload to an archive that holds another lineage", async () => {
   const cluster = await archived("a");
   await cluster.stop("n1");
   cluster.disks.set("n1", memoryDisk());
@@ -184,7 +184,7 @@ test("a cluster with data uploads nothing to the archive of another lineage", as
   expect(await cluster.restore()).toBe("a");
 });
 
-test("ancestors expire after a whole retention, and a crash meanwhile does no harm", async () => {
+test("ancestors expire after a full retention period, and deletion is crash-safe", async () => {
   const cluster = await archived("abcdef", 14_000);
   await nextLife(cluster, "g");
   await nextLife(cluster, "hijklmnopqrs");
@@ -202,7 +202,7 @@ test("ancestors expire after a whole retention, and a crash meanwhile does no ha
   expect(await cluster.restore()).toBe("abcdefghijklmnopqrs");
 });
 
-test("no ancestor expires in favour of a corrupted snapshot", async () => {
+test("an ancestor doesn't expire if its successor's snapshot is corrupted", async () => {
   const cluster = await archived("a", 14_000);
   await nextLife(cluster, "bcde");
   await cluster.clock.run(4000);
@@ -213,17 +213,17 @@ test("no ancestor expires in favour of a corrupted snapshot", async () => {
   expect(await listArchive(cluster.archive)).toHaveLength(2);
 });
 
-test("a time that two lives claim is ambiguous", async () => {
+test("a time covered by both a parent and its successor is ambiguous", async () => {
   const cluster = await archived("abcdefgh");
   cluster.clock.moveWallTime(-8000);
   await nextLife(cluster, "x");
   const at = cluster.now;
   await cluster.write("yz");
 
-  await expect(cluster.restore({ at })).rejects.toThrow("before or after a restore");
+  await expect(cluster.restore({ at })).rejects.toThrow("before or after an earlier restore");
 });
 
-test("a parent that only starts and stops makes no fork, and reports its successor", async () => {
+test("a parent that starts without writing reports its successor and doesn't fork", async () => {
   const cluster = await archived("a");
   const disk = cluster.disks.get("n1");
   await nextLife(cluster, "b");
@@ -236,7 +236,7 @@ test("a parent that only starts and stops makes no fork, and reports its success
   expect(await cluster.restore()).toBe("ab");
 });
 
-test("a lineage stays one lineage without a cluster in its middle", async () => {
+test("a lineage stays connected when a cluster in the middle is deleted", async () => {
   const cluster = await archived("a");
   await nextLife(cluster, "b");
   const { clusterId = "" } = cluster.node("n1");
@@ -249,7 +249,7 @@ test("a lineage stays one lineage without a cluster in its middle", async () => 
   await expect(cluster.restore({ at })).rejects.toMatchObject({ details: { reason: "outside" } });
 });
 
-test("a drill under another name neither uploads nor deletes", async () => {
+test("a restore drill under another cluster name doesn't modify the archive", async () => {
   const cluster = await archived("a", 7000);
   await cluster.loseAndRestore({}, { cluster: "drill" });
   const keys = [...cluster.objects.keys()];
@@ -261,7 +261,7 @@ test("a drill under another name neither uploads nor deletes", async () => {
   expect([...cluster.objects.keys()]).toEqual(keys);
 });
 
-test("a cluster from a file uploads its writes, so no restore silently omits them", async () => {
+test("a cluster restored from a file uploads its writes, so restores can't miss them", async () => {
   const cluster = await archived("a");
   const unknown = { parentId: "none", parentEndIndex: 0, sourceId: "none" };
   await cluster.loseAndRestore({}, { descent: { ...unknown, index: 0, restoredAtMs: 0 } });

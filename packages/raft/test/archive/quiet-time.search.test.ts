@@ -14,7 +14,7 @@ async function crashAndRestart(cluster: ArchivedCluster): Promise<void> {
   await cluster.startAll();
 }
 
-test.each([1, 3])("a quiet time before several crashes of %i nodes is restored", async (size) => {
+test.each([1, 3])("restores an idle period after %i node(s) crash twice", async (size) => {
   const cluster = await new ArchivedCluster(size, { isIdleEntry }).startAll();
   await cluster.write("a..", 3000);
   const at = cluster.now;
@@ -48,11 +48,11 @@ async function restoreAfterLongQuiet(letters: string): Promise<string> {
   return cluster.restore({ at });
 }
 
-test("a quiet time that fills several segments is restored", async () => {
+test("restores to a time in an idle period that spans several segments", async () => {
   expect(await restoreAfterLongQuiet(".")).toBe("a");
 });
 
-test("a write without a time behind a segment of idle entries is not omitted", async () => {
+test("a write with no timestamp isn't skipped after a full segment of idle entries", async () => {
   const restoring = restoreAfterLongQuiet("b");
 
   await expect(restoring).rejects.toHaveProperty("details.reason", "ambiguousTime");

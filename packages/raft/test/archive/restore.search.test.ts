@@ -22,7 +22,7 @@ async function archived(letters: string, archiveRetentionMs?: number) {
   return cluster;
 }
 
-test("every index restores its state, with and without a snapshot before it", async () => {
+test("restores the state at any index, whether or not a snapshot precedes it", async () => {
   const cluster = await archived("abcdefgh", 21_000);
 
   const states = await Promise.all([1, 2, 4, 5, 6, 7, 9].map((at) => cluster.restore({ at })));
@@ -31,7 +31,7 @@ test("every index restores its state, with and without a snapshot before it", as
   expect(states).toEqual(["", "a", "abc", "abcd", "abcde", "abcdef", "abcdefgh"]);
 });
 
-test("a time separates two writes that are one millisecond apart", async () => {
+test("a point-in-time restore distinguishes writes that are one millisecond apart", async () => {
   const cluster = await archived("a");
   const index = await cluster.write("b", 0);
   const at = cluster.now;
@@ -44,7 +44,7 @@ test("a time separates two writes that are one millisecond apart", async () => {
   expect(await cluster.restore({ at })).toBe("ab");
 });
 
-test("a time at which the cluster was stopped restores the state of that stop", async () => {
+test("restoring to a time when the cluster was down gives its state at shutdown", async () => {
   const cluster = await archived("ab");
   await cluster.stop("n1");
   await cluster.clock.run(60_000);
@@ -65,7 +65,7 @@ test.each([0, 4, new Date(0), new Date("2028-01-01")])("%s is outside the archiv
 test.each([
   { jumpMs: YEAR_MS, choices: [2, 4] },
   { jumpMs: -YEAR_MS, choices: [4, 6] },
-])("a clock that was wrong by $jumpMs ms makes a time ambiguous", async ({ jumpMs, choices }) => {
+])("a clock error of $jumpMs ms makes a time ambiguous", async ({ jumpMs, choices }) => {
   const cluster = await archived("a");
   const writeWithClock = async (letter: string, offsetMs: number) => {
     cluster.clock.moveWallTime(offsetMs);
@@ -84,7 +84,7 @@ test.each([
   expect(await cluster.restore()).toBe("abcdef");
 });
 
-test("a time among entries whose times a restart has lost is ambiguous", async () => {
+test("a time is ambiguous if a restart lost the timestamps of the entries around it", async () => {
   const cluster = await archived("a");
   cluster.isAway = true;
   await cluster.write("bc");
@@ -98,7 +98,7 @@ test("a time among entries whose times a restart has lost is ambiguous", async (
   await expect(cluster.restore({ at })).rejects.toMatchObject(rejection("ambiguousTime", 2, 6));
 });
 
-test("a long outage makes times coarser, but never earlier than their commits", () => {
+test("a long outage makes timestamps coarser, but never earlier than the commit", () => {
   const { clock } = new ArchivedCluster(0);
   const timeline = new Timeline(clock, () => clock.now());
   for (let index = 1; index <= 60_000; index += 1) {
@@ -114,7 +114,7 @@ test("a long outage makes times coarser, but never earlier than their commits", 
   expect(times[1]).toEqual([15, 15, 7]);
 });
 
-test("a missing segment is an error, not an earlier end", async () => {
+test("a missing segment fails the restore instead of silently truncating it", async () => {
   const cluster = await archived("abcd");
 
   cluster.objects.delete(cluster.keys("log")[2] ?? "");
@@ -126,7 +126,7 @@ test("a missing segment is an error, not an earlier end", async () => {
   expect(await cluster.restore({ at: 2 })).toBe("a");
 });
 
-test("every changed byte, cut and addition in a segment is detected", async () => {
+test("detects any changed byte, truncation or trailing data in a segment", async () => {
   const cluster = await archived("a");
   const [, key = ""] = cluster.keys("log");
   const [other = new Uint8Array(0), intact = other] = cluster.objects.values();
@@ -143,7 +143,7 @@ test("every changed byte, cut and addition in a segment is detected", async () =
   }
 });
 
-test("without a corrupted snapshot, a restore uses the objects before it", async () => {
+test("a restore falls back to earlier objects once a corrupted snapshot is deleted", async () => {
   const cluster = await archived("abcdefgh", 21_000);
   const key = cluster.keys("snapshots").at(-1) ?? "";
   cluster.corrupt(key);
@@ -157,7 +157,7 @@ test("without a corrupted snapshot, a restore uses the objects before it", async
   expect(await cluster.restore()).toBe("abcdefgh");
 });
 
-test("of several clusters, one must be chosen", async () => {
+test("a restore requires a cluster ID if the archive holds unrelated clusters", async () => {
   const cluster = await archived("ab");
   const { clusterId } = cluster.node("n1");
   await cluster.startUnrelated();
@@ -170,7 +170,7 @@ test("of several clusters, one must be chosen", async () => {
   expect(await cluster.restore({ clusterId })).toBe("ab");
 });
 
-test("the histories of a cluster and of a copy of its disk are never joined", async () => {
+test("a restore never mixes the histories of a cluster and a copy of its disk", async () => {
   const cluster = await archived("ab");
   const copy = new ArchivedCluster(1, { archive: cluster.archive });
   copy.disks.set("n1", structuredClone(cluster.disks.get("n1")) ?? memoryDisk());
@@ -182,7 +182,7 @@ test("the histories of a cluster and of a copy of its disk are never joined", as
   expect(await cluster.restore({ at: 3 })).toBe("ab");
 });
 
-test("the progress of a restore ends at its total", async () => {
+test("a restore's progress ends at 100%", async () => {
   const cluster = await archived("abcdefgh", 21_000);
   const shares: number[] = [];
 
@@ -191,7 +191,7 @@ test("the progress of a restore ends at its total", async () => {
   expect(shares.at(-1)).toBe(1);
 });
 
-test("a mistake that a late clock has dated back is not restored silently", async () => {
+test("a bad write that was backdated by a slow clock isn't silently restored", async () => {
   const cluster = await archived("ab");
   const at = cluster.now;
   cluster.clock.moveWallTime(-30_000);
@@ -200,7 +200,7 @@ test("a mistake that a late clock has dated back is not restored silently", asyn
   await expect(cluster.restore({ at })).rejects.toMatchObject(rejection("ambiguousTime", 3, 4));
 });
 
-test("a write that an early clock has dated ahead is not omitted silently", async () => {
+test("a write that was postdated by a fast clock isn't silently omitted", async () => {
   const cluster = await archived("a");
   cluster.clock.moveWallTime(YEAR_MS);
   await cluster.write("b");
@@ -212,7 +212,7 @@ test("a write that an early clock has dated ahead is not omitted silently", asyn
   await expect(cluster.restore({ at })).rejects.toMatchObject(rejection("ambiguousTime", 2, 3));
 });
 
-test("a segment that one listing of a live archive has missed is not a loss", async () => {
+test("a segment that one listing of a live archive misses isn't treated as lost", async () => {
   const cluster = await archived("abcd");
   const missed = new Set(cluster.keys("log").slice(2, 3));
   const list: typeof cluster.archive.list = async function* (folder, options) {
@@ -226,7 +226,7 @@ test("a segment that one listing of a live archive has missed is not a loss", as
   expect(last.index).toBe(5);
 });
 
-test("a restore lists only the segments near its point", async () => {
+test("a restore only lists the segments near its target", async () => {
   const cluster = await archived("a".repeat(70), 140_000);
   const time = cluster.now;
   await cluster.write("b".repeat(75));
@@ -246,7 +246,7 @@ test("a restore lists only the segments near its point", async () => {
   }
 });
 
-test("a clock that was ahead for many snapshots still makes a time ambiguous", async () => {
+test("a clock that ran ahead across many snapshots still makes a time ambiguous", async () => {
   const cluster = await archived("a", 70_000);
   cluster.clock.moveWallTime(YEAR_MS);
   await cluster.write("b".repeat(40));

@@ -7,17 +7,17 @@ import { ArchivedCluster, YEAR_MS } from "../support/archived-cluster.ts";
 const alphabet = "abcdefghijklmnopqrstuvwxyz";
 const started = () => new ArchivedCluster(1, { archiveRetentionMs: 14_000 }).startAll();
 
-test("old moments expire, and every moment within the retention stays", async () => {
+test("old restore points expire, while those within the retention period are kept", async () => {
   const cluster = await started();
 
   await cluster.write(alphabet);
 
   const at = new Date(cluster.now.getTime() - 14_000);
   expect(await cluster.restore({ at })).toBe("abcdefghijklm");
-  await expect(cluster.restore({ at: 5 })).rejects.toThrow("in no period");
+  await expect(cluster.restore({ at: 5 })).rejects.toThrow("outside the archive's restorable");
 });
 
-test("the objects of a witness never expire, and are no cluster", async () => {
+test("witness objects never expire and aren't mistaken for a cluster", async () => {
   const cluster = await started();
   await cluster.write("a");
   const clusterId = cluster.keys("log")[0]?.split("/")[0];
@@ -27,7 +27,7 @@ test("the objects of a witness never expire, and are no cluster", async () => {
   await cluster.write("bcdefgh");
   await cluster.clock.run(30_000);
 
-  await expect(cluster.restore({ at: 3 })).rejects.toThrow("in no period");
+  await expect(cluster.restore({ at: 3 })).rejects.toThrow("outside the archive's restorable");
   expect(cluster.objects.has(key)).toBe(true);
   expect(await verifyArchive(cluster.archive)).toHaveLength(1);
 });
@@ -42,7 +42,7 @@ test("the latest state of an idle cluster never expires", async () => {
   expect(await cluster.restore()).toBe("abcdefgh");
 });
 
-test.each([YEAR_MS, -YEAR_MS])("a clock that jumps by %i ms expires nothing", async (jumpMs) => {
+test.each([YEAR_MS, -YEAR_MS])("a clock jump of %i ms expires nothing", async (jumpMs) => {
   const cluster = await started();
   await cluster.write("abcde");
 
@@ -54,7 +54,7 @@ test.each([YEAR_MS, -YEAR_MS])("a clock that jumps by %i ms expires nothing", as
   expect(await cluster.periods()).toEqual([[1, index]]);
 });
 
-test("objects expire even if no leader lives as long as the retention", async () => {
+test("objects expire even if no leader lasts for a whole retention period", async () => {
   const cluster = await started();
 
   for (let run = 0; run < 5; run += 1) {
@@ -63,10 +63,10 @@ test("objects expire even if no leader lives as long as the retention", async ()
     await cluster.start("n1");
   }
 
-  await expect(cluster.restore({ at: 2 })).rejects.toThrow("in no period");
+  await expect(cluster.restore({ at: 2 })).rejects.toThrow("outside the archive's restorable");
 });
 
-test("the archive is intact before each deletion, so a crash does no harm", async () => {
+test("the archive is intact before each deletion, so a crash can't damage it", async () => {
   const cluster = await started();
   const problems: (readonly string[] | undefined)[] = [];
   cluster.before = async (action) => {
@@ -79,7 +79,7 @@ test("the archive is intact before each deletion, so a crash does no harm", asyn
   expect(problems.flat()).toEqual([]);
 });
 
-test("nothing is deleted in favour of a corrupted snapshot", async () => {
+test("older objects aren't deleted if the snapshot that replaces them is corrupted", async () => {
   const cluster = await started();
   await cluster.write("abcdefgh");
   await cluster.clock.run(4000);
@@ -92,7 +92,7 @@ test("nothing is deleted in favour of a corrupted snapshot", async () => {
   expect(cluster.reports).toEqual(["n1 QUORATE_ARCHIVE_FAILED/corrupt"]);
 });
 
-test("the objects of another cluster and of other programs stay", async () => {
+test("objects that belong to other clusters or applications are never deleted", async () => {
   const cluster = await started();
   await cluster.write("abcdefgh");
   await cluster.stop("n1");
@@ -106,7 +106,7 @@ test("the objects of another cluster and of other programs stay", async () => {
   expect([...cluster.objects.keys()]).toEqual(expect.arrayContaining([...keys, foreign]));
 });
 
-test("objects expire while a full archive rejects the snapshot of a new period", async () => {
+test("objects still expire while the archive is too full to accept a new snapshot", async () => {
   const snapshots = { everyEntries: 2, retainEntries: 0, retainBytes: 4 };
   const cluster = await new ArchivedCluster(1, {
     snapshots,

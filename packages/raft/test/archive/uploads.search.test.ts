@@ -8,7 +8,7 @@ import { ArchivedCluster } from "../support/archived-cluster.ts";
 const shortLog = { everyEntries: 2, retainEntries: 0 };
 const forever = () => new Promise<void>(() => {});
 
-test("the writes of a second share an object, and every node reports them as archived", async () => {
+test("writes within a second share an object, and all nodes report them as archived", async () => {
   const cluster = await new ArchivedCluster(3).startAll();
 
   const archivedIndex = await cluster.write("abcde", 10);
@@ -20,7 +20,7 @@ test("the writes of a second share an object, and every node reports them as arc
   expect(statuses).toMatchObject(cluster.ids.map(() => ({ archivedIndex, lagMs: 0 })));
 });
 
-test("after a last check, an idle cluster makes no request", async () => {
+test("an idle cluster stops making archive requests after one final check", async () => {
   const cluster = await new ArchivedCluster(1).startAll();
   await cluster.write("ab");
   await cluster.clock.run(60_000);
@@ -32,7 +32,7 @@ test("after a last check, an idle cluster makes no request", async () => {
   expect(calls).toEqual([]);
 });
 
-test("close uploads the last writes", async () => {
+test("close uploads any remaining writes", async () => {
   const cluster = await new ArchivedCluster(1).startAll();
   await cluster.write("ab", 0);
 
@@ -42,7 +42,7 @@ test("close uploads the last writes", async () => {
   expect(cluster.clock.dueTimesMs).toEqual([]);
 });
 
-test("close retries an upload that has failed", async () => {
+test("close retries a failed upload", async () => {
   const cluster = await new ArchivedCluster(1).startAll();
   cluster.isAway = true;
   await cluster.write("ab");
@@ -55,7 +55,7 @@ test("close retries an upload that has failed", async () => {
   expect(await cluster.restore()).toBe("ab");
 });
 
-test("close does not wait for an archive that denies the access", async () => {
+test("close doesn't wait for an archive that denies access", async () => {
   const cluster = await new ArchivedCluster(1).startAll();
   cluster.before = (_, key) => {
     throw archiveFailed({ archive: "memory:", action: "put", key, reason: "denied" });
@@ -81,7 +81,7 @@ test("a leader that has lost its followers still completes a slow upload", async
   expect(await cluster.restore()).toBe("ab");
 });
 
-test("close waits 10 s for an archive that hangs, and reports the missing writes", async () => {
+test("close waits 10 s for a hung archive, then reports the unarchived writes", async () => {
   const cluster = await new ArchivedCluster(1).startAll();
   cluster.before = forever;
   await cluster.write("ab");
@@ -97,7 +97,7 @@ test("close waits 10 s for an archive that hangs, and reports the missing writes
 test.each([
   { isBack: false, reports: 1 },
   { isBack: true, reports: 0 },
-])("a leader that transfers before it closes reports missing writes: %j", async (expected) => {
+])("a leader that transfers and then closes reports unarchived writes: %j", async (expected) => {
   const cluster = await new ArchivedCluster(3).startAll();
   cluster.isAway = true;
   await cluster.write("a");
@@ -113,7 +113,7 @@ test.each([
   expect(reports).toHaveLength(expected.reports);
 });
 
-test("a failover while the archive is away leaves no gap, and keeps the times", async () => {
+test("a failover during an archive outage leaves no gap and preserves timestamps", async () => {
   const cluster = await new ArchivedCluster(3, { snapshots: shortLog }).startAll();
   await cluster.write("ab");
   cluster.isAway = true;
@@ -131,7 +131,7 @@ test("a failover while the archive is away leaves no gap, and keeps the times", 
   expect((await cluster.leader()).currentStatus().firstIndex).toBeGreaterThanOrEqual(index);
 });
 
-test("a restart while the archive is away leaves no gap", async () => {
+test("a restart during an archive outage leaves no gap", async () => {
   const cluster = await new ArchivedCluster(1, { snapshots: shortLog }).startAll();
   await cluster.write("ab");
   cluster.isAway = true;
@@ -146,7 +146,7 @@ test("a restart while the archive is away leaves no gap", async () => {
   expect(await cluster.periods()).toEqual([[1, index]]);
 });
 
-test("beyond its limit the log is compacted, and a snapshot begins a new period", async () => {
+test("a log that exceeds its limit is compacted, and a snapshot starts a new period", async () => {
   const snapshots = { ...shortLog, retainBytes: 4, pinnedBytes: 4 };
   const cluster = await new ArchivedCluster(1, { snapshots }).startAll();
   await cluster.clock.run(1000);
@@ -171,7 +171,7 @@ test("beyond its limit the log is compacted, and a snapshot begins a new period"
   await expect(cluster.restore({ at })).rejects.toThrow(/inside a gap.*\n.*index 1 .*\n.*index 8 /);
 });
 
-test("a full disk frees the entries that were kept for the archive", async () => {
+test("low disk space releases the entries that were retained for the archive", async () => {
   const cluster = new ArchivedCluster(1, { snapshots: shortLog });
   const storage = { ...cluster.storage("n1"), isDiskLow: false };
   cluster.before = (action) => {
@@ -187,7 +187,7 @@ test("a full disk frees the entries that were kept for the archive", async () =>
   expect(node.currentStatus().firstIndex).toBe(7);
 });
 
-test("an upload that hangs is repeated", async () => {
+test("an upload that hangs is retried", async () => {
   const cluster = await new ArchivedCluster(1).startAll();
   cluster.before = forever;
   await cluster.write("ab");
@@ -198,7 +198,7 @@ test("an upload that hangs is repeated", async () => {
   expect(await cluster.restore()).toBe("ab");
 });
 
-test("an archive that always needs 25 s for a call still gets the writes", async () => {
+test("writes are still archived if every archive request takes 25 s", async () => {
   const cluster = await new ArchivedCluster(1).startAll();
   const { clock } = cluster;
   cluster.before = () => new Promise((resolve) => clock.schedule(clock.now() + 25_000, resolve));
@@ -208,7 +208,7 @@ test("an archive that always needs 25 s for a call still gets the writes", async
   expect(await cluster.restore()).toBe("a");
 });
 
-test("a snapshot that hangs delays no entry", async () => {
+test("a hung snapshot upload doesn't hold up log uploads", async () => {
   const cluster = await new ArchivedCluster(1, { archiveRetentionMs: 7000 }).startAll();
   cluster.before = (action, key) =>
     action === "put" && /snapshots/.test(key) ? forever() : undefined;
@@ -218,7 +218,7 @@ test("a snapshot that hangs delays no entry", async () => {
   expect(await cluster.restore()).toBe("abcdefgh");
 });
 
-test("every node reports wrong credentials at its restart, and the cluster works", async () => {
+test("every node reports bad credentials on restart, but the cluster keeps working", async () => {
   const cluster = await new ArchivedCluster(3).startAll();
   await cluster.clock.run(2000);
   await cluster.clock.settle(cluster.close());
@@ -232,7 +232,7 @@ test("every node reports wrong credentials at its restart, and the cluster works
   await expect(cluster.write("a")).resolves.toBeGreaterThan(1);
 });
 
-test("a follower reports a leader that lacks the option", async () => {
+test("a follower reports a leader that doesn't have the archive option set", async () => {
   const cluster = await new ArchivedCluster(3, { archive: undefined }).startAll();
   const leaderId = await cluster.elect();
   const id = leaderId === "n1" ? "n2" : "n1";
@@ -242,11 +242,11 @@ test("a follower reports a leader that lacks the option", async () => {
   await cluster.write("a", 33_000);
 
   expect(follower.currentStatus().archive?.conditions).toMatchObject([
-    { code: "QUORATE_ARCHIVE_BEHIND", hint: expect.stringContaining(`${leaderId} lacks it`) },
+    { code: "QUORATE_ARCHIVE_BEHIND", hint: expect.stringContaining(`leader "${leaderId}"`) },
   ]);
 });
 
-test("an archive that another program has emptied is filled again", async () => {
+test("the leader refills an archive that another application has emptied", async () => {
   const cluster = await new ArchivedCluster(1, { snapshots: shortLog }).startAll();
   await cluster.write("abcd");
 
@@ -257,7 +257,7 @@ test("an archive that another program has emptied is filled again", async () => 
   expect(cluster.reports).toContain("n1 QUORATE_ARCHIVE_FAILED/missing");
 });
 
-test("a leader begins a new period after a corrupted last segment", async () => {
+test("a leader starts a new period if the last segment is corrupted", async () => {
   const cluster = await new ArchivedCluster(1).startAll();
   await cluster.write("ab");
   await cluster.stop("n1");
@@ -270,10 +270,10 @@ test("a leader begins a new period after a corrupted last segment", async () => 
 });
 
 test.each([
-  { situation: "behind the archive", letters: "", restarts: 0 },
-  { situation: "that has passed the archive", letters: "uvwxyz", restarts: 0 },
-  { situation: "that has other entries of the same term", letters: "uvwxyz", restarts: 1 },
-])("a node on an older disk $situation uploads nothing", async ({ letters, restarts }) => {
+  { situation: "that is behind the archive", letters: "", restarts: 0 },
+  { situation: "that has overtaken the archive", letters: "uvwxyz", restarts: 0 },
+  { situation: "with different entries in the same term", letters: "uvwxyz", restarts: 1 },
+])("a reverted node $situation doesn't upload", async ({ letters, restarts }) => {
   const cluster = await new ArchivedCluster(1).startAll();
   await cluster.write("ab");
   await cluster.stop("n1");
@@ -294,7 +294,7 @@ test.each([
   expect(await cluster.restore()).toBe("abcd");
 });
 
-test("a node on an older disk uploads nothing even after a compaction and a restart", async () => {
+test("a reverted node doesn't upload even after log compaction and a restart", async () => {
   const snapshots = { ...shortLog, retainBytes: 4, pinnedBytes: 4 };
   const cluster = await new ArchivedCluster(1, { snapshots }).startAll();
   await cluster.write("a");
@@ -312,7 +312,7 @@ test("a node on an older disk uploads nothing even after a compaction and a rest
   expect(await cluster.restore()).toBe("abc");
 });
 
-test("an older copy of the disk does not stop the uploads of the original", async () => {
+test("an older copy of a node's disk doesn't stop the original from uploading", async () => {
   const cluster = await new ArchivedCluster(1).startAll();
   const copy = new ArchivedCluster(1, { archive: cluster.archive });
   copy.disks.set("n1", structuredClone(cluster.disks.get("n1")) ?? memoryDisk());
@@ -327,7 +327,7 @@ test("an older copy of the disk does not stop the uploads of the original", asyn
   expect(await cluster.restore()).toBe("abc");
 });
 
-test("a leader that cannot read the last objects continues after them", async () => {
+test("a leader that can't read the latest objects resumes uploading after them", async () => {
   const cluster = await new ArchivedCluster(1).startAll();
   await cluster.write("a");
   await cluster.stop("n1");
@@ -341,7 +341,7 @@ test("a leader that cannot read the last objects continues after them", async ()
   expect(await cluster.restore()).toBe("ab");
 });
 
-test("a long outage does not prolong the wait for a later upload that hangs", async () => {
+test("a long outage doesn't lengthen the timeout for a later upload that hangs", async () => {
   const cluster = await new ArchivedCluster(1).startAll();
   cluster.before = forever;
   await cluster.write("a", 60_000);
@@ -356,7 +356,7 @@ test("a long outage does not prolong the wait for a later upload that hangs", as
   expect(await cluster.restore()).toBe("abcdefg");
 });
 
-test.each([0, 1])("the replacement of the lost segment %i keeps later times", async (position) => {
+test.each([0, 1])("replacing lost segment %i preserves later timestamps", async (position) => {
   const cluster = await new ArchivedCluster(1).startAll();
   await cluster.write("abc");
   const at = cluster.now;

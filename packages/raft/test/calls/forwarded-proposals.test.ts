@@ -40,46 +40,46 @@ beforeEach(() => {
 });
 
 describe("a follower rejects", () => {
-  test("a command only above the size limit", async () => {
+  test("a command only if it exceeds the size limit", async () => {
     expect(add(new Uint8Array(MIB)).isSettled).toBe(false);
     await expect(add(new Uint8Array(MIB + 1)).promise).rejects.toThrow(
-      "the command has 1048577 bytes, the limit is 1048576",
+      /1048577 bytes.*limit is 1048576$/,
     );
   });
 
   test("a command while its log is empty", async () => {
     status.lastIndex = 0;
-    await expect(add().promise).rejects.toThrow("n2 knows no leader in term 1");
+    await expect(add().promise).rejects.toThrow(/"n2" doesn't know of a leader in term 1/);
   });
 
   test.each([
     { limit: "10,000 commands", count: 10_000, sizeBytes: 0 },
     { limit: "8 MiB", count: 8, sizeBytes: MIB - bundledSize(word("")) },
-  ])("more than $limit, until one has ended", async ({ count, sizeBytes }) => {
+  ])("more than $limit until a pending proposal finishes", async ({ count, sizeBytes }) => {
     const data = new Uint8Array(sizeBytes);
     add(data).reject(new Error("aborted"));
     send(data);
     expect(forwarded.size).toBe(1);
     for (let added = 1; added < count; added += 1) add(data);
     expect(forwarded.size).toBe(count);
-    await expect(add(data).promise).rejects.toThrow("too many forwarded proposals");
+    await expect(add(data).promise).rejects.toThrow("too many pending forwarded proposals");
     await respond(0, [2]);
     expect([add(data).isSettled, add(data).isSettled]).toEqual([false, true]);
   });
 });
 
 describe("the deadline", () => {
-  test("of the last proposal of a bundle ends its call", async () => {
+  test("of a bundle's last proposal aborts the peer call", async () => {
     const first = add(word("a"), { timeoutMs: 10 });
     send(word("b"), { timeoutMs: 20 });
     forwarded.expire(10);
-    await expect(first.promise).rejects.toThrow("n1 did not respond to a forwarded proposal");
+    await expect(first.promise).rejects.toThrow(/"n1" didn't respond/);
     expect(calls).toMatchObject([{ timeoutMs: 20, signal: { aborted: false } }]);
     forwarded.expire(20);
     expect(calls).toMatchObject([{ signal: { aborted: true } }]);
   });
 
-  test("is not blamed on a leader that has responded", async () => {
+  test("isn't blamed on a leader that has already responded", async () => {
     const caller = send();
     await respond(0, [2]);
     forwarded.expire(caller.deadlineMs);
@@ -87,14 +87,14 @@ describe("the deadline", () => {
   });
 
   test.each<[string, RaftEvent, number]>([
-    ["shortened by a later leader", leaderChanged("n3", 2), 100 + CONTACT_TIMEOUT_MS],
-    ["kept if the leader is only out of reach", leaderChanged(undefined, 1), Infinity],
+    ["shortened when a new leader is elected", leaderChanged("n3", 2), 100 + CONTACT_TIMEOUT_MS],
+    ["unchanged if the leader is just unreachable", leaderChanged(undefined, 1), Infinity],
     [
-      "kept after any other event",
+      "unchanged by any other event",
       { type: "roleChanged", role: "follower", previousRole: "candidate", term: 2 },
       Infinity,
     ],
-  ])("is %s, also for a proposal of the same turn", (_name, event, expectedMs) => {
+  ])("is %s, even for an unsent proposal", (_name, event, expectedMs) => {
     const patient = { timeoutMs: Infinity };
     const sent = send(word("a"), patient);
     const ofSameTurn = add(word("b"), patient);
@@ -104,7 +104,7 @@ describe("the deadline", () => {
 });
 
 describe("a result", () => {
-  test("is awaited after the commit index, until all equal commands have a response", async () => {
+  test("is awaited above the commit index until all identical commands are answered", async () => {
     const awaited = () =>
       [1, 2].filter((index) => forwarded.mayAwait({ index, term: 1, data: word("a") }));
     send(word("a"));
@@ -116,7 +116,7 @@ describe("a result", () => {
     expect(awaited()).toEqual([]);
   });
 
-  test("is kept only while it is among the latest 100,000", async () => {
+  test("is only kept while it's among the latest 100,000", async () => {
     const first = add();
     const second = send();
     apply("command", 100_001);
@@ -128,15 +128,15 @@ describe("a result", () => {
     expect(await second.promise).toEqual({ index: 3, term: 1, result: "done" });
   });
 
-  test("is not taken from an entry without a command", async () => {
+  test("isn't taken from an entry that has no command", async () => {
     const caller = send();
     apply("empty", 1);
     await respond(0, [2]);
-    await expect(caller.promise).rejects.toThrow("lacks the result of index 2");
+    await expect(caller.promise).rejects.toThrow("result for index 2 isn't available");
   });
 });
 
-test("a node that stops gives its own error to sent and unsent proposals", async () => {
+test("a stopping node rejects both sent and unsent proposals with its own error", async () => {
   const sent = send();
   const unsent = add();
   forwarded.rejectAll((outcome) => new Error(outcome));

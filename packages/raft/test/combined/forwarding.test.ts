@@ -30,20 +30,20 @@ afterEach(() => cluster.close());
 type Change = [string, () => Promise<void>];
 
 const leaderships: Change[] = [
-  ["the leader stays", async () => {}],
+  ["the leader doesn't change", async () => {}],
   ["another node becomes leader", () => replaceLeader(third)],
   ["the follower becomes leader", () => replaceLeader(follower)],
-  ["the leader leads a later term", () => replaceLeader(third).then(() => transferTo(leader))],
+  ["the leader is re-elected", () => replaceLeader(third).then(() => transferTo(leader))],
 ];
 const restarts: Change[] = [
-  ["the leader restarts and follows", () => restart(leader).then(() => replaceLeader(third))],
-  ["the leader restarts and leads", () => restart(leader).then(() => elect(leader))],
+  ["the leader restarts as a follower", () => restart(leader).then(() => replaceLeader(third))],
+  ["the leader restarts and wins", () => restart(leader).then(() => elect(leader))],
   ["the follower restarts", () => restart(follower)],
 ];
 
 /** To hold a request at a given stage, the test drops every message of the `nextStep` type. */
 const stages = [
-  { stage: "on its way", nextStep: "callRequest" },
+  { stage: "in flight", nextStep: "callRequest" },
   { stage: "only in the leader's log", nextStep: "appendRequest" },
   { stage: "replicated", nextStep: "appendResponse" },
   { stage: "committed", nextStep: "callResponse" },
@@ -60,7 +60,7 @@ const arrivals: [string, Message["type"][]][] = [
 
 describe.each([...leaderships, ...restarts])("if %s", (_change, change) => {
   describe.each(stages)("while a request is $stage", ({ nextStep }) => {
-    test.each(arrivals)("and %s, every outcome is true", async (_arrival, types) => {
+    test.each(arrivals)("and %s, every reported outcome is correct", async (_arrival, types) => {
       isDropped = ({ type }) => type === nextStep || type === "callResponse";
       const earlier = await forward("a", "b");
       isDropped = isResponse;
@@ -87,7 +87,7 @@ describe.each([...leaderships, ...restarts])("if %s", (_change, change) => {
 // The tests above would pass even if late responses were ignored, because "unknown" is always a
 // valid outcome. Restarts aren't covered here, since a node drops messages from a peer's old
 // process once it has heard from the new one.
-test.each(leaderships)("if %s, a late response brings the results", async (_, change) => {
+test.each(leaderships)("if %s, a late response delivers the results", async (_, change) => {
   isDropped = isResponse;
   const calls = [...(await forward("a")), ...(await forward("b", "a"))];
   await change();

@@ -28,7 +28,7 @@ async function leader(): Promise<TestNode> {
   return cluster.node(await cluster.elect());
 }
 
-describe("a call with a wrong argument", () => {
+describe("a call with an invalid argument", () => {
   test.each<[keyof Untyped, readonly unknown[], string]>([
     ["propose", ["hello"], 'data must be a Uint8Array, not "hello".'],
     ["propose", [{ add: 1 }], "data must be a Uint8Array, not an object."],
@@ -36,7 +36,7 @@ describe("a call with a wrong argument", () => {
     [
       "propose",
       [word("a"), { timeoutMs: Number.NaN }],
-      "options.timeoutMs must be a number of milliseconds, 0 or more, not NaN.",
+      "options.timeoutMs must be a non-negative number of milliseconds, not NaN.",
     ],
     [
       "propose",
@@ -61,12 +61,12 @@ describe("a call with a wrong argument", () => {
     [
       "changeMembership",
       [[{ type: "remove" }]],
-      "changes[0].id must be a string that is not empty, not undefined.",
+      "changes[0].id must be a non-empty string, not undefined.",
     ],
     [
       "changeMembership",
       [[{ type: "addLearner", id: "d", address: { peer: "d" } }]],
-      "changes[0].address must be a string that is not empty, not an object.",
+      "changes[0].address must be a non-empty string, not an object.",
     ],
     [
       "changeMembership",
@@ -76,9 +76,9 @@ describe("a call with a wrong argument", () => {
     [
       "changeMembership",
       [[{ type: "move", id: "n1" }]],
-      "changes[0].address must be a string that is not empty, not undefined.",
+      "changes[0].address must be a non-empty string, not undefined.",
     ],
-    ["transferLeadership", [{ to: "n2" }], "to must be a string that is not empty, not an object."],
+    ["transferLeadership", [{ to: "n2" }], "to must be a non-empty string, not an object."],
   ])("%s(%j) is rejected", async (call, values, message) => {
     const node = await leader();
     const { lastIndex } = node.currentStatus();
@@ -93,7 +93,7 @@ describe("a call with a wrong argument", () => {
   });
 });
 
-test("a command reaches every state machine as the bytes that it had at the call, in any kind of buffer", async () => {
+test("a command's bytes are captured when it's proposed, whatever the buffer type", async () => {
   cluster = new TestCluster(3);
   const seen = new Map<string, unknown[]>();
   for (const id of cluster.ids) {
@@ -130,7 +130,7 @@ test("a command reaches every state machine as the bytes that it had at the call
   expect([...seen.values()]).toEqual([expected, expected, expected]);
 });
 
-describe("a start with a wrong option", () => {
+describe("starting with invalid options", () => {
   const correct = () => ({
     id: "n1",
     members: { n1: {} },
@@ -140,17 +140,17 @@ describe("a start with a wrong option", () => {
   });
 
   test.each<[object, string]>([
-    [{ cluster: "" }, "cluster must be a string that is not empty"],
-    [{ cluster: "\uFEFForders" }, "cluster must be text of 1 to 256 characters without"],
-    [{ id: "n\uFFFD" }, "id must be text of 1 to 256 characters without"],
-    [{ members: { n1: {}, "n\uFFFD": {} } }, "a property of members must be text"],
-    [{ members: ["n1"] }, "members must be an object, not an array of 1."],
-    [{ members: { n1: 7100 } }, "members.n1 must be a string"],
-    [{ raft: { heartbeat: 5 } }, "RaftNode.start has no option raft.heartbeat"],
-    [{ raft: { electionTimeoutMs: 5 } }, "raft.electionTimeoutMs is 5, which is invalid"],
-    [{ raft: { readmission: "never" } }, 'raft.readmission is "never", which is invalid'],
-    [{ limits: { maxPendingReads: 0 } }, "limits.maxPendingReads is 0, which is invalid"],
-    [{ storage: undefined }, "storage must be a log storage with the methods"],
+    [{ cluster: "" }, "cluster must be a non-empty string"],
+    [{ cluster: "\uFEFForders" }, "cluster must be a string of 1 to 256 characters without"],
+    [{ id: "n\uFFFD" }, "id must be a string of 1 to 256 characters without"],
+    [{ members: { n1: {}, "n\uFFFD": {} } }, "property names in members must be a string of 1 to 256"],
+    [{ members: ["n1"] }, "members must be an object, not an array of length 1."],
+    [{ members: { n1: 7100 } }, "members.n1 must be a non-empty string"],
+    [{ raft: { heartbeat: 5 } }, "unknown option `raft.heartbeat` passed to `RaftNode.start`"],
+    [{ raft: { electionTimeoutMs: 5 } }, "`raft.electionTimeoutMs`: 5"],
+    [{ raft: { readmission: "never" } }, '`raft.readmission`: "never"'],
+    [{ limits: { maxPendingReads: 0 } }, "`limits.maxPendingReads`: 0"],
+    [{ storage: undefined }, "storage must be a log storage adapter with the methods"],
     [
       { stateMachine: { apply: () => [] } },
       "stateMachine must be a state machine with the methods",
@@ -160,23 +160,23 @@ describe("a start with a wrong option", () => {
       "snapshots.store must be a snapshot store with the methods",
     ],
     [{ onEvent: "log" }, 'onEvent must be a function, not "log".'],
-    [{ snapshot: {} }, "RaftNode.start has no option snapshot"],
+    [{ snapshot: {} }, "unknown option `snapshot` passed to `RaftNode.start`"],
   ])("%j is rejected", async (wrong, message) => {
     const started = RaftNode.start({ ...correct(), ...wrong });
     await expect(started).rejects.toMatchObject({ code: "QUORATE_OPTIONS_INVALID" });
     await expect(started).rejects.toThrow(message);
   });
 
-  test("no options at all are rejected", async () => {
+  test("a missing options object is rejected", async () => {
     // The cast simulates a plain JavaScript caller that forgets the argument.
     await expect(RaftNode.start(undefined as never)).rejects.toThrow(
-      "the argument with the options must be an object, not undefined.",
+      "the options argument must be an object, not undefined.",
     );
   });
 });
 
 test.each([clusterDataFromSnapshot, encodeAddress, healthOf, metricsOf, registerMetrics])(
-  "%o rejects text",
+  "%o rejects a string argument",
   (call) => {
     expect(() => Reflect.apply(call, undefined, ["127.0.0.1:7100"])).toThrow(
       /must be .*, not "127.0.0.1:7100"/,
@@ -184,7 +184,7 @@ test.each([clusterDataFromSnapshot, encodeAddress, healthOf, metricsOf, register
   },
 );
 
-test("the hint for a wrong address shows the form of that address", () => {
+test("the hint for an invalid address shows the expected format", () => {
   const hint = expect.stringContaining('http: "http://localhost:8100"');
   expect(() => encodeAddress({ http: "10.0.0.1:8100" })).toThrow(expect.objectContaining({ hint }));
 });

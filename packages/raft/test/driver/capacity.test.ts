@@ -69,8 +69,8 @@ function randomBytes(length: number): Uint8Array {
   return Uint8Array.from({ length }, () => (state = (state * 48_271) % 2_147_483_647) >> 8);
 }
 
-describe.each([hex, numbers, escapes, padded, compressed])("with the codec $name", (codec) => {
-  test("the largest command commits from every node, and a larger one has no effect", async () => {
+describe.each([hex, numbers, escapes, padded, compressed])("with the $name codec", (codec) => {
+  test("leaders and followers commit a maximum-size command and reject a larger one", async () => {
     const { leader, follower } = await startAll(codec);
     const limitBytes = leader.limits.maxCommandBytes;
     const filled = [1, 255].map((byte) => new Uint8Array(limitBytes).fill(byte));
@@ -80,11 +80,10 @@ describe.each([hex, numbers, escapes, padded, compressed])("with the codec $name
       expect(await rejectionOf(propose(new Uint8Array(limitBytes + 1)))).toMatchObject({
         code: "QUORATE_TOO_LARGE",
         outcome: "none",
-        message:
-          `the command has ${limitBytes + 1} bytes, the limit is ${limitBytes}, because the ` +
-          `transport carries messages of at most 20000 bytes, as the codec "${codec.name}" ` +
-          "encodes them",
-        hint: "split the command, or raise maxMessageBytes of the transport on every node",
+        message: expect.stringMatching(
+          `command is ${limitBytes + 1} bytes.* ${limitBytes},.* 20000 bytes.*"${codec.name}"`,
+        ),
+        hint: expect.stringMatching(/split the command.*`maxMessageBytes`/),
       });
       for (const data of [...filled, randomBytes(limitBytes)]) {
         await propose(data);
@@ -109,7 +108,7 @@ describe.each([hex, numbers, escapes, padded, compressed])("with the codec $name
   });
 });
 
-test("a configuration that fits into no message is rejected, and writes go on", async () => {
+test("a configuration too large for a message is rejected, and writes continue", async () => {
   const { leader } = await startAll(numbers);
   const changes = Array.from({ length: 30 }, (_, at) => {
     return { type: "addLearner", id: `${at}`.padEnd(250, "x") } as const;
@@ -123,16 +122,16 @@ test("a configuration that fits into no message is rejected, and writes go on", 
   expect(dropped).toEqual([]);
 });
 
-test("a node does not start if its codec leaves too little room in a message", async () => {
+test("a node refuses to start if its codec leaves too little room in a message", async () => {
   cluster = new TestCluster(3);
   const transport = transportOf("n1", numbers, 8192);
   expect(await rejectionOf(cluster.start("n1", { transport }))).toMatchObject({
     code: "QUORATE_OPTIONS_INVALID",
-    message: expect.stringMatching(/at most 8192 bytes, as the codec "numbers" .* needs 1024$/),
+    message: expect.stringMatching(/ 8192 bytes.*"numbers" codec.* at least 1024$/),
   });
 });
 
-test("a node does not start if its codec fails for a large message", async () => {
+test("a node refuses to start if its codec can't encode a large message", async () => {
   cluster = new TestCluster(3);
   const spreading = codecOf("spreading", (envelope) =>
     json(envelope, (bytes) => btoa(String.fromCharCode(...bytes))),
@@ -140,6 +139,6 @@ test("a node does not start if its codec fails for a large message", async () =>
   const transport = transportOf("n1", spreading, 2 ** 20);
   expect(await rejectionOf(cluster.start("n1", { transport }))).toMatchObject({
     code: "QUORATE_OPTIONS_INVALID",
-    message: expect.stringContaining('the codec "spreading" cannot encode'),
+    message: expect.stringContaining('"spreading" codec failed to encode'),
   });
 });

@@ -33,13 +33,13 @@ async function watch(node: TestNode): Promise<readonly NodeStatus[]> {
 
 const noLeader = { role: "follower", leaderId: undefined, peers: [] };
 
-test("a leader that is closed reports at once that it does not lead, and its status ends with that", async () => {
+test("a closed leader immediately stops reporting as leader and ends its status loop", async () => {
   cluster = await TestCluster.started(3);
   const node = cluster.node(await cluster.elect());
   const seen = watch(node);
   const closing = node.close();
   expect(node.currentStatus()).toMatchObject({ state: "closed", ...noLeader });
-  expect(node.explain()).toBe(`${node.currentStatus().id} was closed`);
+  expect(node.explain()).toBe(`node "${node.currentStatus().id}" was closed`);
   await closing;
   expect((await seen).at(-1)).toMatchObject({ state: "closed", ...noLeader });
   expect(await watch(node), "a loop that begins later").toMatchObject([
@@ -47,7 +47,7 @@ test("a leader that is closed reports at once that it does not lead, and its sta
   ]);
 });
 
-test("a leader that fails reports that it does not lead, and its status ends without a close", async () => {
+test("a failed leader stops reporting as leader and ends its status loop by itself", async () => {
   cluster = new TestCluster(1);
   const node = await cluster.start("n1", { stateMachine: fragile() });
   await cluster.elect();
@@ -59,7 +59,7 @@ test("a leader that fails reports that it does not lead, and its status ends wit
   expect((await seen).at(-1)).toMatchObject({ state: "failed", ...noLeader });
 });
 
-test("a leader whose process did not run for longer than an election takes does not report that it leads", async () => {
+test("a leader paused for longer than an election timeout stops reporting as leader", async () => {
   cluster = await TestCluster.started(3);
   const node = cluster.node(await cluster.elect());
   expect(node.currentStatus().role).toBe("leader");
@@ -70,14 +70,14 @@ test("a leader whose process did not run for longer than an election takes does 
   });
 });
 
-test("a sole voter still leads after a pause, because no other node can have been elected", async () => {
+test("a sole voter is still leader after a pause, since no other node can be elected", async () => {
   cluster = await TestCluster.started(1);
   const node = cluster.node(await cluster.elect());
   cluster.clock.skip(1_000);
   expect(node.currentStatus().role).toBe("leader");
 });
 
-test("a command at which the state machine fails stops every server, again after a restart, until the machine handles it", async () => {
+test("a command that crashes the state machine stops nodes until the bug is fixed", async () => {
   cluster = new TestCluster(3);
   const failures = new Map<string, NodeEvent>();
   const listener = (id: string) => (event: NodeEvent) => {
@@ -97,11 +97,9 @@ test("a command at which the state machine fails stops every server, again after
     expect(failure).toMatchObject({
       code: "QUORATE_APPLY_FAILED",
       detail: expect.stringContaining(
-        'cannot read bad; it received the command at index 2 ("bad")',
+        'cannot read bad; it was given the command at index 2 ("bad")',
       ),
-      hint: expect.stringContaining(
-        "deploy a state machine to all nodes that returns a result for this command",
-      ),
+      hint: expect.stringMatching(/returns a result for this command.*all nodes/),
       details: { firstIndex: 2, lastIndex: 2 },
       stack: expect.stringContaining("endings.test.ts"),
     });
@@ -116,19 +114,19 @@ test("a command at which the state machine fails stops every server, again after
   expect(mended.map(({ words }) => words)).toEqual([["bad"], ["bad"], ["bad"]]);
 });
 
-describe("a node without a listener prints what must not go unnoticed", () => {
-  test("a durable log without snapshots", async () => {
+describe("a node without an event listener prints to the console", () => {
+  test("a warning if its log is durable but it doesn't take snapshots", async () => {
     const warn = vi.spyOn(console, "warn").mockReturnValue();
     cluster = new TestCluster(1);
     await cluster.start("n1", {
       storage: Object.assign(cluster.storage("n1"), { supports: { durable: true } }),
     });
     expect(warn.mock.calls).toEqual([
-      [expect.stringMatching(/ QUORATE_NO_SNAPSHOTS: n1 keeps its whole log.*snapshots/)],
+      [expect.stringMatching(/ QUORATE_NO_SNAPSHOTS: node "n1" never compacts.*snapshots/)],
     ]);
   });
 
-  test("a failure, with the place where it was thrown", async () => {
+  test("an error with a stack trace if it fails", async () => {
     const error = vi.spyOn(console, "error").mockReturnValue();
     cluster = new TestCluster(1);
     const node = await cluster.start("n1", { stateMachine: fragile() });
@@ -142,8 +140,8 @@ describe("a node without a listener prints what must not go unnoticed", () => {
   });
 });
 
-describe("a start that fails", () => {
-  test("is rejected with its cause, even if closing fails afterwards", async () => {
+describe("starting a node", () => {
+  test("rejects with the original error, even if the cleanup also fails", async () => {
     cluster = new TestCluster(1);
     const storage = cluster.storage("n1");
     const [cause, other] = [new Error("the disk is not there"), new Error("not open")];
@@ -158,13 +156,13 @@ describe("a start that fails", () => {
     expect(error).toMatchObject({ suppressed: [other] });
   });
 
-  test("with the transport of another node, is rejected", async () => {
+  test("fails if the transport was created for another node", async () => {
     cluster = new TestCluster(2);
     await expect(
       cluster.start("n1", { transport: cluster.network.transport("n2") }),
     ).rejects.toMatchObject({
       code: "QUORATE_NODE_MISMATCH",
-      message: 'the transport was made for node "n2", but node "n1" starts it',
+      message: expect.stringMatching(/created for node "n2".*started by node "n1"/),
     });
   });
 });

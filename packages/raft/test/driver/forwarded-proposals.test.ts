@@ -54,14 +54,14 @@ async function words(): Promise<readonly string[]> {
 
 const isEntryFor = (id: string, { type, to }: Message) => type === "appendRequest" && to === id;
 
-test("every node takes proposals, and each caller gets the result of its own command", async () => {
+test("every node accepts proposals, and each caller gets its own command's result", async () => {
   const calls = cluster.ids.map((id) => cluster.node(id).propose(word(id), forward));
   const proposed = await cluster.clock.settle(Promise.all(calls));
   const all = await words();
   expect(proposed.map(({ result }) => all[result - 1])).toEqual(cluster.ids);
 });
 
-test("the result is kept if the follower applies the command before the response", async () => {
+test("a follower keeps the result if it applies the command before the response", async () => {
   mustHold = ({ type }) => type === "callResponse";
   const proposed = follower.propose(word("a"), forward);
   await cluster.clock.run(100);
@@ -71,7 +71,7 @@ test("the result is kept if the follower applies the command before the response
   expect(await proposed).toMatchObject({ result: 1 });
 });
 
-test("the call waits for the follower's own apply after the response", async () => {
+test("a forwarded proposal doesn't resolve until the follower has applied it", async () => {
   mustHold = (message) => isEntryFor(followerId, message);
   const proposed = follower.propose(word("a"), forward);
   const read = proposed.then(() => follower.query("all", { consistency: "stale" }));
@@ -83,7 +83,7 @@ test("the call waits for the follower's own apply after the response", async () 
 test.each([
   ["before", true],
   ["after", false],
-])("a snapshot that covers the entry %s the response gives unknown", async (_, isLate) => {
+])("a snapshot installed %s the response makes the outcome unknown", async (_, isLate) => {
   const isResponse = ({ type }: Message) => isLate && type === "callResponse";
   mustHold = (message) => isEntryFor(followerId, message) || isResponse(message);
   const failure = rejectionOf(follower.propose(word("a"), forward));
@@ -95,7 +95,7 @@ test.each([
   expect(await failure).toMatchObject({ ...unknown, message: expect.stringMatching(/snapshot/) });
 });
 
-test("a request that arrives twice is appended once", async () => {
+test("a duplicated request is only appended once", async () => {
   mustHold = ({ type }) => type === "callRequest";
   const proposed = follower.propose(word("a"), forward);
   await sendHeld();
@@ -104,7 +104,7 @@ test("a request that arrives twice is appended once", async () => {
   expect(await words()).toEqual(["a"]);
 });
 
-test("a late request has no effect when its leader leads again", async () => {
+test("a delayed request has no effect if its leader is re-elected in a later term", async () => {
   mustHold = ({ type }) => type === "callRequest";
   const failure = rejectionOf(follower.propose(word("a"), forward));
   await cluster.clock.settle(leader.transferLeadership(followerId));
@@ -114,7 +114,7 @@ test("a late request has no effect when its leader leads again", async () => {
   expect(await words()).toEqual([]);
 });
 
-test("a leader that has stepped down rejects the request without effect", async () => {
+test("a leader that has stepped down rejects the request without applying it", async () => {
   mustHold = ({ type }) => type === "callRequest";
   const failure = rejectionOf(follower.propose(word("a"), forward));
   await cluster.clock.settle(leader.transferLeadership(followerId));
@@ -122,7 +122,7 @@ test("a leader that has stepped down rejects the request without effect", async 
   expect(await failure).toMatchObject({ code: "QUORATE_NO_LEADER", outcome: "none" });
 });
 
-test("the loss of the leader gives unknown without a timeout, and nothing is sent again", async () => {
+test("losing the leader gives an unknown outcome without a timeout or a retry", async () => {
   mustHold = ({ type }) => type === "callResponse";
   const failure = rejectionOf(follower.propose(word("a"), { ...forward, timeoutMs: Infinity }));
   await cluster.clock.run(100);
@@ -131,7 +131,7 @@ test("the loss of the leader gives unknown without a timeout, and nothing is sen
   expect(await words()).toEqual(["a"]);
 });
 
-test("a timeout, an abort and a close give unknown", async () => {
+test("the outcome is unknown after a timeout, an abort or a close", async () => {
   mustHold = ({ type }) => type === "callRequest";
   const abort = new AbortController();
   const failures = [{ timeoutMs: 10 }, { signal: abort.signal }, {}].map((options) =>
@@ -147,23 +147,23 @@ test("a timeout, an abort and a close give unknown", async () => {
   ]);
 });
 
-test("the leader waits for a commit only as long as the caller does", async () => {
+test("the leader stops waiting for a commit when the caller's timeout expires", async () => {
   mustHold = ({ type }) => type === "appendResponse";
   const { term } = leader.currentStatus();
   const request = encodeBundle({ term, commands: [{ timeoutMs: 10, data: word("a") }] });
   const response = follower.peerCalls.call(leaderId, request, { timeoutMs: 100 });
   const text = new TextDecoder().decode(await cluster.clock.settle(response));
-  expect(text).toContain("was not committed in time");
+  expect(text).toContain("wasn't committed in time");
 });
 
-test("a follower without a leader rejects the proposal without effect", async () => {
+test("a follower with no leader rejects the proposal without forwarding it", async () => {
   cluster.isolate(followerId);
   await cluster.clock.run(2000);
   const failure = await rejectionOf(follower.propose(word("a"), forward));
   expect(failure).toMatchObject({ code: "QUORATE_NO_LEADER", outcome: "none" });
 });
 
-test("a follower sends neither too large a command nor too many bytes", async () => {
+test("a follower enforces the command size and pending byte limits before sending", async () => {
   mustHold = ({ type }) => type === "callRequest";
   const send = (mib: number) => rejectionOf(follower.propose(new Uint8Array(mib << 20), forward));
   expect(await send(2)).toMatchObject({ code: "QUORATE_TOO_LARGE", outcome: "none" });
@@ -173,24 +173,24 @@ test("a follower sends neither too large a command nor too many bytes", async ()
   expect(held).toHaveLength(8);
 });
 
-test("the leader rejects the proposals beyond its limit without effect", async () => {
+test("the leader rejects forwarded proposals over its limit without applying them", async () => {
   const followers = cluster.ids.filter((id) => id !== leaderId).map((id) => cluster.node(id));
   const calls = followers.flatMap((node) =>
     Array.from({ length: 5001 }, () => node.propose(word("a"), forward)),
   );
   const ends = await cluster.clock.settle(Promise.allSettled(calls));
-  const message = "too many forwarded proposals at the leader are waiting";
+  const message = expect.stringContaining("forwarded proposals on the leader");
   const busy = { reason: { code: "QUORATE_BUSY", outcome: "none", message } };
   expect(ends.filter(({ status }) => status === "rejected")).toMatchObject([busy, busy]);
   const next = await cluster.clock.settle(follower.propose(word("b"), forward));
   expect(next.result).toBe(10_001);
 });
 
-describe("the proposals of one turn", () => {
+describe("proposals made in the same turn", () => {
   const proposeAll = (all: readonly string[]) =>
     Promise.allSettled(all.map((letters) => follower.propose(word(letters), forward)));
 
-  test("share one call, and take effect once and in order if it arrives twice", async () => {
+  test("share one request, and are applied once and in order if it's duplicated", async () => {
     mustHold = ({ type }) => type === "callRequest";
     const ends = proposeAll(["a", "", "a", "b"]);
     await cluster.clock.run(0);
@@ -201,7 +201,7 @@ describe("the proposals of one turn", () => {
     expect(await words()).toEqual(["a", "", "a", "b"]);
   });
 
-  test("have their own outcomes", async () => {
+  test("succeed or fail independently", async () => {
     await cluster.close();
     for (const id of cluster.ids) await start(id, { limits: { maxUncommittedBytes: 200 } });
     ({ follower } = await cluster.roles());
@@ -212,7 +212,7 @@ describe("the proposals of one turn", () => {
     ]);
   });
 
-  test("have their own deadlines and aborts", async () => {
+  test("time out and abort independently", async () => {
     mustHold = ({ type }) => type === "callResponse";
     const abort = new AbortController();
     const late = rejectionOf(follower.propose(word("a"), { ...forward, timeoutMs: 10 }));
@@ -227,7 +227,7 @@ describe("the proposals of one turn", () => {
     expect(await patient).toMatchObject({ result: 3 });
   });
 
-  test("omit a command that is aborted in that turn, and keep the bytes of their calls", async () => {
+  test("aren't sent if aborted in that turn, and ignore later buffer changes", async () => {
     const abort = new AbortController();
     const data = word("a");
     const proposed = follower.propose(data, forward);
@@ -238,7 +238,7 @@ describe("the proposals of one turn", () => {
     expect(await words()).toEqual(["a"]);
   });
 
-  test("have no effect if their node is closed in that turn", async () => {
+  test("have no effect if the node is closed in that turn", async () => {
     const ends = proposeAll(["a"]);
     await follower.close();
     expect(await ends).toMatchObject([{ reason: { code: "QUORATE_CLOSED", outcome: "none" } }]);
@@ -249,20 +249,20 @@ describe("the proposals of one turn", () => {
     ["too many outcomes", [2, 3, 4]],
     ["a repeated index", [2, 2]],
     ["an old index", [1, 2]],
-    ["a fraction", [2, 2.5]],
-    ["half an error", [2, { outcome: "none" }]],
+    ["a fractional index", [2, 2.5]],
+    ["an incomplete error", [2, { outcome: "none" }]],
     ["null", [2, null]],
-    ["no list", 2],
-  ])("have unknown outcomes after a response with %s", async (_, result) => {
+    ["a number instead of a list", 2],
+  ])("have unknown outcomes if the response contains %s", async (_, result) => {
     leader.peerCalls.handle(BUNDLE_CALL_TYPE, () => encodeJson({ result }));
-    const reason = { ...unknown, message: expect.stringContaining("no readable response") };
+    const reason = { ...unknown, message: expect.stringContaining("invalid response") };
     expect(await cluster.clock.settle(proposeAll(["a", "b"]))).toMatchObject([
       { reason },
       { reason },
     ]);
   });
 
-  test("are not appended in part if their request is malformed", async () => {
+  test("are rejected as a whole if their request is malformed", async () => {
     const { term } = leader.currentStatus();
     const command = { timeoutMs: 100, data: word("a") };
     const withSecond = (timeoutMs: number) =>
@@ -277,12 +277,12 @@ describe("the proposals of one turn", () => {
     ];
     for (const request of requests) {
       const response = await cluster.clock.settle(follower.peerCalls.call(leaderId, request, {}));
-      expect(new TextDecoder().decode(response)).toContain("cannot read a forwarded proposal");
+      expect(new TextDecoder().decode(response)).toContain("couldn't decode a forwarded proposal");
     }
     expect(await words()).toEqual([]);
   });
 
-  test("and their errors fit into the smallest messages", async () => {
+  test("fit within the smallest message size limit, and so do their errors", async () => {
     await cluster.close();
     const sizes: number[] = [];
     for (const id of cluster.ids) {

@@ -48,7 +48,7 @@ function leaseFor(clocks: TwoClocks, leftMs: number): ReadLease {
   return { index: 1, until: clocks.monotonicMs + leftMs };
 }
 
-test("P87 while both clocks run, a lease ends by the monotonic clock", () => {
+test("P87 a lease expires by the monotonic clock as long as both clocks agree", () => {
   const clocks = new TwoClocks();
   const clock = started(clocks);
   for (let reading = 0; reading < 1_000; reading++) {
@@ -58,7 +58,7 @@ test("P87 while both clocks run, a lease ends by the monotonic clock", () => {
   }
 });
 
-test("a linearizable read uses only the endless lease, which needs no clock", () => {
+test("a linearizable read only uses an infinite lease, which doesn't depend on clocks", () => {
   const clocks = new TwoClocks();
   const clock = started(clocks);
   expect(clock.covers(leaseFor(clocks, 20), "linearizable")).toBe(false);
@@ -70,8 +70,8 @@ test("a linearizable read uses only the endless lease, which needs no clock", ()
 test.each([
   { what: "a suspension", byMs: 3 },
   { what: "a long suspension", byMs: 3_600_000 },
-  { what: "a wall clock that is set back", byMs: -3 },
-])("P87 after $what, no lease counts until all earlier leases have ended", ({ byMs }) => {
+  { what: "the wall clock is set back", byMs: -3 },
+])("P87 after $what, no lease is trusted until all earlier ones expire", ({ byMs }) => {
   const clocks = new TwoClocks();
   const clock = started(clocks);
   clocks.wallMs += byMs;
@@ -82,14 +82,14 @@ test.each([
   expect(clock.covers(leaseFor(clocks, 20), "lease")).toBe(true);
 });
 
-test("P87 a thread that begins to read trusts no earlier lease", () => {
+test("P87 a thread that has just started reading doesn't trust earlier leases", () => {
   const clocks = new TwoClocks();
   const clock = new LeaseClock(clocks);
   clocks.pass(24);
   expect(clock.covers(leaseFor(clocks, 20), "lease")).toBe(false);
 });
 
-test("P87 a suspension within the margin makes the lease as much shorter", () => {
+test("P87 a suspension within the margin shortens the lease by the same amount", () => {
   const clocks = new TwoClocks();
   const clock = started(clocks);
   clocks.wallMs += 2;
@@ -97,7 +97,7 @@ test("P87 a suspension within the margin makes the lease as much shorter", () =>
   expect(clock.covers(leaseFor(clocks, 2.5), "lease")).toBe(true);
 });
 
-test("P87 a suspension between the two readings of a read is found too", () => {
+test("P87 a suspension between a read's two clock readings is also detected", () => {
   const clocks = new TwoClocks();
   const clock = started(clocks);
   clocks.afterReading = () => {

@@ -23,15 +23,15 @@ function read(id: string, options: QueryOptions = lease) {
   return cluster.clock.settle(cluster.node(id).query("all", options));
 }
 
-describe.each(["leader", "follower"] as const)("at the %s", (role) => {
-  test("a confirmed lease read lets the next ones do without the network", async () => {
+describe.each(["leader", "follower"] as const)("on the %s", (role) => {
+  test("once a lease read is confirmed, later ones don't use the network", async () => {
     const id = (await startThree())[role];
     expect(await read(id)).toMatchObject({ consistency: "linearizable" });
     cluster.isolate(id);
     expect(await cluster.node(id).query("all", lease)).toMatchObject({ ...lease, result: [] });
   });
 
-  test("P67 a read asks again once the lease has ended, even if no timer has fired", async () => {
+  test("P67 an expired lease isn't used, even if no timer has fired yet", async () => {
     const id = (await startThree())[role];
     await read(id);
     cluster.clock.skip(23);
@@ -39,7 +39,7 @@ describe.each(["leader", "follower"] as const)("at the %s", (role) => {
     expect(await rejectionOf(read(id))).toMatchObject({ code: "QUORATE_NO_LEADER" });
   });
 
-  test("a linearizable read asks despite a lease", async () => {
+  test("a linearizable read contacts other nodes even if there's a valid lease", async () => {
     const id = (await startThree())[role];
     await read(id);
     cluster.isolate(id);
@@ -48,7 +48,7 @@ describe.each(["leader", "follower"] as const)("at the %s", (role) => {
   });
 
   test.each([5_000, -5_000])(
-    "P87 a read asks after the wall clock has moved by %i ms",
+    "P87 a lease isn't used right after the wall clock jumps by %i ms",
     async (ms) => {
       const id = (await startThree())[role];
       await read(id);
@@ -68,7 +68,7 @@ describe.each(["leader", "follower"] as const)("at the %s", (role) => {
   });
 });
 
-test("a follower with a lease still rejects a read that must not be forwarded", async () => {
+test("a follower with a lease still rejects a read if forwarding is disabled", async () => {
   const { follower } = await startThree();
   await read(follower);
   const error = await rejectionOf(read(follower, { ...lease, forward: false }));
@@ -79,7 +79,7 @@ test.each([
   { consistency: "linearizable", waits: false },
   { consistency: "lease", waits: true },
 ] as const)(
-  "a write waits for a cut-off follower after its $consistency read: $waits",
+  "a write waits for a partitioned follower that served a $consistency read: $waits",
   async ({ consistency, waits }) => {
     const { leader, follower } = await startThree();
     await read(follower, { consistency, forward: true });
@@ -93,9 +93,9 @@ test.each([
 );
 
 describe.each(["lease", "linearizable"] as const)(
-  "a node that runs alone, at %s,",
+  "with %s reads, a single-node cluster",
   (consistency) => {
-    test("reads without a turn, whatever its clocks do", async () => {
+    test("responds without waiting for a turn, even after a clock jump", async () => {
       cluster = await TestCluster.started(1);
       const node = cluster.node(await cluster.elect());
       await cluster.clock.settle(node.propose(word("x")));
@@ -106,7 +106,7 @@ describe.each(["lease", "linearizable"] as const)(
       });
     });
 
-    test("lets a write complete for a caller that does nothing but read", async () => {
+    test("doesn't starve writes when a caller reads in a tight loop", async () => {
       cluster = await TestCluster.started(1);
       const node = cluster.node(await cluster.elect());
       const poll = async (): Promise<boolean> => {
@@ -123,7 +123,7 @@ describe.each(["lease", "linearizable"] as const)(
   },
 );
 
-test("other threads get the lease before an acknowledgement or a commit leaves", async () => {
+test("other threads see the lease before an acknowledgement or commit is sent", async () => {
   cluster = new TestCluster(3);
   const shared = new Map<string, number | undefined>();
   /** How far the shared lease's index lagged behind the index in each outgoing message. */

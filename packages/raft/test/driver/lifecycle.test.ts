@@ -18,7 +18,7 @@ async function leaderWith(size: number, ...words: readonly string[]): Promise<Te
   return leader;
 }
 
-test("P26 a sole voter that restarts applies everything committed before it serves", async () => {
+test("P26 a restarted sole voter applies all committed entries before serving reads", async () => {
   const node = await leaderWith(1, "a", "b", "c");
   await node.close();
   const machine = new WordList();
@@ -29,7 +29,7 @@ test("P26 a sole voter that restarts applies everything committed before it serv
   expect((await read).result).toEqual(["a", "b", "c"]);
 });
 
-test("all nodes stop and start again: nothing that was acknowledged is lost", async () => {
+test("acknowledged writes survive a restart of the whole cluster", async () => {
   await leaderWith(3, "a", "b", "c");
   for (const id of cluster.ids) await cluster.node(id).close();
   for (const id of cluster.ids) await cluster.start(id);
@@ -38,7 +38,7 @@ test("all nodes stop and start again: nothing that was acknowledged is lost", as
   expect((await leader.query("all", { consistency: "stale" })).result).toEqual(["a", "b", "c"]);
 });
 
-test("a follower that was down for many entries is brought up to date from the leader's storage", async () => {
+test("a follower that missed many entries catches up from the leader's storage", async () => {
   cluster = new TestCluster(3);
   const limits = { maxUncommittedBytes: 100_000_000 };
   for (const id of cluster.ids) await cluster.start(id, { limits });
@@ -58,7 +58,7 @@ test("a follower that was down for many entries is brought up to date from the l
   expect(machine.words.length).toBe(1_000);
 });
 
-test("the option onEvent receives the events of the start", async () => {
+test("the onEvent option receives events emitted during startup", async () => {
   cluster = new TestCluster(1);
   const heard: string[] = [];
   await cluster.start("n1", { onEvent: ({ type }) => heard.push(type) });
@@ -67,8 +67,8 @@ test("the option onEvent receives the events of the start", async () => {
   expect(heard).toContain("electionWon");
 });
 
-describe("a store belongs to one node of one cluster", () => {
-  test("P56 another cluster name is rejected", async () => {
+describe("a store belongs to one node in one cluster", () => {
+  test("P56 a different cluster name is rejected", async () => {
     await leaderWith(1, "a");
     await cluster.node("n1").close();
     await expect(cluster.start("n1", { cluster: "other" })).rejects.toMatchObject({
@@ -78,7 +78,7 @@ describe("a store belongs to one node of one cluster", () => {
     });
   });
 
-  test("another node id is rejected", async () => {
+  test("a different node ID is rejected", async () => {
     await leaderWith(1, "a");
     await cluster.node("n1").close();
     const swapped = cluster.start("n1", {
@@ -88,14 +88,14 @@ describe("a store belongs to one node of one cluster", () => {
     await expect(swapped).rejects.toMatchObject({ code: "QUORATE_NODE_MISMATCH" });
   });
 
-  test("a store with data but without its cluster id is rejected", async () => {
+  test("a store that has data but no cluster ID is rejected", async () => {
     await leaderWith(1, "a");
     await cluster.node("n1").close();
     const disk = cluster.disks.get("n1");
     if (disk !== undefined) disk.metadata = undefined;
     await expect(cluster.start("n1")).rejects.toMatchObject({
       code: "QUORATE_LOG_CORRUPT",
-      message: expect.stringContaining("cluster id"),
+      message: expect.stringContaining("cluster ID"),
     });
   });
 
@@ -107,14 +107,14 @@ describe("a store belongs to one node of one cluster", () => {
     await expect(cluster.start("n1")).rejects.toMatchObject({ code: "QUORATE_LOG_CORRUPT" });
   });
 
-  test("a log with entries of a later term than the stored one is rejected: its vote was lost", async () => {
+  test("a log that's ahead of the saved term is rejected, since its vote was lost", async () => {
     await leaderWith(1, "a");
     await cluster.node("n1").close();
     const disk = cluster.disks.get("n1");
     if (disk !== undefined) disk.hardState = { term: 0, votedFor: undefined };
     await expect(cluster.start("n1")).rejects.toMatchObject({
       code: "QUORATE_LOG_CORRUPT",
-      message: "corrupt store: the last entry has term 1, but the saved term is 0",
+      message: expect.stringMatching(/entry has term 1\b.*saved term .*\b0$/),
     });
   });
 });
@@ -141,7 +141,7 @@ describe("a failure stops the node", () => {
     };
   }
 
-  test("P04 a failed write: no acknowledgement, every call is rejected, and the others elect a new leader", async () => {
+  test("P04 a failed write isn't acknowledged, rejects calls and causes a failover", async () => {
     cluster = new TestCluster(3);
     const disks = new Map(cluster.ids.map((id) => [id, failing(cluster.storage(id))]));
     for (const id of cluster.ids) {
@@ -164,7 +164,7 @@ describe("a failure stops the node", () => {
     expect(next).not.toBe(id);
   });
 
-  test("a state machine that throws halts its node", async () => {
+  test("an exception from the state machine halts the node", async () => {
     cluster = new TestCluster(1);
     const machine = new WordList();
     machine.apply = () => {
@@ -179,7 +179,7 @@ describe("a failure stops the node", () => {
   });
 });
 
-test("status begins with the current value and follows every change, and events give the reasons", async () => {
+test("status() yields the current value and each change, and events() explains them", async () => {
   cluster = await TestCluster.started(1);
   const node = cluster.node("n1");
   const roles: string[] = [];
@@ -201,7 +201,7 @@ test("status begins with the current value and follows every change, and events 
   );
 });
 
-test("a long pause of the process is reported", async () => {
+test("a long process pause is reported", async () => {
   cluster = await TestCluster.started(1);
   const node = cluster.node(await cluster.elect());
   const events = node.events();
@@ -214,7 +214,7 @@ test.each([
   { adaptive: false, withinMs: 0 },
   { adaptive: true, withinMs: 300 },
 ])(
-  "a leader that was stopped for too long steps down unless its followers respond: %j",
+  "a leader that was paused for too long steps down unless its followers respond: %j",
   async ({ adaptive, withinMs }) => {
     cluster = new TestCluster(3);
     for (const id of cluster.ids) await cluster.start(id, { raft: { adaptive } });
@@ -232,7 +232,7 @@ test.each([
   },
 );
 
-test("a leader whose process was stopped asks a majority before it serves any read", async () => {
+test("a leader that was paused checks with a majority before serving any read", async () => {
   cluster = new TestCluster(3);
   for (const id of cluster.ids) await cluster.start(id);
   await cluster.clock.run(500);
@@ -249,7 +249,7 @@ test("a leader whose process was stopped asks a majority before it serves any re
   await expect(read).resolves.toMatchObject({ consistency: "linearizable" });
 });
 
-test("close is idempotent and leaves no timer behind", async () => {
+test("close is idempotent and cancels all timers", async () => {
   cluster = await TestCluster.started(3);
   await cluster.elect();
   for (const id of cluster.ids) {
@@ -258,7 +258,7 @@ test("close is idempotent and leaves no timer behind", async () => {
   expect(cluster.clock.dueTimesMs).toEqual([]);
 });
 
-test("P75 a peer whose connection hangs delays no other peer", async () => {
+test("P75 a hung connection to one peer doesn't delay the others", async () => {
   cluster = new TestCluster(3);
   let isHanging = false;
   for (const id of cluster.ids) {

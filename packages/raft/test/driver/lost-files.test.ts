@@ -34,7 +34,7 @@ async function startCluster(size: number) {
   return { cluster, disks, leaderId, followerId, leader: cluster.node(leaderId) };
 }
 
-test("an idle lone node reports the loss, rejects commands, and serves reads", async () => {
+test("an idle sole voter reports the loss and rejects commands, but serves reads", async () => {
   const { cluster, disks, leaderId, leader } = await startCluster(1);
   disks.lost.add(leaderId);
   await cluster.clock.run(3500);
@@ -47,7 +47,7 @@ test("an idle lone node reports the loss, rejects commands, and serves reads", a
   expect(await read).toMatchObject({ result: [], consistency: "linearizable" });
 });
 
-test("the first command after an idle second is rejected with the cause", async () => {
+test("the first command after an idle second is rejected with QUORATE_STORAGE_LOST", async () => {
   const { cluster, disks, leaderId, leader } = await startCluster(1);
   disks.lost.add(leaderId);
   await cluster.clock.run(1000);
@@ -56,7 +56,7 @@ test("the first command after an idle second is rejected with the cause", async 
   expect(rejection).toMatchObject({ code: loss.code, outcome: "none" });
 });
 
-test("a leader leaves the leadership to its peers, and names the cause", async () => {
+test("a leader that loses its files lets a peer take over and reports the cause", async () => {
   const { cluster, disks, leaderId, followerId, leader } = await startCluster(3);
   disks.lost.add(leaderId);
   await cluster.clock.run(5000);
@@ -67,7 +67,7 @@ test("a leader leaves the leadership to its peers, and names the cause", async (
   expect(await rejectionOf(leader.propose(word("late")))).toMatchObject({ message: loss.detail });
 });
 
-test("a follower counts for no majority", async () => {
+test("a follower that loses its files doesn't count towards a majority", async () => {
   const { cluster, disks, followerId, leader } = await startCluster(2);
   disks.lost.add(followerId);
   await cluster.clock.run(1100);
@@ -77,7 +77,7 @@ test("a follower counts for no majority", async () => {
   expect(await write).toBeInstanceOf(Error);
 });
 
-test("a node grants no vote, even before its next regular check", async () => {
+test("a node that loses its files won't vote, even before its next periodic check", async () => {
   const { cluster, disks, leaderId, followerId, leader } = await startCluster(2);
   await cluster.clock.run(100);
   disks.lost.add(leaderId);
@@ -87,7 +87,7 @@ test("a node grants no vote, even before its next regular check", async () => {
   expect(cluster.node(followerId).currentStatus().role).toBe("candidate");
 });
 
-test("a write that fails because of the loss does not stop the node", async () => {
+test("a write that fails because the files are gone doesn't stop the node", async () => {
   const { cluster, disks, leaderId, leader } = await startCluster(1);
   disks.lost.add(leaderId);
   disks.isFailing = true;
@@ -97,7 +97,7 @@ test("a write that fails because of the loss does not stop the node", async () =
   expect(leader.currentStatus()).toMatchObject({ state: "running", conditions: [loss] });
 });
 
-test("writes cause no checks of the files", async () => {
+test("writes don't trigger extra checks for lost files", async () => {
   const { cluster, disks, leader } = await startCluster(1);
   disks.checks = 0;
   for (let count = 0; count < 50; count += 1) {

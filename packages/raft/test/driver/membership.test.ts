@@ -21,7 +21,7 @@ async function withSpareNode(): Promise<{ readonly leaderId: string; readonly ma
   return { leaderId, machine };
 }
 
-test("a new node joins as a learner, catches up, and is given a vote", async () => {
+test("a new node joins as a learner, catches up and is promoted to voter", async () => {
   const { leaderId, machine } = await withSpareNode();
   const leader = cluster.node(leaderId);
   const written = leader.propose(word("before"));
@@ -43,7 +43,7 @@ test("a new node joins as a learner, catches up, and is given a vote", async () 
   expect(cluster.node("n4").currentStatus().configuration.voters).toContain("n4");
 });
 
-test("a leader that removes itself learns that the change is done, and another one leads", async () => {
+test("a leader that removes itself sees the change succeed, and a peer takes over", async () => {
   const { leaderId } = await withSpareNode();
   const removed = cluster.node(leaderId).changeMembership([{ type: "remove", id: leaderId }]);
   await cluster.clock.run(500);
@@ -51,7 +51,7 @@ test("a leader that removes itself learns that the change is done, and another o
   expect(await cluster.elect()).not.toBe(leaderId);
 });
 
-test("all nodes restart with the members of the log, whatever the cluster was bootstrapped with", async () => {
+test("restarted nodes use the configuration in the log, not the members option", async () => {
   const { leaderId } = await withSpareNode();
   const changed = cluster.node(leaderId).changeMembership([{ type: "addLearner", id: "n4" }]);
   await cluster.clock.run(100);
@@ -68,13 +68,13 @@ test("all nodes restart with the members of the log, whatever the cluster was bo
   }
 });
 
-test("a rejection has a reason, and an undecided change has an unknown outcome", async () => {
+test("a rejected change has a reason, and an undecided one has an unknown outcome", async () => {
   const { leaderId } = await withSpareNode();
   const leader = cluster.node(leaderId);
   expect(await rejectionOf(leader.changeMembership([{ type: "promote", id: "n4" }]))).toMatchObject(
     {
       code: "QUORATE_CHANGE_REJECTED",
-      message: "the membership was not changed: n4 is not a learner",
+      message: expect.stringContaining('"n4" is not a learner'),
     },
   );
   cluster.isolate(leaderId);
@@ -96,7 +96,7 @@ test("a rejection has a reason, and an undecided change has an unknown outcome",
   });
 });
 
-test("a removed member stays a peer for the last message, and is forgotten when it stops", async () => {
+test("a removed member stays a peer so it can be told, and is forgotten once stopped", async () => {
   cluster = new TestCluster(3);
   const peers = new Map<string, readonly string[]>();
   for (const id of cluster.ids) {

@@ -89,14 +89,14 @@ describe("commands", () => {
       },
     ],
     [
-      "takes them out of their list",
+      "removes them from the batch",
       {
         apply(commands: CommittedCommand[]) {
           return commands.splice(0).map(({ data }) => this.add(data[0]));
         },
       },
     ],
-  ])("from one reused array reach a late follower, if the machine %s", async (_, changes) => {
+  ])("in a reused buffer replicate intact if the state machine %s", async (_, changes) => {
     cluster = new TestCluster(3);
     for (const id of cluster.ids) await start(id, changes);
     const { leader, followerId } = await cluster.roles();
@@ -120,28 +120,28 @@ describe("commands", () => {
         },
       },
     ],
-  ])("that commit together have their own results, if the machine %s", async (_, changes) => {
+  ])("in one batch get their own results if the state machine %s", async (_, changes) => {
     const node = await startAlone(changes);
     const calls = Array.from({ length: 3 }, () => node.propose(Uint8Array.of(1)));
     const proposed = await cluster.clock.settle(Promise.all(calls));
     expect(proposed.map(({ result }) => String(result))).toEqual(["1", "2", "3"]);
   });
 
-  test("are not copied for a machine with zeroCopy", async () => {
+  test("aren't copied if the state machine sets zeroCopy", async () => {
     const apply = (commands: Commands) => commands.map(({ data }) => data);
     const node = await startAlone({ zeroCopy: true, apply });
     const bytes = Uint8Array.of(1);
     expect((await cluster.clock.settle(node.propose(bytes))).result).toBe(bytes);
   });
 
-  test("whose results are promises stop the node", async () => {
+  test("stop the node if their results are promises", async () => {
     const apply = (commands: Commands) => commands.map(() => Promise.reject(new Error("late")));
-    await expect(add(await startAlone({ apply }), 1)).rejects.toThrow(/apply .* a promise/);
+    await expect(add(await startAlone({ apply }), 1)).rejects.toThrow(/`apply\(\)` returned a promise/);
   });
 });
 
 describe("queries and results", () => {
-  test("can be changed by their caller without changing the state", async () => {
+  test("a caller can modify a result without changing the state", async () => {
     const node = await startAlone();
     for (const { result } of [
       await add(node, 1),
@@ -152,7 +152,7 @@ describe("queries and results", () => {
     expect(await sumAt(node)).toBe(1);
   });
 
-  test("a query that waits keeps its value", async () => {
+  test("a pending query isn't affected if the caller modifies its argument", async () => {
     const node = await startAlone({ query: (key: Uint8Array) => key[0] });
     const key = Uint8Array.of(1);
     const queried = node.query(key);
@@ -163,14 +163,14 @@ describe("queries and results", () => {
   test.each([
     ["a promise", () => Promise.reject(new Error("late"))],
     ["an iterator", () => new Map().keys()],
-  ])("a query that returns %s is rejected, and the node continues", async (_, query) => {
+  ])("a query that returns %s is rejected without stopping the node", async (_, query) => {
     const node = await startAlone({ query });
-    await expect(cluster.clock.settle(node.query(undefined))).rejects.toThrow("query of the state");
+    await expect(cluster.clock.settle(node.query(undefined))).rejects.toThrow("`query()` returned");
     expect(node.currentStatus().state).toBe("running");
   });
 });
 
-describe("an apply that calls its own node", () => {
+describe("an apply() that calls its own node", () => {
   const calling = (call: (node: Node) => Promise<unknown>): Changes => ({
     async apply() {
       return [await call(cluster.node("n1") as never)];
@@ -181,23 +181,23 @@ describe("an apply that calls its own node", () => {
     ["propose", (node) => node.propose(Uint8Array.of(1), { timeoutMs: 10 })],
     ["query", (node) => node.query(undefined, { minIndex: 99, timeoutMs: 10 })],
     ["ready", (node) => node.ready({ timeoutMs: 10 })],
-  ])("is named when the error of %s stops the node", async (_, call) => {
+  ])("is blamed in the hint when an error from %s stops the node", async (_, call) => {
     const node = await startAlone(calling(call));
     expect(await rejectionOf(add(node, 1))).toMatchObject({
       code: "QUORATE_APPLY_FAILED",
-      hint: expect.stringContaining("apply must not await"),
+      hint: expect.stringContaining("`apply()` must not await"),
       retryable: false,
     });
   });
 
-  test("is named by the calls that time out behind it", async () => {
+  test("is blamed when the calls that it blocks time out", async () => {
     const node = await startAlone(calling((own) => own.ready()));
-    const cause = "apply of the state machine has not ended";
+    const cause = "`apply()` has been running for";
     await expect(add(node, 1)).rejects.toThrow(cause);
     await expect(cluster.clock.settle(node.query(undefined))).rejects.toThrow(cause);
   });
 
-  test("gets a snapshot whose position includes its command", async () => {
+  test("can request a snapshot, whose position includes the current command", async () => {
     const node = await startAlone({
       apply() {
         this.add(1);
@@ -229,7 +229,7 @@ describe("snapshots", () => {
         },
       },
     ],
-  ])("from %s contain no later command", async (_, changes) => {
+  ])("taken from %s don't include later commands", async (_, changes) => {
     const node = await startAlone(changes);
     await add(node, 1);
     await cluster.clock.settle(Promise.all([node.takeSnapshot(), node.propose(Uint8Array.of(2))]));
@@ -237,7 +237,7 @@ describe("snapshots", () => {
     expect(await sumAt(restarted)).toBe(3);
   });
 
-  test("may reuse one array for their chunks", async () => {
+  test("can reuse the same array for every chunk", async () => {
     const node = await startAlone({
       *snapshot() {
         const chunk = this.state.slice();
@@ -250,7 +250,7 @@ describe("snapshots", () => {
     expect(await sumAt(await start("n1"))).toBe(1);
   });
 
-  test("stay as they are if the machine keeps their bytes as its state", async () => {
+  test("aren't corrupted if the state machine keeps their bytes as its state", async () => {
     const node = await startAlone();
     await cluster.clock.settle(node.takeSnapshot());
     const restarted = await start("n1");
@@ -259,7 +259,7 @@ describe("snapshots", () => {
     expect(await sumAt(await start("n1"))).toBe(1);
   });
 
-  test("are not cut within a character", async () => {
+  test("aren't split in the middle of a UTF-8 character", async () => {
     const node = await startAlone({ snapshot: () => word("€".repeat(100_000)) });
     await cluster.clock.settle(node.takeSnapshot());
     let restored = "";
@@ -275,20 +275,20 @@ describe("snapshots", () => {
     ["strings", ["{", "}"]],
     ["a promise", Promise.resolve(word("{}"))],
     ["another typed array", new Float64Array(1)],
-  ])("that are %s are rejected", async (_, content) => {
-    await expect(startAlone({ snapshot: () => content })).rejects.toThrow("snapshot() must be");
+  ])("are rejected if snapshot() returns %s", async (_, content) => {
+    await expect(startAlone({ snapshot: () => content })).rejects.toThrow("`snapshot()` must be");
   });
 
   test.each([
     ["ignores", async () => {}],
     ["does not await", async (chunks: AsyncIterable<Uint8Array>) => void text(chunks)],
-  ])("that restore %s fail the start", async (_, restore) => {
+  ])("make startup fail if restore() %s them", async (_, restore) => {
     const node = await startAlone();
     await cluster.clock.settle(node.takeSnapshot());
-    await expect(start("n1", { restore })).rejects.toThrow("restore of the state machine ended");
+    await expect(start("n1", { restore })).rejects.toThrow("`restore()` finished without");
   });
 
-  test("of a durable machine that first opens its file contain no later command", async () => {
+  test("don't include commands proposed while persist() is opening its file", async () => {
     cluster = new TestCluster(1);
     const opening = Promise.withResolvers<void>();
     const store = memorySnapshotStore(cluster.disks.get("n1"));
@@ -314,18 +314,18 @@ describe("snapshots", () => {
   });
 });
 
-describe("the start", () => {
+describe("starting a node", () => {
   test.each([
     ["query", async () => {}],
     ["snapshot", async () => {}],
     ["snapshot", async function* () {}],
-  ])("rejects an async %s", async (name, method) => {
+  ])("rejects an async %s method", async (name, method) => {
     await expect(startAlone({ [name]: method })).rejects.toThrow(
       `stateMachine.${name} must be synchronous, not an async function`,
     );
   });
 
-  test("rejects the machine of an earlier start", async () => {
+  test("rejects a state machine instance that another node has already used", async () => {
     cluster = new TestCluster(1);
     const machine = new Sum();
     const node = await startWith("n1", machine);

@@ -7,10 +7,10 @@ import { PeerCalls } from "../../src/loop/peer-calls.ts";
 const run = 2 ** 40;
 
 test.each([
-  { name: "a copy after 1,024 later calls", ids: [run, run + 1024, run], served: 2 },
-  { name: "a copy after a call of an earlier process", ids: [run, 2 * run, run], served: 2 },
+  { name: "a duplicate after 1,024 later calls", ids: [run, run + 1024, run], served: 2 },
+  { name: "a duplicate after another run's call", ids: [run, 2 * run, run], served: 2 },
   { name: "calls out of order", ids: [run + 1, run], served: 2 },
-  { name: "a restart with lower ids", ids: [2 * run, run, 0], served: 3 },
+  { name: "a restart with lower IDs", ids: [2 * run, run, 0], served: 3 },
 ])("each call is handled once: $name", ({ ids, served }) => {
   const onCall = vi.fn<() => undefined>();
   const clock = new VirtualClock();
@@ -23,7 +23,7 @@ test.each([
   expect(onCall).toHaveBeenCalledTimes(served);
 });
 
-test("a call beyond the limit is rejected at once, and Raft's own calls are served", async () => {
+test("calls over the limit are rejected immediately, but internal calls still work", async () => {
   const clock = new VirtualClock();
   const peers: PeerCalls = new PeerCalls({
     nodeId: "a",
@@ -38,6 +38,6 @@ test("a call beyond the limit is rejected at once, and Raft's own calls are serv
   for (let requestId = 0; requestId < 10_000; requestId += 1) {
     peers.receive({ type: "callRequest", from: "b", to: "a", term: 0, requestId, data });
   }
-  await expect(clock.settle(peers.call("a", data, {}))).rejects.toThrow("too many calls");
+  await expect(clock.settle(peers.call("a", data, {}))).rejects.toThrow("too many pending calls");
   expect(await peers.call("a", Uint8Array.of(0x80), {})).toEqual(Uint8Array.of(0x80));
 });

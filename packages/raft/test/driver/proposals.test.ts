@@ -8,7 +8,7 @@ import { TestCluster, word, WordList } from "../support/cluster.ts";
 let cluster: TestCluster;
 afterEach(() => cluster.close());
 
-test("a proposal resolves with the state machine's result and its position, and reaches every node", async () => {
+test("a proposal resolves with its result and log position, and reaches every node", async () => {
   cluster = await TestCluster.started(3);
   const leader = cluster.node(await cluster.elect());
   const first = leader.propose(word("hello"));
@@ -24,7 +24,7 @@ test("a proposal resolves with the state machine's result and its position, and 
   }
 });
 
-test("a follower rejects and names the leader", async () => {
+test("a follower rejects proposals and queries, and says who the leader is", async () => {
   cluster = await TestCluster.started(3);
   const leader = await cluster.elect();
   await cluster.clock.run(60);
@@ -38,7 +38,7 @@ test("a follower rejects and names the leader", async () => {
   await expect(follower.query("all")).rejects.toMatchObject(rejection);
 });
 
-test("without a known leader a proposal is rejected at once", async () => {
+test("a proposal is rejected immediately if there's no known leader", async () => {
   cluster = await TestCluster.started(3);
   await expect(cluster.node("n1").propose(word("x"))).rejects.toMatchObject({
     code: "QUORATE_NO_LEADER",
@@ -47,7 +47,7 @@ test("without a known leader a proposal is rejected at once", async () => {
   });
 });
 
-test("S21 a proposal whose index was taken by another leader's entry is reported as certainly lost", async () => {
+test("S21 a proposal that another leader overwrites is reported as definitely lost", async () => {
   cluster = await TestCluster.started(3);
   const old = await cluster.elect();
   cluster.isolate(old);
@@ -58,7 +58,7 @@ test("S21 a proposal whose index was taken by another leader's entry is reported
   expect(await lost).toMatchObject({ code: "QUORATE_PROPOSAL_DROPPED", outcome: "none" });
 });
 
-test("an undecided proposal of a deposed leader ends as unknown soon after the leadership ends", async () => {
+test("a deposed leader soon fails its undecided proposals with an unknown outcome", async () => {
   cluster = await TestCluster.started(3);
   const old = await cluster.elect();
   cluster.isolate(old);
@@ -67,7 +67,7 @@ test("an undecided proposal of a deposed leader ends as unknown soon after the l
   expect(await unknown).toMatchObject({ code: "QUORATE_PROPOSAL_TIMEOUT", outcome: "unknown" });
 });
 
-test("P73 every proposal settles, even if the quorum is gone, the call is aborted or the node closes", async () => {
+test("P73 every proposal settles, even after quorum loss, an abort or a close", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   const leader = cluster.node(id);
@@ -92,7 +92,7 @@ test("P73 every proposal settles, even if the quorum is gone, the call is aborte
   });
 });
 
-test("a call that is aborted before it begins has no effect", async () => {
+test("a proposal with an already aborted signal has no effect", async () => {
   cluster = await TestCluster.started(1);
   const leader = cluster.node(await cluster.elect());
   const signal = AbortSignal.abort("never mind");
@@ -103,7 +103,7 @@ test("a call that is aborted before it begins has no effect", async () => {
   expect(leader.currentStatus().lastIndex).toBe(1);
 });
 
-test("commands over the size limit and floods beyond the byte limit are rejected", async () => {
+test("oversized commands and bursts over the uncommitted byte limit are rejected", async () => {
   cluster = new TestCluster(3);
   for (const id of cluster.ids) {
     await cluster.start(id, { limits: { maxCommandBytes: 100, maxUncommittedBytes: 1_000 } });
@@ -131,7 +131,7 @@ test("commands over the size limit and floods beyond the byte limit are rejected
   ).toBe(20);
 });
 
-test("the proposals during a disk write share the next write, and one message to each peer", async () => {
+test("proposals that arrive during a disk write are batched into the next write", async () => {
   cluster = new TestCluster(1);
   const writes: number[] = [];
   const disk = cluster.storage("n1");
@@ -168,7 +168,7 @@ test("the proposals during a disk write share the next write, and one message to
   await Promise.all(later);
 });
 
-test("committed entries are applied after the writes and messages of their turn have left", async () => {
+test("committed entries are applied after the turn's writes and messages are sent", async () => {
   cluster = new TestCluster(2);
   const steps: string[] = [];
   class TracedWords extends WordList {
@@ -215,7 +215,7 @@ test("committed entries are applied after the writes and messages of their turn 
   expect(steps).toEqual(["write", "write", "apply"]);
 });
 
-test("a proposal that waits behind a hung disk write ends without effect", async () => {
+test("a proposal queued behind a hung disk write fails and has no effect", async () => {
   cluster = new TestCluster(1);
   const disk = cluster.storage("n1");
   let isHung = false;

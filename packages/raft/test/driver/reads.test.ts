@@ -17,7 +17,7 @@ test("a linearizable query sees every write that was acknowledged before it", as
   expect(await read).toEqual({ result: ["x"], index, term: 1, consistency: "linearizable" });
 });
 
-test("a stale query responds at once from this node's state, and reports its level", async () => {
+test("a stale query returns local state immediately and reports its consistency", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   const behind = cluster.ids.find((other) => other !== id) ?? "";
@@ -31,7 +31,7 @@ test("a stale query responds at once from this node's state, and reports its lev
   });
 });
 
-test("S26 a leader that was cut off never serves a linearizable query, and the caller learns it", async () => {
+test("S26 a partitioned leader rejects linearizable queries instead of serving them", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   cluster.isolate(id);
@@ -40,7 +40,7 @@ test("S26 a leader that was cut off never serves a linearizable query, and the c
   expect(await read).toMatchObject({ code: "QUORATE_NO_LEADER", outcome: "none" });
 });
 
-test("a leader that wakes from a long pause confirms its leadership before it responds", async () => {
+test("a leader confirms its leadership before serving a read after a long pause", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   const paused = cluster.node(id);
@@ -55,7 +55,7 @@ test("a leader that wakes from a long pause confirms its leadership before it re
   expect(["ok", "QUORATE_NO_LEADER"]).toContain(await read);
 });
 
-test("a query that no majority confirms ends at its deadline", async () => {
+test("a query times out if a majority doesn't confirm it", async () => {
   cluster = new TestCluster(3);
   for (const id of cluster.ids) await cluster.start(id, { raft: { checkQuorum: false } });
   const id = await cluster.elect();
@@ -65,7 +65,7 @@ test("a query that no majority confirms ends at its deadline", async () => {
   expect(await read).toMatchObject({ code: "QUORATE_READ_TIMEOUT", outcome: "none" });
 });
 
-test("a query that the state machine cannot serve is rejected, and the node continues", async () => {
+test("a query that throws in the state machine is rejected without stopping the node", async () => {
   cluster = new TestCluster(1);
   const machine = new WordList();
   await cluster.start("n1", { stateMachine: machine });
@@ -86,7 +86,7 @@ test("a query that the state machine cannot serve is rejected, and the node cont
   expect((await read).result).toEqual([]);
 });
 
-test("a stale read can wait for an index, to see one's own write on any node", async () => {
+test("a stale read can wait for minIndex, giving read-your-writes on any node", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   const other = cluster.ids.find((one) => one !== id) ?? "";
@@ -109,7 +109,7 @@ test("a stale read can wait for an index, to see one's own write on any node", a
 });
 
 test.each(["linearizable", "lease"] as const)(
-  "a %s read waits for an index as well, and is not served before it is there",
+  "a %s read also waits until minIndex has been applied",
   async (consistency) => {
     cluster = new TestCluster(3);
     for (const id of cluster.ids) await cluster.start(id);
@@ -136,7 +136,7 @@ test.each(["linearizable", "lease"] as const)(
   },
 );
 
-test("reads that wait for an index are bounded", async () => {
+test("the number of reads waiting for minIndex is limited", async () => {
   cluster = new TestCluster(1);
   await cluster.start("n1", { limits: { maxPendingReads: 2 } });
   const node = cluster.node(await cluster.elect());
@@ -152,7 +152,7 @@ test("reads that wait for an index are bounded", async () => {
   expect(await node.query("all", { consistency: "stale" })).toMatchObject({ result: [] });
 });
 
-test("the age of a stale read is measured at its result, even if the read had to wait", async () => {
+test("a stale read that has to wait checks maxAgeMs when it's served, not when sent", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   const other = cluster.ids.find((one) => one !== id) ?? "";
@@ -173,7 +173,7 @@ test("the age of a stale read is measured at its result, even if the read had to
   );
 });
 
-test("a stale read can reject a state that may be too old", async () => {
+test("a stale read is rejected if the local state may be older than maxAgeMs", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   await cluster.clock.run(60);

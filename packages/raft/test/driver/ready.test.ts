@@ -7,7 +7,7 @@ import { TestCluster, word } from "../support/cluster.ts";
 let cluster: TestCluster;
 afterEach(() => cluster.close());
 
-test("every node of a new cluster takes a proposal as soon as it is ready", async () => {
+test("every node in a new cluster accepts proposals as soon as it's ready", async () => {
   cluster = await TestCluster.started(3);
   const calls = [...cluster.nodes.values()].map(async (node) => {
     await node.ready();
@@ -16,7 +16,7 @@ test("every node of a new cluster takes a proposal as soon as it is ready", asyn
   expect(new Set(await cluster.clock.settle(Promise.all(calls)))).toEqual(new Set([1, 2, 3]));
 });
 
-test("a follower whose leader is gone is ready only under the next leader", async () => {
+test("a follower that loses its leader isn't ready until a new one is elected", async () => {
   cluster = await TestCluster.started(3);
   const { leaderId, follower } = await cluster.roles();
   cluster.isolate(leaderId);
@@ -24,7 +24,7 @@ test("a follower whose leader is gone is ready only under the next leader", asyn
   expect([leaderId, undefined]).not.toContain(status.leaderId);
 });
 
-test("a restarted node is ready when it has the writes that it missed", async () => {
+test("a restarted node is ready once it has caught up on the writes it missed", async () => {
   cluster = await TestCluster.started(3);
   const { leader, follower, followerId } = await cluster.roles();
   await follower.close();
@@ -34,7 +34,7 @@ test("a restarted node is ready when it has the writes that it missed", async ()
   expect(await cluster.clock.settle(read)).toMatchObject({ result: ["a"] });
 });
 
-test("without a majority, only a timeout, an abort or a close ends the wait", async () => {
+test("without a majority, ready() waits until a timeout, an abort or a close", async () => {
   cluster = new TestCluster(3);
   const node = await cluster.start("n1", { onEvent: () => {} });
   const abort = new AbortController();

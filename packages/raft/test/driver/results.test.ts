@@ -21,7 +21,7 @@ describe.each([
   { kind: "plain", methods: plain, finish: (results: unknown[]) => results },
   { kind: "asynchronous", methods: plain, finish: async (results: unknown[]) => results },
   { kind: "durable", methods: durable, finish: (results: unknown[]) => results },
-])("with a machine that is $kind", ({ methods, finish }) => {
+])("with a state machine that is $kind", ({ methods, finish }) => {
   async function start(resultAt: (id: string) => unknown) {
     cluster = new TestCluster(3);
     for (const id of cluster.ids) {
@@ -39,7 +39,7 @@ describe.each([
     },
   });
 
-  test("only the node of the caller copies a result", async () => {
+  test("a result is only copied on the caller's node", async () => {
     const copies: string[] = [];
     const roles = await start((id) => observed(() => copies.push(id)));
     await cluster.clock.settle(roles.leader.propose(word("a")));
@@ -48,7 +48,7 @@ describe.each([
     expect(copies).toEqual([roles.leaderId, roles.followerId]);
   });
 
-  test("a follower copies no result of others while its own proposal waits", async () => {
+  test("a follower with a pending proposal doesn't copy other nodes' results", async () => {
     const copies: string[] = [];
     const roles = await start((id) => observed(() => copies.push(id)));
     cluster.network.cut({ from: roles.followerId, to: roles.leaderId });
@@ -60,7 +60,7 @@ describe.each([
     expect(copies).toEqual([roles.leaderId]);
   });
 
-  test("equal commands of a follower each get their own result", async () => {
+  test("identical commands from a follower each get their own result", async () => {
     const counts: Record<string, number> = {};
     const { follower } = await start((id) => [(counts[id] = (counts[id] ?? 0) + 1)]);
     const calls = [1, 2, 3].map(() => follower.propose(word("a"), forward));
@@ -69,15 +69,15 @@ describe.each([
   });
 
   test.each<[string, () => unknown]>([
-    ["an instance", () => new Queue()],
+    ["a class instance", () => new Queue()],
     ["a nested instance", () => [new Map([[new Queue(), 1]])]],
-    ["an instance under a symbol", () => ({ [Symbol("key")]: new Queue() })],
-    ["a subclass", () => new (class Index extends Map {})()],
-    ["an object that inherits", () => Object.create({ ticket: 1 })],
+    ["an instance under a symbol key", () => ({ [Symbol("key")]: new Queue() })],
+    ["a Map subclass", () => new (class Index extends Map {})()],
+    ["an object with a custom prototype", () => Object.create({ ticket: 1 })],
     ["a function", () => () => {}],
     ["a nested promise", () => ({ later: Promise.resolve() })],
     ["a getter that throws", () => observed(() => JSON.parse("{"))],
-  ])("%s fails only its call", async (_, result) => {
+  ])("returning %s fails the call but not the node", async (_, result) => {
     const { leader, follower } = await start(result);
     const calls = [
       leader.propose(word("a")),
@@ -86,7 +86,7 @@ describe.each([
     ];
     const failure = (method: string, outcome: string) => ({
       code: "QUORATE_STATE_INVALID",
-      message: expect.stringContaining(`${method} of the state machine`),
+      message: expect.stringContaining(`\`${method}()\` returned`),
       retryable: false,
       outcome,
     });
@@ -99,7 +99,7 @@ describe.each([
     await cluster.clock.settle(Promise.all([leader.ready(), follower.ready()]));
   });
 
-  test("an error passes", async () => {
+  test("a result can contain an Error", async () => {
     const error = new RangeError("sold out");
     const { leader } = await start(() => ({ error }));
     const { result } = await cluster.clock.settle(leader.propose(word("a")));

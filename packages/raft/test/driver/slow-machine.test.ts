@@ -98,8 +98,8 @@ async function after<Value>(ms: number, promise: Promise<Value>): Promise<Value>
   return value;
 }
 
-describe("while a batch is applied", () => {
-  test("the leader stays, commits further entries, and responds when the batch ends", async () => {
+describe("while a batch is being applied", () => {
+  test("the leader keeps leading and committing, and responds after the batch", async () => {
     const { leader, follower } = await startThree();
     const { term, lastApplied } = leader.node.currentStatus();
     leader.machine.hold();
@@ -117,7 +117,7 @@ describe("while a batch is applied", () => {
   });
 
   test.each(["stale", "lease", "linearizable"] as const)(
-    "a %s read waits, but not for ever under constant load",
+    "a %s read waits, but isn't starved by constant writes",
     async (consistency) => {
       const { leader } = await startThree();
       const { clock } = cluster;
@@ -134,7 +134,7 @@ describe("while a batch is applied", () => {
     },
   );
 
-  test("a read that began under a lease waits for the entries that were committed then", async () => {
+  test("a lease read waits for the entries that were committed when it started", async () => {
     const { leader } = await startThree();
     await cluster.clock.settle(leader.node.query("all"));
     leader.machine.hold();
@@ -147,7 +147,7 @@ describe("while a batch is applied", () => {
     expect(await after(5, read)).toMatchObject({ result: ["a"], consistency: "lease" });
   });
 
-  test("a read with a maximum age waits for the backlog, even between two batches", async () => {
+  test("a read with maxAgeMs waits for the backlog, even between two batches", async () => {
     const { leader, follower } = await startThree();
     follower.machine.hold();
     await after(100, leader.node.propose(word("a")));
@@ -161,7 +161,7 @@ describe("while a batch is applied", () => {
     expect((await after(20, second)).result).toEqual(["a", "b"]);
   });
 
-  test("waiting reads are limited, and time out", async () => {
+  test("pending reads are limited in number and can time out", async () => {
     const { leader } = await startThree({ limits: { maxPendingReads: 1 } });
     leader.machine.hold();
     leader.node.propose(word("a")).catch(() => {});
@@ -174,7 +174,7 @@ describe("while a batch is applied", () => {
     ]);
   });
 
-  test("the leader rejects proposals when too many wait, and accepts them afterwards", async () => {
+  test("the leader rejects proposals until a large backlog has drained", async () => {
     const { leader } = await startThree({
       limits: { maxUncommittedBytes: 2_000, maxCommandBytes: 1_000 },
     });
@@ -190,7 +190,7 @@ describe("while a batch is applied", () => {
     expect(await after(10, propose())).toMatchObject({ result: 6 });
   });
 
-  test("a snapshot waits for the batch, and contains it", async () => {
+  test("a snapshot waits for the batch and includes it", async () => {
     const { leader } = await startThree();
     leader.machine.hold();
     const proposed = leader.node.propose(word("a"));
@@ -200,7 +200,7 @@ describe("while a batch is applied", () => {
     expect((await after(20, taken))?.index).toBe((await proposed).index);
   });
 
-  test("close rejects what waits, and closes the stores only after the batch", async () => {
+  test("close rejects pending calls, but waits for the batch before closing stores", async () => {
     const { leader } = await startThree();
     leader.machine.hold();
     const proposed = rejectionOf(leader.node.propose(word("a")));
@@ -214,7 +214,7 @@ describe("while a batch is applied", () => {
     expect(await closed).toBeUndefined();
   });
 
-  test("a rejection stops the node, and names the commands", async () => {
+  test("a rejected apply() stops the node with an error that names the commands", async () => {
     const { leader } = await startThree();
     leader.machine.wait = () => Promise.reject(new Error("no space"));
     expect(await after(20, rejectionOf(leader.node.propose(word("a"))))).toMatchObject({
@@ -249,8 +249,8 @@ async function installing() {
   return { ...follower, leader, index, lastApplied };
 }
 
-describe("while a snapshot is installed", () => {
-  test("the status shows the old state, and entries and reads wait", async () => {
+describe("while a snapshot is being installed", () => {
+  test("the status shows the old state, and new entries and reads have to wait", async () => {
     const { node, machine, leader, index, lastApplied } = await installing();
     const { index: commitIndex } = await after(100, leader.propose(word("b")));
     const incomingSnapshot = { index };
@@ -264,7 +264,7 @@ describe("while a snapshot is installed", () => {
     });
   });
 
-  test("a newer snapshot is installed afterwards", async () => {
+  test("a newer snapshot waits and is installed next", async () => {
     const { id, node, machine } = await installing();
     const { index } = await leaveBehind(id);
     cluster.network.heal();
@@ -275,7 +275,7 @@ describe("while a snapshot is installed", () => {
     expect(machine.list.words).toEqual(["a", "a"]);
   });
 
-  test("the node can become the leader, and responds after the install", async () => {
+  test("the node can become leader, and serves requests after the install", async () => {
     const { id, node, machine, leader } = await installing();
     await after(100, leader.transferLeadership(id));
     const proposed = node.propose(word("b"));
@@ -286,13 +286,13 @@ describe("while a snapshot is installed", () => {
     expect((await read).result).toContain("a");
   });
 
-  test("a node that is closed starts from that snapshot", async () => {
+  test("a node that is closed restarts from that snapshot", async () => {
     const { id, node } = await installing();
     await node.close();
     expect((await start(id)).machine.list.words).toEqual(["a"]);
   });
 
-  test("a failure stops the node", async () => {
+  test("a failed restore() stops the node", async () => {
     const { follower } = await startThree();
     await leaveBehind(follower.id);
     follower.machine.wait = () => Promise.reject(new Error("unknown format"));
@@ -303,7 +303,7 @@ describe("while a snapshot is installed", () => {
     });
   });
 
-  test("a running batch ends first, and proposals inside the snapshot end unknown", async () => {
+  test("a running batch finishes first, and covered proposals end as unknown", async () => {
     const { leader: old } = await startThree();
     const options = { timeoutMs: 60_000 };
     old.machine.hold();
@@ -322,7 +322,7 @@ describe("while a snapshot is installed", () => {
   });
 });
 
-test("a durable log keeps more entries behind a large snapshot", async () => {
+test("a durable log retains more entries when the snapshot is large", async () => {
   cluster = new TestCluster(1);
   const storage = cluster.storage("n1");
   const supports = { ...storage.supports, durable: true };
@@ -335,23 +335,23 @@ test("a durable log keeps more entries behind a large snapshot", async () => {
   expect(lastIndex - firstIndex + 1).toBe(10_100);
 });
 
-test("a start without a state machine is rejected", async () => {
+test("a node refuses to start without a state machine", async () => {
   cluster = new TestCluster(1);
   const starting = cluster.start("n1", { stateMachine: undefined as never });
   await expect(starting).rejects.toThrow("stateMachine must be a state machine with the methods");
 });
 
-test("a second snapshot store beside that of a durable machine is rejected", async () => {
+test("snapshots.store is rejected if the state machine is durable", async () => {
   cluster = new TestCluster(1);
   const stateMachine = withSnapshots(new SlowWords(), { store: undefined, clock: cluster.clock });
   const starting = cluster.start("n1", {
     stateMachine,
     snapshots: { store: memorySnapshotStore() },
   });
-  await expect(starting).rejects.toThrow("snapshots.store must be absent");
+  await expect(starting).rejects.toThrow("snapshots.store must be omitted");
 });
 
-test("a machine that applies asynchronously needs no wrapper", async () => {
+test("an asynchronous state machine works without a wrapper", async () => {
   cluster = new TestCluster(1);
   const node = await cluster.start("n1", { stateMachine: new SlowWords() });
   await cluster.clock.run(1000);

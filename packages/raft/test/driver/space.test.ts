@@ -53,7 +53,7 @@ function eventsOf(node: TestNode): NodeEvent[] {
   return events;
 }
 
-test("a leader whose state machine is short of space hands over, until it has space", async () => {
+test("a leader transfers leadership when its state machine reports low disk space", async () => {
   const leaderId = await startAll();
   const node = cluster.node(leaderId);
 
@@ -61,14 +61,14 @@ test("a leader whose state machine is short of space hands over, until it has sp
 
   const rejection = await rejectionOf(node.propose(word("no room")));
   expect(rejection).toMatchObject({ code: "QUORATE_STORAGE_FULL", outcome: "none" });
-  expect(node.explain()).toContain("hardly any space left");
+  expect(node.explain()).toContain("nearly out of disk space");
   await cluster.clock.run(500);
   expect(await cluster.elect()).not.toBe(leaderId);
   node.reportSpace({ isDiskLow: false });
   expect(node.currentStatus().isDiskLow).toBe(false);
 });
 
-test("a leader that is short of space rejects commands without effect, and hands over", async () => {
+test("a leader that's low on disk space rejects commands and transfers leadership", async () => {
   const leaderId = await startAll();
   const events = eventsOf(cluster.node(leaderId));
   short.add(leaderId);
@@ -76,9 +76,9 @@ test("a leader that is short of space rejects commands without effect, and hands
     code: "QUORATE_STORAGE_FULL",
     outcome: "none",
     retryable: true,
-    hint: expect.stringContaining("free space"),
+    hint: expect.stringContaining("free up disk space"),
   });
-  expect(cluster.node(leaderId).explain()).toContain("hardly any space left");
+  expect(cluster.node(leaderId).explain()).toContain("nearly out of disk space");
   expect(cluster.node(leaderId).currentStatus().isDiskLow).toBe(true);
   await cluster.clock.run(500);
   const next = await cluster.elect();
@@ -87,7 +87,7 @@ test("a leader that is short of space rejects commands without effect, and hands
   expect(events).toContainEqual({ type: "spaceChanged", isDiskLow: true });
 });
 
-test("if all nodes are short of space, one node still leads, and reads and elections work", async () => {
+test("reads and elections still work when every node is low on disk space", async () => {
   await startAll();
   for (const id of cluster.ids) short.add(id);
   await cluster.clock.run(3_000);
@@ -110,7 +110,7 @@ test("if all nodes are short of space, one node still leads, and reads and elect
   });
 });
 
-test("a node that has space again takes commands again, without a restart", async () => {
+test("a node accepts commands again once space is freed, without a restart", async () => {
   const leaderId = await startAll(1);
   const events = eventsOf(cluster.node(leaderId));
   short.add(leaderId);
@@ -126,7 +126,7 @@ test("a node that has space again takes commands again, without a restart", asyn
   ]);
 });
 
-test("a snapshot for which there is no space is postponed, and the node continues", async () => {
+test("a snapshot that doesn't fit on disk is postponed, and the node keeps running", async () => {
   cluster = new TestCluster(1);
   let attempts = 0;
   let isFull = true;

@@ -57,17 +57,17 @@ async function restore(from: Stores, to: Stores) {
   return writeNewCluster(await readClusterData(from), initialVoter, to);
 }
 
-describe("the snapshot of another cluster with the same name", () => {
+describe("a snapshot from another cluster with the same name", () => {
   const uses = {
-    "a start": start,
+    "RaftNode.start": start,
     readClusterData: (_: TestCluster, stores: Stores) => readClusterData(stores),
   };
 
   describe.each([
-    { log: "a log that has its index and term", words: 12 },
+    { log: "a log that matches its index and term", words: 12 },
     { log: "a shorter log", words: 2 },
     { log: "a log that begins after it", words: 35 },
-  ])("beside $log", ({ words }) => {
+  ])("combined with $log", ({ words }) => {
     test.each(Object.entries(uses))("is rejected by %s", async (_, use) => {
       const cluster = newCluster(1);
       const own = await stoppedNode(cluster, words);
@@ -95,12 +95,12 @@ describe("the snapshot of another cluster with the same name", () => {
       await storage.close();
       expect(await rejectionOf(use(cluster, storesOn(own.disk, other.disk)))).toMatchObject({
         code: "QUORATE_LOG_CORRUPT",
-        message: expect.stringContaining("another store"),
+        message: expect.stringContaining("different store"),
       });
     },
   );
 
-  test.each(Object.entries(uses))("beside an empty log is rejected by %s", async (_, use) => {
+  test.each(Object.entries(uses))("and an empty log are rejected by %s", async (_, use) => {
     const cluster = newCluster(1);
     const other = await stoppedNode(cluster, 12);
     const disk = memoryDisk();
@@ -111,7 +111,7 @@ describe("the snapshot of another cluster with the same name", () => {
   });
 });
 
-test("an empty node stores a received snapshot with the id that it has adopted", async () => {
+test("an empty node saves a received snapshot with the cluster ID it adopted", async () => {
   const cluster = newCluster(3);
   for (const id of cluster.ids) await start(cluster, storesOn(cluster.disks.get(id)), id);
   await write(cluster, 1);
@@ -126,7 +126,7 @@ test("an empty node stores a received snapshot with the id that it has adopted",
   expect((await start(cluster, storesOn(disk), "n3")).currentStatus()).toMatchObject({ clusterId });
 });
 
-test("a new cluster has its new id in the snapshot too", async () => {
+test("a restored cluster's snapshot carries the new cluster ID", async () => {
   const cluster = newCluster(1);
   const old = await stoppedNode(cluster, 12);
   const disk = memoryDisk();
@@ -138,7 +138,7 @@ test("a new cluster has its new id in the snapshot too", async () => {
   expect((await start(cluster, storesOn(disk))).currentStatus()).toMatchObject({ clusterId });
 });
 
-test("no cluster begins from the store of a node that has received nothing", async () => {
+test("a new cluster can't be created from an empty store", async () => {
   const disk = memoryDisk();
   await (await start(newCluster(3), storesOn(disk))).close();
   expect(await rejectionOf(readClusterData(storesOn(disk)))).toMatchObject({
@@ -169,7 +169,7 @@ function recordedStores(disk: MemoryDisk, copies: MemoryDisk[]): Stores {
 }
 
 describe("writeNewCluster", () => {
-  test.each([2, 12])("of %i words leaves no store that starts, wherever it ends", async (words) => {
+  test.each([2, 12])("leaves no usable store if interrupted (%i words)", async (words) => {
     const cluster = newCluster(1);
     const { disk } = await stoppedNode(cluster, words);
     const copies: MemoryDisk[] = [];
@@ -188,7 +188,7 @@ describe("writeNewCluster", () => {
     expect(copies.length).toBeGreaterThan(3);
   });
 
-  test("rejects a target that has a snapshot", async () => {
+  test("rejects a target that already has a snapshot", async () => {
     const cluster = newCluster(1);
     const { disk } = await stoppedNode(cluster, 2);
     const other = await stoppedNode(cluster, 12);

@@ -29,7 +29,7 @@ async function wipe(id: string): Promise<WordList> {
   return machine;
 }
 
-test("P55 a node whose disk was replaced is brought up to date and votes again", async () => {
+test("P55 a node whose disk was replaced catches up and becomes a voter again", async () => {
   const { leaderId, others } = await withWords(["a", "b"]);
   const machine = await wipe(others[0] ?? "");
   await cluster.clock.run(2_000);
@@ -38,7 +38,7 @@ test("P55 a node whose disk was replaced is brought up to date and votes again",
   expect(configuration.voters.toSorted()).toEqual(cluster.ids);
 });
 
-test("P55 two of three nodes without their disks do not make a cluster of their own", async () => {
+test("P55 two wiped nodes out of three don't bootstrap a new cluster", async () => {
   const { leaderId, others } = await withWords(["a"]);
   await cluster.node(leaderId).close();
   for (const id of others) await wipe(id);
@@ -48,7 +48,7 @@ test("P55 two of three nodes without their disks do not make a cluster of their 
   }
 });
 
-test("P12 a node whose storage lost acknowledged entries stops with a clear error instead of voting", async () => {
+test("P12 a node that lost acknowledged entries stops with an error and doesn't vote", async () => {
   const { others } = await withWords(["a", "b", "c"]);
   const [victim = ""] = others;
   await cluster.node(victim).close();
@@ -59,16 +59,16 @@ test("P12 a node whose storage lost acknowledged entries stops with a clear erro
   const failed = await rejectionOf(cluster.node(victim).query("all", { consistency: "stale" }));
   expect(failed).toMatchObject({
     code: "QUORATE_LOG_CORRUPT",
-    hint: expect.stringContaining("check the disk, move the data directory aside"),
+    hint: expect.stringContaining("Check the disk, move the data directory aside"),
   });
   expect(cluster.node(victim).currentStatus().state).toBe("failed");
 });
 
 test.each([
   ["fewer members", ["n1"]],
-  ["other members", ["n1", "n9"]],
-  ["only other servers", ["n8", "n9"]],
-])("a member may restart with a list of %s, and keeps its cluster", async (_title, voters) => {
+  ["different members", ["n1", "n9"]],
+  ["only unknown nodes", ["n8", "n9"]],
+])("a member that restarts listing %s stays in its cluster", async (_title, voters) => {
   await withWords(["a"]);
   const { clusterId } = cluster.node("n1");
   await cluster.node("n1").close();
@@ -82,7 +82,7 @@ test.each([
   });
 });
 
-test("an added node that is promised a vote gets it without being asked for", async () => {
+test("a learner added with promotes: true is promoted automatically", async () => {
   cluster = new TestCluster(4);
   const initialVoters = { voters: ["n1", "n2", "n3"], learners: [] };
   for (const id of cluster.ids) {
@@ -101,7 +101,7 @@ test("an added node that is promised a vote gets it without being asked for", as
   );
 });
 
-test("a follower serves a linearizable read after asking its leader", async () => {
+test("a follower serves a linearizable read after checking with the leader", async () => {
   const { leaderId, others } = await withWords(["a"]);
   const written = cluster.node(leaderId).propose(word("b"));
   await cluster.clock.run(20);
@@ -113,7 +113,7 @@ test("a follower serves a linearizable read after asking its leader", async () =
   }
 });
 
-test("a follower's read ends in an error when its leader is gone", async () => {
+test("a follower's read fails if the leader is unreachable", async () => {
   const { leaderId, others } = await withWords(["a"]);
   cluster.isolate(leaderId);
   const read = rejectionOf(cluster.node(others[0] ?? "").query("all", { forward: true }));

@@ -12,7 +12,7 @@ async function idleCluster(): Promise<TestCluster> {
   return cluster;
 }
 
-test.each([1, 3, 5])("a new cluster of %i elects its leader at once", async (size) => {
+test.each([1, 3, 5])("a new %i-node cluster elects a leader immediately", async (size) => {
   const cluster = await TestCluster.started(size);
   await cluster.clock.run(5);
   expect(cluster.node("n1").currentStatus()).toMatchObject({
@@ -22,7 +22,7 @@ test.each([1, 3, 5])("a new cluster of %i elects its leader at once", async (siz
   });
 });
 
-test("explicit timeouts are fixed", async () => {
+test("an explicit election timeout turns off adaptive timing", async () => {
   const cluster = new TestCluster(3);
   for (const id of cluster.ids) {
     await cluster.start(id, { raft: { electionTimeoutMs: [150, 300] } });
@@ -34,7 +34,7 @@ test("explicit timeouts are fixed", async () => {
   });
 });
 
-test("an idle leader reports its role, and has a whole timeout for a transfer", async () => {
+test("an idle leader still reports as leader and gets a full timeout for a transfer", async () => {
   const cluster = await idleCluster();
   expect((await idleCluster()).node("n1").currentStatus().role).toBe("leader");
   const transfer = cluster.node("n1").transferLeadership("n3");
@@ -43,7 +43,7 @@ test("an idle leader reports its role, and has a whole timeout for a transfer", 
 });
 
 test.each(["n1", "n2"])(
-  "%s serves a read of limited age between two idle heartbeats",
+  "%s serves a read with maxAgeMs between two idle heartbeats",
   async (id) => {
     const cluster = await idleCluster();
     const read = cluster.node(id).query("all", { consistency: "stale", maxAgeMs: 100 });
@@ -52,7 +52,7 @@ test.each(["n1", "n2"])(
   },
 );
 
-test("a follower that cannot reach its idle leader rejects a read of limited age", async () => {
+test("a follower that can't reach its idle leader rejects a read with maxAgeMs", async () => {
   const cluster = await idleCluster();
   cluster.isolate("n2");
   const rejection = rejectionOf(
@@ -62,7 +62,7 @@ test("a follower that cannot reach its idle leader rejects a read of limited age
   expect(await rejection).toMatchObject({ code: "QUORATE_STALE_TOO_OLD" });
 });
 
-test("an idle leader that was paused reports its role again when a majority has responded", async () => {
+test("a paused idle leader reports as leader again once a majority responds", async () => {
   const cluster = await idleCluster();
   cluster.clock.skip(600);
   const statuses = cluster.node("n1").status();

@@ -6,7 +6,7 @@ import { TestCluster, word } from "../support/cluster.ts";
 let cluster: TestCluster;
 afterEach(() => cluster.close());
 
-test("leadership goes to the chosen node, and the caller learns when it has arrived", async () => {
+test("a transfer resolves once the chosen node has become leader", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   await cluster.clock.run(60);
@@ -17,7 +17,7 @@ test("leadership goes to the chosen node, and the caller learns when it has arri
   expect(cluster.node(target).currentStatus().role).toBe("leader");
 });
 
-test("proposals during a transfer are rejected without effect", async () => {
+test("proposals made during a transfer are rejected and have no effect", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   cluster.isolate(id);
@@ -31,7 +31,7 @@ test("proposals during a transfer are rejected without effect", async () => {
   expect(await aborted).toMatchObject({ outcome: expect.stringMatching(/none|unknown/) });
 });
 
-test("a change of members during a transfer is rejected with the name of the next leader", async () => {
+test("a membership change during a transfer fails with an error naming the target", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   const target = cluster.ids.find((other) => other !== id) ?? "";
@@ -40,28 +40,28 @@ test("a change of members during a transfer is rejected with the name of the nex
     await rejectionOf(cluster.node(id).changeMembership([{ type: "addLearner", id: "n4" }])),
   ).toMatchObject({
     code: "QUORATE_NO_LEADER",
-    message: `${id} is handing its leadership to ${target}`,
+    message: expect.stringMatching(`"${id}" is transferring .*"${target}"`),
     details: { transferringTo: target },
   });
   await cluster.clock.run(100);
   await transferred;
 });
 
-test("an impossible transfer is rejected with the reason", async () => {
+test("an impossible transfer is rejected with an explanation", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   const other = cluster.ids.find((one) => one !== id) ?? "";
   await cluster.clock.run(60);
   expect(await rejectionOf(cluster.node(id).transferLeadership("n9"))).toMatchObject({
     code: "QUORATE_TRANSFER_REJECTED",
-    message: "leadership cannot be handed to n9: it is not a voter of the configuration",
+    message: expect.stringMatching(/"n9".*isn't a voter/),
   });
   expect(await rejectionOf(cluster.node(other).transferLeadership())).toMatchObject({
     code: "QUORATE_NOT_LEADER",
   });
 });
 
-test("after a leader has handed over and closed, the next write waits only for leases", async () => {
+test("if a leader transfers and closes, the next write only waits for lease expiry", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   await cluster.clock.run(60);
@@ -77,7 +77,7 @@ test("after a leader has handed over and closed, the next write waits only for l
   expect((await written).result).toBe(1);
 });
 
-test("after a leader has closed without a hand-over, writes wait for an election timeout", async () => {
+test("if a leader closes without a transfer, writes wait for an election timeout", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   await cluster.clock.run(60);
@@ -94,7 +94,7 @@ function otherLeader(id: string): string | undefined {
   );
 }
 
-test("a target that does not take over: the transfer is aborted and the leader continues", async () => {
+test("if the target doesn't take over, the transfer aborts and the leader carries on", async () => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   const target = cluster.ids.find((other) => other !== id) ?? "";
@@ -112,8 +112,8 @@ test("a target that does not take over: the transfer is aborted and the leader c
 
 test.each([
   { target: "was told to start an election", commands: [], outcome: "unknown" },
-  { target: "lacks entries", commands: [word("x")], outcome: "none" },
-])("an aborted transfer to a target that $target has the outcome $outcome", async (row) => {
+  { target: "is missing entries", commands: [word("x")], outcome: "none" },
+])("aborting a transfer whose target $target has outcome $outcome", async (row) => {
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   await cluster.clock.run(60);

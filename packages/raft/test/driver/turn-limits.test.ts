@@ -41,7 +41,7 @@ test.each([
   { at: "leader", sizes: times(10_000, () => 0) },
   { at: "leader", sizes: [1, 1024 * KiB, 1, 300 * KiB, 300 * KiB, 1] },
   { at: "follower", sizes: times(500, () => 4 * KiB) },
-] as const)("a write has one command or 512 KiB, in a burst at a $at", async ({ at, sizes }) => {
+] as const)("a burst at the $at is written in batches of up to 512 KiB", async ({ at, sizes }) => {
   const { writes, [at]: node } = await startWithRecordedWrites();
   const calls = sizes.map((size) => node.propose(new Uint8Array(size), { forward: true }));
   const proposed = await cluster.clock.settle(Promise.all(calls));
@@ -52,7 +52,7 @@ test.each([
   expect(proposed.map(({ result }) => result - 1)).toEqual([...sizes.keys()]);
 });
 
-test("a queue of several writes is rejected at once when the leader hands over", async () => {
+test("queued proposals are rejected immediately when a leadership transfer starts", async () => {
   const { leader, followerId } = await cluster.begin();
   const [, ...queued] = times(6, () => leader.propose(new Uint8Array(300 * KiB)));
   const transferred = leader.transferLeadership(followerId);
@@ -65,7 +65,7 @@ test("a queue of several writes is rejected at once when the leader hands over",
 test.each([
   ["apply", (node: TestNode): Promise<unknown> => node.propose(word("a"))],
   ["query", (node: TestNode): Promise<unknown> => node.query("all")],
-] as const)("200 calls whose %s takes 15 ms cause no election", async (method, call) => {
+] as const)("200 %s calls of 15 ms each don't trigger an election", async (method, call) => {
   const { leader } = await cluster.begin({ raft: { adaptive: false } });
   cluster.costs[method] = 15;
   await cluster.clock.settle(Promise.all(times(200, () => call(leader))));
@@ -73,7 +73,7 @@ test.each([
   expect(cluster.disturbances).toEqual([]);
 });
 
-test("a machine that calls its node gets the commands of a long batch in order", async () => {
+test("a state machine that calls its node still receives a long batch in order", async () => {
   const stateMachine = new WordList();
   const node = await cluster.start("n1", { members: { n1: {} }, stateMachine });
   await cluster.clock.settle(node.ready());

@@ -49,7 +49,7 @@ test.each([
   { slow: "followerId", expected: ["", "a", "ab", "abc"] },
   // Proposals that arrive while the leader is writing are batched into its next write.
   { slow: "leaderId", expected: ["", "a", "abc"] },
-] as const)("each write at $slow resolves only its own proposals", async ({ slow, expected }) => {
+] as const)("each write on $slow only resolves its own proposals", async ({ slow, expected }) => {
   const { cluster, leader, hold, ...ids } = await started();
   const writes = hold(ids[slow]);
   let resolved = "";
@@ -66,7 +66,7 @@ test.each([
   expect(seen).toEqual(expected);
 });
 
-test("a change of members in flight is neither reported as done, nor part of a snapshot", async () => {
+test("an uncommitted membership change doesn't resolve or appear in a snapshot", async () => {
   const { cluster, leader, leaderId, followerId, cutOffId, hold } = await started();
   const writes = hold(followerId);
   void leader.propose(word("a"));

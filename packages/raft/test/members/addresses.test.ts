@@ -14,7 +14,7 @@ afterEach(() => site.close());
 
 const expired = "2027-01-01T00:00Z";
 
-test("all members restart with new addresses, and the log follows", async () => {
+test("the log is updated when every member restarts at a new address", async () => {
   const members = await site.bootstrap(2);
   await closeAll(members);
   for (const member of members) await site.restart(member, { members: listOf("abc", "2") });
@@ -26,7 +26,7 @@ test("all members restart with new addresses, and the log follows", async () => 
   );
 });
 
-test.each([0, 1, 2])("member %i moves, and only its own list changes", async (position) => {
+test.each([0, 1, 2])("member %i can move by changing only its own list", async (position) => {
   const members = await site.bootstrap(2);
   const { id } = members[position] ?? members[0];
   const address = { peer: "elsewhere", http: "http://elsewhere" };
@@ -37,7 +37,7 @@ test.each([0, 1, 2])("member %i moves, and only its own list changes", async (po
   expect(site.leader.addresses.of(id)).toEqual(address);
 });
 
-test("two members move at once, and learn each other's address from the third", async () => {
+test("two members that move together learn each other's address from the third", async () => {
   const [a, b, c] = await site.bootstrap(2);
   await closeAll([a, b]);
   const moved = await site.restart(a, { members: { ...listOf("abc"), a: "a2" } });
@@ -47,7 +47,7 @@ test("two members move at once, and learn each other's address from the third", 
   expect(await site.hitsAt(moved)).toBe(2);
 });
 
-test("a member returns with a new address after all others were replaced but one", async () => {
+test("a member can return at a new address when only one of its old peers remains", async () => {
   const [a, b, c] = await site.bootstrap(2);
   await site.restart(a, { bootstrapUntil: expired });
   const stayed = await site.restart(b, { bootstrapUntil: expired });
@@ -75,7 +75,7 @@ test("a member returns with a new address after all others were replaced but one
   expect(votersOf(back)).toBe(votersOf(stayed));
 });
 
-test("an empty process with the id of a running node does not take its place", async () => {
+test("an empty node that reuses a running node's ID doesn't take its place", async () => {
   const [a, b, c] = await site.bootstrap(2);
   const before = a.raft.currentStatus().configuration;
   const second = await site.start("c", { members: { ...listOf("abc"), c: "c2" } });
@@ -88,7 +88,7 @@ test("an empty process with the id of a running node does not take its place", a
   expect(warningsOf(b)).toEqual([]);
 });
 
-test("a clone of a member's older disk does not take its place, and is reported", async () => {
+test("a clone started from an older copy is reported and doesn't replace the member", async () => {
   const [, b, c] = await site.bootstrap(2);
   const clone = structuredClone(c.disk);
   const original = await site.restart(c);
@@ -100,7 +100,7 @@ test("a clone of a member's older disk does not take its place, and is reported"
   expect(warningsOf(b)).toEqual(["QUORATE_DUPLICATE_ID"]);
 });
 
-test("a removed member does not disturb a cluster without PreVote and leader lease", async () => {
+test("a removed member doesn't disrupt a cluster without pre-vote or leader leases", async () => {
   const raft = { preVote: false, leaderLease: false };
   const [a, , c] = await site.bootstrap(1, { raft });
   site.unplug("c");
@@ -113,7 +113,7 @@ test("a removed member does not disturb a cluster without PreVote and leader lea
   expect(c.raft.currentStatus().isRemoved).toBe(true);
 });
 
-test("an idle cluster sends announcements only once a minute", async () => {
+test("an idle cluster only sends announcements once a minute", async () => {
   await site.bootstrap(1);
   await site.run(2000);
   site.messages.length = 0;
@@ -122,7 +122,7 @@ test("an idle cluster sends announcements only once a minute", async () => {
 });
 
 test.each(["", "null", '{"clusterId":5}', "[".repeat(10_000)])(
-  "the malformed announcement %.20s is reported, and nothing else of its sender is accepted",
+  "the malformed announcement %.20s is reported, and its sender's messages aren't admitted",
   async (text) => {
     const [a, , c] = await site.bootstrap(1);
     const data = new TextEncoder().encode(text);
@@ -138,7 +138,7 @@ test.each(["", "null", '{"clusterId":5}', "[".repeat(10_000)])(
   },
 );
 
-test("a fresh clone at another address does not make the running node an older copy", async () => {
+test("a fresh clone at another address doesn't turn the original into an older copy", async () => {
   const [, b, c] = await site.bootstrap(2);
   await site.start("c", { disk: structuredClone(c.disk), members: { ...listOf("abc"), c: "c2" } });
   await site.run(10_000);
@@ -147,7 +147,7 @@ test("a fresh clone at another address does not make the running node an older c
   expect(warningsOf(b)).toEqual(["QUORATE_DUPLICATE_ID"]);
 });
 
-test("over a broker, fresh clones stop, and their originals continue", async () => {
+test("over a broker, fresh clones stop and the originals keep running", async () => {
   site.isBroker = true;
   const [a, b, c] = await site.bootstrap(2);
   const members = { a: "a", b: "b2", c: "c2" };
@@ -160,7 +160,7 @@ test("over a broker, fresh clones stop, and their originals continue", async () 
   for (const member of [a, b, c]) expect(await site.hitsAt(member)).toBe(2);
 });
 
-test("a clone that ran beside its original cannot take its place later", async () => {
+test("a clone that ran alongside the original can't take its place later", async () => {
   const [, , c] = await site.bootstrap(2);
   const members = { ...listOf("abc"), c: "c2" };
   const clone = await site.start("c", { disk: structuredClone(c.disk), members });

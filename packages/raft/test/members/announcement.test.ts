@@ -22,12 +22,12 @@ test.each([
   { loses: "nothing", kept: { routes, known } },
   { loses: "its last route", kept: { routes: routes.slice(0, 1), known } },
   { loses: "all routes, and then the oldest store", kept: { routes: [], known: known.slice(1) } },
-])("an announcement loses $loses to fit", ({ kept }) => {
+])("an announcement drops $loses to fit", ({ kept }) => {
   const expected = encodeJson(kept);
   expect(encodeAnnouncement(announcement, expected.length)).toEqual(expected);
 });
 
-test("an announcement always keeps the latest store", () => {
+test("an announcement always keeps the most recent known store", () => {
   const expected = encodeJson({ routes: [], known: known.slice(1) });
   expect(encodeAnnouncement(announcement, 1)).toEqual(expected);
 });

@@ -28,14 +28,14 @@ function expectEmpty(nodes: readonly Process[]): void {
   for (const { raft } of nodes) expect(raft.currentStatus().lastIndex).toBe(0);
 }
 
-test("initial voters wait for the last one, and name it", async () => {
+test("initial voters wait until all are running, and report which one is missing", async () => {
   const [a] = await startEach("ab");
   await site.run(10_000);
-  expect(a?.raft.explain()).toContain("requires all 3 voters. No response: c");
+  expect(a?.raft.explain()).toContain("all 3 initial voters must be running. No response from c");
   expect(a?.events.filter(({ type }) => type === "condition")).toMatchObject([
     {
       code: "QUORATE_NOT_BOOTSTRAPPED",
-      detail: expect.stringContaining("No response: c"),
+      detail: expect.stringContaining("No response from c"),
       lacksInitialVoters: true,
     },
   ]);
@@ -44,16 +44,16 @@ test("initial voters wait for the last one, and name it", async () => {
   expect(c.raft.clusterId).toBeDefined();
 });
 
-test("a node that the cluster has not added reports that", async () => {
+test("a node reports that the cluster hasn't added it yet", async () => {
   await site.bootstrap(0);
   const d = await site.start("d", { members: listOf("abcd") });
   await site.run(5000);
   expect(d.raft.currentStatus().conditions).toMatchObject([
-    { detail: expect.stringContaining("has not added this node") },
+    { detail: expect.stringContaining("hasn't added this node") },
   ]);
 });
 
-test("initial voters that wait exchange announcements about once a second", async () => {
+test("waiting initial voters exchange announcements about once a second", async () => {
   await site.start("a");
   await site.run(1050);
   await site.start("b");
@@ -65,16 +65,16 @@ test("initial voters that wait exchange announcements about once a second", asyn
   expect(announcements.length).toBeLessThanOrEqual(22);
 });
 
-test("initial voters with different lists bootstrap no cluster, and name the difference", async () => {
+test("initial voters with different lists report the mismatch and don't bootstrap", async () => {
   const a = await site.start("a", { members: listOf("ab") });
   const others = await startEach("bc");
   await site.run(5000);
   expectEmpty([a, ...others]);
-  expect(a.raft.explain()).toContain("it lists a, b, but b lists a, b, c");
+  expect(a.raft.explain()).toContain('it lists a, b, but peer "b" lists a, b, c');
   expect(warningsOf(a)).toEqual(["QUORATE_NOT_BOOTSTRAPPED"]);
 });
 
-test("a node that lists itself beside the initial voters waits, and is never told that it was removed", async () => {
+test("a node that isn't an initial voter waits, and is never told it was removed", async () => {
   const d = await site.start("d", { members: listOf("abcd") });
   await site.bootstrap(3);
   await site.settle(site.leader.raft.changeMembership(additions("d")));
@@ -84,7 +84,7 @@ test("a node that lists itself beside the initial voters waits, and is never tol
   expect(d.events.map(({ type }) => type)).not.toContain("electionStarted");
 });
 
-test("wiped initial voters bootstrap no cluster once a later member has contacted them", async () => {
+test("wiped initial voters don't bootstrap once a newer member has contacted them", async () => {
   const initialVoters = await site.bootstrap(3);
   const later = await startEach("de", { members: listOf("abcde") });
   await site.settle(site.leader.raft.changeMembership(additions("de")));
@@ -96,12 +96,12 @@ test("wiped initial voters bootstrap no cluster once a later member has contacte
   const wiped = [a, ...(await startEach("bc"))];
   await site.run(30_000);
   expectEmpty(wiped);
-  expect(a.raft.explain()).toMatch(/[de] has the data of cluster/);
+  expect(a.raft.explain()).toMatch(/"[de]" has data from cluster/);
   const cause = { code: "QUORATE_NOT_BOOTSTRAPPED", reason: "dataExists" };
   expect(a.raft.diagnose()).toMatchObject([cause, { ...cause, isHint: true }]);
 });
 
-test("empty members that have met data bootstrap no cluster when its holder returns empty", async () => {
+test("empty nodes that have seen a peer with data don't bootstrap when it's wiped", async () => {
   const [a, b, c] = await site.bootstrap(1);
   await closeAll([b, c]);
   const witnesses = await startEach("bc");
@@ -114,11 +114,11 @@ test("empty members that have met data bootstrap no cluster when its holder retu
   await site.settle(wiped.ready());
 });
 
-describe("a first start that is interrupted", () => {
+describe("an interrupted bootstrap", () => {
   const isAfterVotes = ({ type }: Message) =>
     type === "appendRequest" || type === "heartbeatRequest";
 
-  test("continues with the winner's id if the winner has kept its disk", async () => {
+  test("resumes with the same cluster ID if the election winner kept its disk", async () => {
     site.tamper = (message) => (isAfterVotes(message) ? undefined : message);
     const [a] = await startEach("abc");
     await site.run(50);
@@ -131,7 +131,7 @@ describe("a first start that is interrupted", () => {
     expect(restarted.map(({ raft }) => raft.clusterId)).toEqual([clusterId, clusterId, clusterId]);
   });
 
-  test("begins again with a new id if the winner has lost its disk", async () => {
+  test("starts over with a new cluster ID if the election winner lost its disk", async () => {
     site.tamper = (message) => (isAfterVotes(message) ? undefined : message);
     const a = await site.start("a");
     const [b] = await startEach("bc");
@@ -147,7 +147,7 @@ describe("a first start that is interrupted", () => {
 
 describe("bootstrapUntil", () => {
   test.each(["2027-01-15T08:01Z", "2027-01-16T07:59:59.5Z", "2027-01-15T10:00+01:00"])(
-    "%s is less than 24 hours ahead, and allows bootstrapping",
+    "%s allows bootstrapping because it's less than 24 hours away",
     async (bootstrapUntil) => {
       const [a] = await site.bootstrap(1, { bootstrapUntil });
       expect(await site.hitsAt(a)).toBe(1);
@@ -157,8 +157,8 @@ describe("bootstrapUntil", () => {
   test.each([
     ["2027-01-15T07:59Z", "has passed"],
     ["2027-01-15T08:30+01:00", "has passed"],
-    ["2099-01-01T00:00Z", "is more than 24 hours ahead"],
-  ])("%s %s: the initial voters report the line to add", async (bootstrapUntil, reason) => {
+    ["2099-01-01T00:00Z", "is more than 24 hours away"],
+  ])("%s %s, so the hint suggests a valid value", async (bootstrapUntil, reason) => {
     const initialVoters = await startEach("abc", { bootstrapUntil });
     await site.run(10_000);
     expectEmpty(initialVoters);
@@ -166,7 +166,7 @@ describe("bootstrapUntil", () => {
       expect.objectContaining({
         code: "QUORATE_NOT_BOOTSTRAPPED",
         detail: expect.stringContaining(reason),
-        hint: expect.stringMatching(/missing volumes .* "bootstrapUntil": "2027-01-15T10:00Z"/),
+        hint: expect.stringMatching(/missing volume .* "bootstrapUntil": "2027-01-15T10:00Z"/),
       }),
     ]);
   });
@@ -177,7 +177,7 @@ describe("bootstrapUntil", () => {
     ["127.0.0.1:7100", true],
     ["[::1]:7100", true],
     [{ peer: "localhost:7100", http: "https://db.example.com" }, true],
-  ])("is missing, and a member at %j bootstraps a cluster: %s", async (address, bootstraps) => {
+  ])("is unset, so a member at %j can bootstrap: %s", async (address, bootstraps) => {
     const a = await site.start("a", { members: { a: address } });
     await site.run(500);
     expect(a.raft.clusterId !== undefined).toBe(bootstraps);
@@ -189,7 +189,7 @@ describe("bootstrapUntil", () => {
     [false, "https://db.example.com", false],
     [false, "http://localhost", true],
   ])(
-    "is missing, the broker is remote: %s, and %s bootstraps: %s",
+    "is unset, so with a remote broker (%s), a member at %s can bootstrap: %s",
     async (isRemote, http, bootstraps) => {
       const transport = { ...memoryNetwork().transport("a"), isRemote };
       const a = await site.start("a", { members: { a: { http } }, transport });
@@ -198,14 +198,14 @@ describe("bootstrapUntil", () => {
     },
   );
 
-  test("that has passed on one initial voter prevents the cluster", async () => {
+  test("prevents bootstrapping if it has passed on any one initial voter", async () => {
     const a = await site.start("a", { bootstrapUntil: "2027-01-01T00:00Z" });
     const others = await startEach("bc");
     await site.run(10_000);
     expectEmpty([a, ...others]);
   });
 
-  test("that has passed does not keep a wiped member from its cluster", async () => {
+  test("doesn't stop a wiped member from rejoining after it has passed", async () => {
     const [a] = await site.bootstrap(2);
     await a.close();
     const wiped = await site.start("a", { bootstrapUntil: "2027-01-01T00:00Z" });
@@ -221,13 +221,13 @@ describe("bootstrapUntil", () => {
         site.start("a", { bootstrapUntil: bootstrapUntil as string }),
       ).rejects.toMatchObject({
         code: "QUORATE_OPTIONS_INVALID",
-        message: expect.stringContaining("bootstrapUntil must be a date and time with a zone"),
+        message: expect.stringContaining("bootstrapUntil must be a date and time with a time zone"),
       });
     },
   );
 });
 
-describe("a first member that lists only itself", () => {
+describe("a first member that only lists itself", () => {
   async function grown(options: { bootstrapUntil?: string } = {}) {
     const a = await site.start("a", { members: listOf("a"), ...options });
     await site.settle(a.hit());
@@ -238,7 +238,7 @@ describe("a first member that lists only itself", () => {
     return { a, b };
   }
 
-  test("keeps the others from being promoted, and reports why", async () => {
+  test("blocks the promotion of other members and reports why", async () => {
     const { a, b } = await grown();
     expect(votersOf(a)).toBe("a");
     expect(a.events).toContainEqual(
@@ -247,17 +247,17 @@ describe("a first member that lists only itself", () => {
     await site.settle(b.ready());
   });
 
-  test.each([false, true])("has a promotion rejected, with force %s", async (force) => {
+  test.each([false, true])("rejects a manual promotion (force: %s)", async (force) => {
     const { a } = await grown();
     const change = a.raft.changeMembership([{ type: "promote", id: "b" }], { force });
     await expect(change).rejects.toMatchObject({
       code: "QUORATE_CHANGE_REJECTED",
       details: { reason: "listsTooFew", ids: ["a"] },
-      hint: expect.stringContaining("all members in its list"),
+      hint: expect.stringContaining("the full member list"),
     });
   });
 
-  test("lets the cluster grow after a restart with all members", async () => {
+  test("lets the cluster grow once it restarts with the full member list", async () => {
     const { a } = await grown();
     const restarted = await site.restart(a);
     await site.run(3000);
@@ -273,7 +273,7 @@ describe("a first member that lists only itself", () => {
   });
 });
 
-test("a leader that has restarted still knows the short list of a member that is down", async () => {
+test("a restarted leader remembers that an offline member lists too few voters", async () => {
   const [a, b, c] = await site.bootstrap(1);
   const short = await site.restart(c, { members: listOf("c") });
   await site.run(1000);
@@ -287,7 +287,7 @@ test("a leader that has restarted still knows the short list of a member that is
   expect(votersOf(site.leader)).toBe("abc");
 });
 
-test("two wiped initial voters of five members are both readmitted", async () => {
+test("two wiped initial voters in a five-member cluster are both readmitted", async () => {
   const [a, b, c] = await site.bootstrap(1);
   const later = await startEach("de", { members: listOf("abcde") });
   await site.settle(site.leader.raft.changeMembership(additions("de")));
@@ -297,7 +297,7 @@ test("two wiped initial voters of five members are both readmitted", async () =>
   expect(votersOf(c)).toBe("abcde");
 });
 
-test("a wiped member is not ready while its vote does not count", async () => {
+test("a wiped member isn't ready until its vote counts again", async () => {
   const raft = { readmission: "manual" } as const;
   const [, , c] = await site.bootstrap(1, { raft });
   await c.close();
@@ -307,7 +307,7 @@ test("a wiped member is not ready while its vote does not count", async () => {
   });
 });
 
-test("the voters that the initial voters do not list never become a majority by readmissions", async () => {
+test("readmission never gives a majority to voters the initial voters don't list", async () => {
   const [a, b, c] = await site.bootstrap(1);
   const later = await startEach("de", { members: listOf("abcde") });
   await site.settle(site.leader.raft.changeMembership(additions("de")));
@@ -320,7 +320,7 @@ test("the voters that the initial voters do not list never become a majority by 
   expect(votersOf(c)).toMatch(/^[ab]cde$/);
 });
 
-test("a rejection names all members whose lists are too short", async () => {
+test("a rejected change names every member that would list too few voters", async () => {
   await site.bootstrap(1);
   const later = await startEach("de", { members: listOf("abcde") });
   await site.settle(site.leader.raft.changeMembership(additions("de")));
@@ -328,12 +328,12 @@ test("a rejection names all members whose lists are too short", async () => {
   await expect(
     site.leader.raft.changeMembership([{ type: "remove", id: "c" }]),
   ).rejects.toMatchObject({
-    message: expect.stringContaining("a, b would list less than a majority"),
-    hint: expect.stringContaining("all in one change"),
+    message: expect.stringMatching(/: a, b would .*majority of the voters/),
+    hint: expect.stringContaining("in a single change"),
   });
 });
 
-test("the short list of a duplicate does not count for the member", async () => {
+test("a short member list from a duplicate process isn't held against the member", async () => {
   const [a] = await site.bootstrap(1);
   const second = await site.start("c", { members: { a: "a", c: "c2", x: "x", y: "y" } });
   await site.run(500);
@@ -344,7 +344,7 @@ test("the short list of a duplicate does not count for the member", async () => 
   expect(votersOf(a)).toBe("abcd");
 });
 
-test("a part of a snapshot does not bind an empty store to a cluster that is gone", async () => {
+test("a partial snapshot doesn't tie an empty store to a cluster that's gone", async () => {
   const disk = memoryDisk();
   const snapshots = { store: memorySnapshotStore(disk), retainEntries: 0 };
   const a = await site.start("a", { disk, snapshots });

@@ -30,7 +30,7 @@ async function bootstrap() {
   return { a, b, c, start, run };
 }
 
-test("the log gets a member's new address, even if the old one still works", async () => {
+test("a member's new address is recorded in the log, even if the old one still works", async () => {
   const { a, b, c, start, run } = await bootstrap();
   const [follower, other] = c.raft.currentStatus().role === "leader" ? [b, a] : [c, a];
   await follower.close();
@@ -39,19 +39,19 @@ test("the log gets a member's new address, even if the old one still works", asy
   expect(other.addresses.of(follower.id)).toEqual({ peer: "elsewhere" });
 });
 
-test("no timer is due at minus infinity, which would be reported as an endless stall", async () => {
+test("no timer is due at -Infinity, which would be reported as an endless stall", async () => {
   const schedule = vi.spyOn(VirtualClock.prototype, "schedule");
   onTestFinished(() => schedule.mockRestore());
   await bootstrap();
   expect(schedule.mock.calls.map(([dueMs]) => dueMs)).not.toContain(Number.NEGATIVE_INFINITY);
 });
 
-test("an empty node reports that it waits to be added, until the leader has added it", async () => {
+test("an empty node reports that it's waiting to be added until the leader adds it", async () => {
   const { a, b, c, start, run } = await bootstrap();
   const d = await start("d");
   await run(1500);
   expect(d.raft.currentStatus().isWaitingToBeAdded).toBe(true);
-  expect(d.raft.explain()).toBe("d waits to be added to the cluster.");
+  expect(d.raft.explain()).toBe('Node "d" is waiting to be added to the cluster.');
 
   const leader = [a, b, c].find(({ raft }) => raft.currentStatus().role === "leader");
   const added = leader?.raft.changeMembership([{ type: "addLearner", id: "d" }]);

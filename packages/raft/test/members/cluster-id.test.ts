@@ -37,7 +37,7 @@ async function recovered({ id: nodeId, disk: from }: Process) {
   return disk;
 }
 
-test("all members have one random id, which survives their restart", async () => {
+test("all members share a random cluster ID that survives restarts", async () => {
   const { staging, production } = await stagingAndProduction();
   const { clusterId } = production[0].raft;
   expect(clusterId).toMatch(/^[0-9a-f]{16}$/);
@@ -47,14 +47,14 @@ test("all members have one random id, which survives their restart", async () =>
   }
 });
 
-test("an empty store has no id until it has data", async () => {
+test("a node doesn't report a cluster ID until it has data", async () => {
   await site.bootstrap(1);
   const d = await site.start("d", { members: listOf("abcd") });
   await site.run(2000);
   expect(d.raft.clusterId).toBeUndefined();
 });
 
-test("a member on the disk of another cluster stops, and the cluster keeps its data", async () => {
+test("a member started on another cluster's disk stops, and no data is lost", async () => {
   const { staging, production } = await stagingAndProduction();
   const [a, b] = production;
   await a.close();
@@ -70,7 +70,7 @@ test("a member on the disk of another cluster stops, and the cluster keeps its d
   );
 });
 
-test("the right disk, or an empty disk, ends the mistake and its condition", async () => {
+test("replacing another cluster's disk with an empty one clears the condition", async () => {
   const { staging, production } = await stagingAndProduction();
   const [a, b] = production;
   await a.close();
@@ -84,7 +84,7 @@ test("the right disk, or an empty disk, ends the mistake and its condition", asy
   expect(warningsOf(b)).toEqual([]);
 });
 
-test("a disk of another cluster gives no majority to the only other running node", async () => {
+test("a node on another cluster's disk can't form a majority with a real member", async () => {
   const { staging, production } = await stagingAndProduction();
   const [a, b, c] = production;
   await closeAll([a, c]);
@@ -92,11 +92,11 @@ test("a disk of another cluster gives no majority to the only other running node
   await site.run(10_000);
   for (const node of [wrong, b]) {
     expect(node.raft.currentStatus()).toMatchObject({ state: "running", leaderId: undefined });
-    expect(node.raft.explain()).toContain("has the data of cluster");
+    expect(node.raft.explain()).toContain("has data from cluster");
   }
 });
 
-test("a member on the disk of another, single-node cluster stops leading that cluster", async () => {
+test("a member started on a single-node cluster's disk stops instead of leading", async () => {
   const laptop = await site.start("a", { members: listOf("a") });
   await site.settle(laptop.hit());
   await laptop.close();
@@ -107,7 +107,7 @@ test("a member on the disk of another, single-node cluster stops leading that cl
   expect(failureOf(wrong)).toMatchObject({ code: "QUORATE_CLUSTER_MISMATCH" });
 });
 
-test("foreign nodes that dial a cluster by mistake neither stop it nor replace its members", async () => {
+test("another cluster's nodes that connect by mistake can't stop or replace members", async () => {
   const staging = await site.bootstrap(1, { members: listOf("abc", "-staging") });
   await closeAll(staging);
   const production = await site.bootstrap(20);
@@ -119,7 +119,7 @@ test("foreign nodes that dial a cluster by mistake neither stop it nor replace i
   for (const member of production) expect(await site.hitsAt(member)).toBe(20);
 });
 
-test("a leader does not execute the call of a node of another cluster", async () => {
+test("a peer RPC from another cluster's node isn't executed", async () => {
   const { staging, production } = await stagingAndProduction();
   const [a, b, c] = production;
   await closeAll([a, c]);
@@ -129,7 +129,7 @@ test("a leader does not execute the call of a node of another cluster", async ()
   await expect(site.settle(call)).rejects.toMatchObject({ code: "QUORATE_PROPOSAL_TIMEOUT" });
 });
 
-test("a recovered cluster has a new id, and old members of its name do not rejoin", async () => {
+test("a recovered cluster gets a new ID, so the old members can't rejoin it", async () => {
   const [a, b, c] = await site.bootstrap(3);
   await closeAll([a, c]);
   const first = await site.start("a", { disk: await recovered(a) });
@@ -159,13 +159,13 @@ async function recoveredBesideOldLeader() {
   return { oldLeader, emptied, initialVoter };
 }
 
-test("an old leader that fills an empty node stops a recovered node, but commits nothing", async () => {
+test("an old leader that recruits an empty node stops recovery but can't commit", async () => {
   const { oldLeader, emptied, initialVoter } = await recoveredBesideOldLeader();
   const { commitIndex } = oldLeader.raft.currentStatus();
   await site.run(10_000);
   expect(failureOf(initialVoter)).toMatchObject({
     code: "QUORATE_CLUSTER_MISMATCH",
-    hint: expect.stringContaining("stop all other nodes"),
+    hint: expect.stringContaining("stop all the other nodes"),
   });
   expect(emptied.raft.clusterId).toBe(oldLeader.raft.clusterId);
   for (const { raft } of [oldLeader, emptied]) {
@@ -173,7 +173,7 @@ test("an old leader that fills an empty node stops a recovered node, but commits
   }
 });
 
-test("a recovered node that the old cluster has stopped keeps its writes for its next start", async () => {
+test("a recovered node that the old cluster stopped still has its writes on restart", async () => {
   const { oldLeader, emptied, initialVoter } = await recoveredBesideOldLeader();
   await site.settle(initialVoter.hit());
   await site.run(3000);
@@ -185,7 +185,7 @@ test("a recovered node that the old cluster has stopped keeps its writes for its
   expect(await site.hitsAt(restarted)).toBe(4);
 });
 
-test("an empty store waits while two clusters have a leader, and then joins the remaining one", async () => {
+test("an empty node waits while two clusters have leaders, then joins the survivor", async () => {
   const [a] = await site.bootstrap(3);
   const other = await site.start("e", { members: listOf("e") });
   await site.settle(other.ready());
@@ -195,13 +195,13 @@ test("an empty store waits while two clusters have a leader, and then joins the 
   }
   await site.run(5000);
   expect(d.raft.clusterId).toBeUndefined();
-  expect(d.raft.explain()).toContain("two clusters of this name have a leader");
+  expect(d.raft.explain()).toContain("two clusters with this name");
   await other.close();
   await site.settle(d.ready());
   expect(d.raft.clusterId).toBe(a.raft.clusterId);
 });
 
-test("clones of one empty directory bootstrap clusters with different ids", async () => {
+test("copies of the same empty directory bootstrap clusters with different IDs", async () => {
   const image = await site.start("a");
   await site.run(100);
   await image.close();

@@ -24,7 +24,7 @@ async function copyFollowers(members: readonly Instance[]) {
   return { leader, one, other, disks };
 }
 
-test("a copy of a neighbour's disk is rejected at every start, and the neighbour continues", async () => {
+test("a clone of a peer is rejected on every start, and the peer keeps running", async () => {
   const options = listing(1, 2, 3);
   const { leader, one, other, disks } = await copyFollowers(await fleet.bootstrap(options));
   await other.close();
@@ -47,7 +47,7 @@ test("clones of both followers are rejected, and no write is lost", async () => 
   expect(await fleet.writing(members)).toEqual([1, 2, 3]);
 });
 
-test("clones of named members that list each other are rejected", async () => {
+test("clones of named members can't serve, even if they only list each other", async () => {
   const named = (id: string, numbers: readonly number[]) => {
     const entries = numbers.map((number, at) => ["abc".charAt(at), addressOf(number)] as const);
     return { id, members: Object.fromEntries(entries), peers: undefined, voters: undefined };
@@ -64,7 +64,7 @@ test("clones of named members that list each other are rejected", async () => {
   expect(await fleet.writing([...members, ...clones])).toEqual([1, 2, 3]);
 });
 
-test("clones that start behind a partition stop serving when it ends, and harm no member", async () => {
+test("clones started behind a partition stop serving once it heals and do no harm", async () => {
   const members = await fleet.bootstrap();
   const { disks } = await copyFollowers(members);
   fleet.publish([1, 2, 3, 4, 5]);
@@ -76,7 +76,7 @@ test("clones that start behind a partition stop serving when it ends, and harm n
   expect(await fleet.writing([...members, ...clones])).toEqual([1, 2, 3]);
 });
 
-test("a copy that fails while its original is down does not keep the original out", async () => {
+test("a copy that fails while the original is down doesn't lock the original out", async () => {
   const { one, disks } = await copyFollowers(await fleet.bootstrap());
   await one.close();
   const copy = await fleet.start(one.number, { disk: disks[0] });
@@ -85,7 +85,7 @@ test("a copy that fails while its original is down does not keep the original ou
   expect(await fleet.writing([original])).toHaveLength(1);
 });
 
-test("a copy of a running single voter is rejected, and the original continues", async () => {
+test("a clone of a sole voter is rejected, and the original keeps leading", async () => {
   fleet.publish([1]);
   const one = await fleet.start(1, { voters: 1 });
   await fleet.ready([one]);
@@ -95,7 +95,7 @@ test("a copy of a running single voter is rejected, and the original continues",
   expect(one.events.map(({ type }) => type)).not.toContain("steppedDown");
 });
 
-test("copies of a laptop's directory serve nothing until one is left", async () => {
+test("copies of a laptop's data directory don't serve until only one is left", async () => {
   const laptop = await fleet.start(9, ALONE);
   await fleet.ready([laptop]);
   await laptop.close();
@@ -130,7 +130,7 @@ async function moveCluster(voters: number) {
 test.each([
   { returning: 1, voters: 1 },
   { returning: 2, voters: 3 },
-])("$returning of $voters old hosts serve nothing beside their moved cluster", async (counts) => {
+])("$returning of $voters old hosts can't serve after the cluster has moved", async (counts) => {
   const { returning, voters } = counts;
   const { old, moved } = await moveCluster(voters);
   const returned = await Promise.all(
@@ -142,7 +142,7 @@ test.each([
   expect(await fleet.writing(moved)).toHaveLength(voters);
 });
 
-test("a cluster that meets a running clone of all its voters serves when one is left", async () => {
+test("a cluster that finds clones of all its voters stops serving until they're gone", async () => {
   const members = await fleet.bootstrap();
   await fleet.run(500);
   fleet.publish([1, 2, 3, 4, 5, 6]);

@@ -10,7 +10,7 @@ beforeEach(() => {
 });
 afterEach(() => site.close());
 
-test("a member names the missing voters after 5 s, until it has a leader", async () => {
+test("a member reports the missing voters after 5 s, until it has a leader again", async () => {
   const [a, b, c] = await site.bootstrap(0);
   await closeAll([b, c]);
   await site.run(4900);
@@ -19,18 +19,18 @@ test("a member names the missing voters after 5 s, until it has a leader", async
   expect(warningsOf(a)).toHaveLength(1);
   await site.run(3000);
   expect(a.events.filter(({ type }) => type === "condition")).toMatchObject([
-    { code: "QUORATE_NO_LEADER", detail: expect.stringContaining("No response: b, c") },
+    { code: "QUORATE_NO_LEADER", detail: expect.stringContaining("No response from b, c") },
   ]);
   await site.restart(b);
   await site.settle(a.ready());
   expect(warningsOf(a)).toEqual([]);
 });
 
-test("a member advises no recovery for silent voters, because they may have a leader", async () => {
+test("a member doesn't suggest recovery, since the silent voters may have a leader", async () => {
   const [a, b, c] = await site.bootstrap(0);
   await closeAll([b, c]);
   await site.run(10_000);
-  expect(a.raft.explain()).toContain("No response: b, c");
+  expect(a.raft.explain()).toContain("No response from b, c");
   expect(a.raft.explain()).not.toContain("recover");
 });
 
@@ -46,10 +46,10 @@ function reportFailures(ids: string, { rejecting }: { readonly rejecting: string
 }
 
 test.each([
-  ["bc", /^correct the secret[^;]*names$/],
-  ["b", /^correct the secret[^;]*; start the voters that are down, with their data/],
+  ["bc", /^fix the secret[^;]*$/],
+  ["b", /^fix the secret[^;]*; start the voters that are down.*existing data/],
   ["", /^start the voters that are down.*the same transport/],
-])("a member that is rejected by '%s' of b and c gives each remedy", async (rejecting, hint) => {
+])("a member gives all relevant hints when peers '%s' reject it", async (rejecting, hint) => {
   const [a, b, c] = await site.bootstrap(0);
   await closeAll([b, c]);
   reportFailures("bc", { rejecting });
@@ -59,7 +59,7 @@ test.each([
   ]);
 });
 
-test("one rejecting voter does not hide that a majority is down", async () => {
+test("a rejection from one voter doesn't hide the fact that a majority is down", async () => {
   const options = { members: listOf("abcde") };
   const others = [await site.start("d", options), await site.start("e", options)];
   const [a, b, c] = await site.bootstrap(0, options);
@@ -67,15 +67,15 @@ test("one rejecting voter does not hide that a majority is down", async () => {
   reportFailures("bcde", { rejecting: "b" });
   await site.run(10_000);
   expect(a.raft.currentStatus().conditions).toMatchObject([
-    { hint: expect.stringMatching(/^correct the secret.*; start the voters that are down/) },
+    { hint: expect.stringMatching(/^fix the secret.*; start the voters that are down/) },
   ]);
 });
 
 test.each([
-  ["bc", /^correct the secret[^;]*names$/],
-  ["b", /^correct the secret[^;]*; start all initial voters/],
+  ["bc", /^fix the secret[^;]*$/],
+  ["b", /^fix the secret[^;]*; start all the initial voters/],
 ])(
-  "an initial voter that is rejected by '%s' of b and c gives each remedy",
+  "an initial voter gives all relevant hints when peers '%s' reject it",
   async (rejecting, hint) => {
     const a = await site.start("a");
     await site.run(100);
@@ -96,14 +96,14 @@ async function receiveUndecodable(seconds: number): Promise<void> {
   }
 }
 
-test("a member that receives undecodable data names its codec, and not a recovery", async () => {
+test("a member that can't decode messages suggests fixing the codec, not recovery", async () => {
   const [a, b, c] = await site.bootstrap(0);
   await closeAll([b, c]);
   await receiveUndecodable(40);
   expect(a.events.filter(({ type }) => type === "condition")).toMatchObject([
     {
-      detail: expect.stringContaining("cannot decode the data of x (Codec json: 1)"),
-      hint: expect.stringMatching(/^give all nodes the same codec(?!.*recover)/),
+      detail: expect.stringContaining("can't decode the data sent by x (Codec json: 1)"),
+      hint: expect.stringMatching(/^make sure all nodes use the same codec(?!.*recover)/),
     },
   ]);
   await site.run(31_000);
@@ -112,13 +112,13 @@ test("a member that receives undecodable data names its codec, and not a recover
   ]);
 });
 
-test("an initial voter names its codec while undecodable data arrives", async () => {
+test("an initial voter that can't decode messages blames the codec", async () => {
   const a = await site.start("a");
   await receiveUndecodable(10);
   expect(a.raft.currentStatus().conditions).toMatchObject([
     {
       detail: expect.stringContaining("Codec json"),
-      hint: expect.stringMatching(/^give all nodes the same codec/),
+      hint: expect.stringMatching(/^make sure all nodes use the same codec/),
     },
   ]);
 });

@@ -1,4 +1,4 @@
-// Tests what happens when a store is replaced by an older copy of itself, such as a restored backup
+// Tests what happens when a store is replaced by an outdated copy of its data, such as a restored backup
 // or a reverted VM. The copy isn't corrupt, but it's missing the node's later votes and log
 // entries.
 import { memoryDisk } from "@quorate/memory";
@@ -42,14 +42,14 @@ async function loseWriteUnless(copy: ReturnType<typeof copyOf>): Promise<WordLis
   const machine = await restart("n3");
   await cluster.clock.run(5_000);
   expect(cluster.node("n2").currentStatus()).toMatchObject({ state: "failed" });
-  expect(cluster.node("n2").explain()).toContain("older copy of itself");
+  expect(cluster.node("n2").explain()).toContain("outdated copy of its data");
   expect(cluster.node("n3").currentStatus().leaderId).toBeUndefined();
   await restart("n1");
   await write("later");
   return machine;
 }
 
-test("a node on a copy from before its last start stops before it votes, and no acknowledged write is lost", async () => {
+test("a copy from before the last restart stops before voting, so no write is lost", async () => {
   cluster = await TestCluster.started(3);
   await write("first");
   await cluster.node("n2").close();
@@ -60,7 +60,7 @@ test("a node on a copy from before its last start stops before it votes, and no 
   expect(machine.words).toEqual(["first", "acknowledged", "later"]);
 });
 
-test("a copy of a running node is recognised when the node ran on for more than a minute", async () => {
+test("a copy of a running node is detected if the node ran for over a minute longer", async () => {
   cluster = await TestCluster.started(3);
   await write("first");
   const copy = copyOf("n2");
@@ -69,7 +69,7 @@ test("a copy of a running node is recognised when the node ran on for more than 
   expect(machine.words).toEqual(["first", "acknowledged", "later"]);
 });
 
-test("an older copy is recognised after several starts without its peers", async () => {
+test("an older copy is still detected after several restarts in isolation", async () => {
   cluster = await TestCluster.started(3);
   await write("first");
   const copy = copyOf("n2");
@@ -87,7 +87,7 @@ test("an older copy is recognised after several starts without its peers", async
   expect(cluster.node("n2").currentStatus().state).toBe("failed");
 });
 
-test("a restart on the same store is not an older copy, even if the peers have missed it", async () => {
+test("a restart isn't mistaken for an older copy, even if the peers missed it", async () => {
   cluster = await TestCluster.started(3);
   await write("first");
   for (const isAlone of [true, false, true, true, false]) {
@@ -142,8 +142,8 @@ async function wordsOfLeader(): Promise<readonly string[]> {
   return (await words).result;
 }
 
-describe("a recognised copy", () => {
-  test("stays stopped under a supervisor that starts it more often than a store keeps runs", async () => {
+describe("an older copy that has been detected", () => {
+  test("stays stopped even after more restarts than its run history can hold", async () => {
     cluster = await TestCluster.started(3);
     await write("first");
     await restart("n2", await olderCopyOf("n2"));
@@ -156,7 +156,7 @@ describe("a recognised copy", () => {
     expect(await rejectionOf(restart("n2"))).toMatchObject({ code: "QUORATE_STORE_OUTDATED" });
   });
 
-  test("stays stopped when the only peer that recognised it is down", async () => {
+  test("stays stopped when the only peer that detected it is down", async () => {
     cluster = await TestCluster.started(3);
     await write("first");
     await stop("n3");
@@ -173,8 +173,8 @@ describe("a recognised copy", () => {
   });
 });
 
-describe("peers without the later generation do no harm:", () => {
-  test("a peer with an empty disk does not elect an older copy, and is not readmitted by it", async () => {
+describe("when some peers haven't seen the later generation", () => {
+  test("an empty peer neither elects an older copy nor is readmitted by it", async () => {
     cluster = await TestCluster.started(3);
     await write("first");
     const copy = await olderCopyOf("n2");
@@ -188,7 +188,7 @@ describe("peers without the later generation do no harm:", () => {
     expect(statusOf("n3")).toMatchObject({ state: "running", lastIndex: 0 });
   });
 
-  test("a readmitted peer learns the generation at its first contact, and recognises an older copy", async () => {
+  test("a readmitted peer learns the generation on contact and detects the copy", async () => {
     cluster = await TestCluster.started(3);
     await write("first");
     const copy = await olderCopyOf("n2");
@@ -199,7 +199,7 @@ describe("peers without the later generation do no harm:", () => {
     expect(machine.words).toEqual(["first", "acknowledged", "later"]);
   });
 
-  test("two older copies of five confirm each other, but elect no leader", async () => {
+  test("two older copies out of five accept each other but can't elect a leader", async () => {
     cluster = await TestCluster.started(5);
     await write("first");
     const first = copyOf("n1");
@@ -220,8 +220,8 @@ describe("peers without the later generation do no harm:", () => {
 });
 
 // These known limitations are documented in docs/operate/disks.md.
-describe("an older copy is not recognised, and an acknowledged write is lost,", () => {
-  test("with a peer that was away since the copy was taken: one term has two leaders", async () => {
+describe("an older copy goes undetected and an acknowledged write is lost", () => {
+  test("if a peer has been down since the copy was made (two leaders in one term)", async () => {
     cluster = await TestCluster.started(3);
     await write("first");
     await stop(...cluster.ids);
@@ -236,7 +236,7 @@ describe("an older copy is not recognised, and an acknowledged write is lost,", 
     expect(statusOf("n3").term).toBe(term);
   });
 
-  test("with a peer that was readmitted without contact with the copied node", async () => {
+  test("if a peer was readmitted without ever reaching the copied node", async () => {
     cluster = await TestCluster.started(3);
     await write("first");
     const copy = await olderCopyOf("n2");
@@ -253,7 +253,7 @@ describe("an older copy is not recognised, and an acknowledged write is lost,", 
     expect(await wordsOfLeader()).toEqual(["first"]);
   });
 
-  test("if the candidate lacks the later generation, although another of its voters has it", async () => {
+  test("if the candidate missed the later generation, even though its voter saw it", async () => {
     cluster = await TestCluster.started(5);
     await write("first");
     await stop("n5");
@@ -267,7 +267,7 @@ describe("an older copy is not recognised, and an acknowledged write is lost,", 
     expect(await wordsOfLeader()).toEqual(["first"]);
   });
 
-  test("if the copy was started 65 times without its peers", async () => {
+  test("if the copy is restarted 65 times while its peers are down", async () => {
     cluster = await TestCluster.started(3);
     await write("first");
     const copy = await olderCopyOf("n2");
@@ -280,7 +280,7 @@ describe("an older copy is not recognised, and an acknowledged write is lost,", 
     expect(await wordsOfLeader()).toEqual(["first"]);
   });
 
-  test("if two older copies of five were a majority when they were taken", async () => {
+  test("if two older copies out of five were a majority when they were made", async () => {
     cluster = new TestCluster(5);
     const members = membersOf(["n1", "n2", "n3"]);
     for (const id of cluster.ids) await cluster.start(id, { members });

@@ -11,14 +11,14 @@ useFleet();
 const LIST = listing(1, 2, 3);
 const hasData = ({ raft }: Instance) => raft.clusterId !== undefined;
 
-test("a list bootstraps a cluster at once, without bootstrapUntil", async () => {
+test("nodes with an address list bootstrap without delay", async () => {
   const instances = await fleet.bootstrap(LIST);
   expect(fleet.clock.now()).toBeLessThan(2000);
   expect(voterIdsOf(instances[0])).toEqual(idsOf(instances));
   expect(instances.flatMap(reported)).toEqual([]);
 });
 
-test("DNS bootstraps a cluster after 5 s, without a condition", async () => {
+test("nodes that use DNS bootstrap after 5 s without reporting a condition", async () => {
   const instances = await fleet.bootstrap();
   expect(fleet.clock.now()).toBeGreaterThanOrEqual(5000);
   expect(fleet.clock.now()).toBeLessThan(7000);
@@ -28,17 +28,17 @@ test("DNS bootstraps a cluster after 5 s, without a condition", async () => {
 test.each([
   ["a DNS name without bootstrapUntil", { bootstrapUntil: undefined }],
   ["a DNS name inside a list", { bootstrapUntil: undefined, peers: [NAME, NAME, NAME] }],
-  ["a list after bootstrapUntil", { ...LIST, bootstrapUntil: YESTERDAY }],
-])("%s bootstraps no cluster, and says once which line to add", async (_, options) => {
+  ["an address list after bootstrapUntil", { ...LIST, bootstrapUntil: YESTERDAY }],
+])("with %s, nodes don't bootstrap and say once which line to add", async (_, options) => {
   fleet.publish([1, 2, 3]);
   const instances = await fleet.startEach([1, 2, 3], options);
   await fleet.run(15_000);
   expect(fleet.clusterIds).toEqual([]);
-  const line = expect.stringMatching(/missing volumes.*"bootstrapUntil": "2027-01-15T10:00Z"/);
+  const line = expect.stringMatching(/missing volume.*"bootstrapUntil": "2027-01-15T10:00Z"/);
   expect(instances.map(reported)).toEqual([[line], [line], [line]]);
 });
 
-test("with an archive, the first start is quiet, and a start without disks is not", async () => {
+test("with an archive, the first start is quiet but losing every disk is reported", async () => {
   const options = { archive: memoryArchive() };
   const lost = await fleet.bootstrap(options);
   await fleet.run(2000);
@@ -49,11 +49,11 @@ test("with an archive, the first start is quiet, and a start without disks is no
   await fleet.run(15_000);
 
   expect(empty.filter(hasData)).toEqual([]);
-  const line = expect.stringMatching(/already has a cluster.*quorate restore/);
+  const line = expect.stringMatching(/already contains a cluster.*quorate restore/);
   expect(empty.map(reported)).toEqual([[line], [line], [line]]);
 });
 
-test("new nodes behind a partition bootstrap no cluster", async () => {
+test("new nodes behind a partition don't bootstrap a second cluster", async () => {
   await fleet.bootstrap();
   fleet.publish([1, 2, 3, 4, 5, 6]);
   fleet.partition([1, 2, 3], [4, 5, 6]);
@@ -61,13 +61,13 @@ test("new nodes behind a partition bootstrap no cluster", async () => {
   await fleet.startEach([5, 6]);
   await fleet.run(30_000);
   expect(fleet.clusterIds).toHaveLength(1);
-  expect(reported(four)).toEqual([expect.stringContaining("no node responds at 10.0.0.1:7100")]);
+  expect(reported(four)).toEqual([expect.stringContaining("responding at 10.0.0.1:7100")]);
   // A node that has no secret just closes the connection, which looks the same as a partition, so
   // the hint has to mention the secret too.
   expect(reported(four)).toEqual([expect.stringContaining("secret")]);
 });
 
-test("empty nodes bootstrap no cluster while one response has data", async () => {
+test("empty nodes don't bootstrap while any peer replies that it has data", async () => {
   const [one, ...lost] = await fleet.bootstrap();
   await fleet.crash(lost);
   await fleet.run(3000);
@@ -76,10 +76,10 @@ test("empty nodes bootstrap no cluster while one response has data", async () =>
   await fleet.startEach([5, 6]);
   await fleet.run(30_000);
   expect(fleet.clusterIds).toHaveLength(1);
-  expect(reported(four)).toEqual([expect.stringContaining(`${one.id} has the data of cluster`)]);
+  expect(reported(four)).toEqual([expect.stringContaining(`"${one.id}" has data from cluster`)]);
 });
 
-test("a DNS response that omits the cluster for 4 s bootstraps no second one", async () => {
+test("new nodes don't bootstrap a second cluster if DNS omits the first for 4 s", async () => {
   await fleet.bootstrap({ sees: () => [1, 2, 3] });
   fleet.publish([4, 5, 6]);
   await fleet.startEach([4, 5, 6]);
@@ -89,33 +89,33 @@ test("a DNS response that omits the cluster for 4 s bootstraps no second one", a
   expect(fleet.clusterIds).toHaveLength(1);
 });
 
-test("DNS responses that keep changing bootstrap no cluster", async () => {
+test("nodes don't bootstrap while the DNS results keep changing", async () => {
   const sees = () => (fleet.clock.now() % 6000 < 3000 ? [1, 2, 3] : [1, 2, 3, 4]);
   const one = await fleet.start(1, { sees });
   await fleet.startEach([2, 3, 4], { sees });
   await fleet.run(20_000);
   expect(fleet.clusterIds).toEqual([]);
-  expect(reported(one)).toEqual([expect.stringContaining("must stay the same for 5 s")]);
+  expect(reported(one)).toEqual([expect.stringContaining("must be stable for 5 s")]);
 });
 
-test("the leader reaches new nodes whose DNS responses omit the cluster", async () => {
+test("the leader reaches new nodes whose DNS results omit the cluster", async () => {
   await fleet.bootstrap();
   fleet.publish([1, 2, 3, 4, 5, 6]);
   await fleet.ready(await fleet.startEach([4, 5, 6], { sees: () => [4, 5, 6] }));
   expect(fleet.clusterIds).toHaveLength(1);
 });
 
-test("an empty node reports a node with data to those that do not see it", async () => {
+test("an empty node tells its peers about a node with data that they can't see", async () => {
   const [one, ...lost] = await fleet.bootstrap();
   await fleet.crash(lost);
   await fleet.run(3000);
   await fleet.start(7, { sees: () => [1, 4, 7] });
   const four = await fleet.start(4, { sees: () => [4, 7] });
   await fleet.run(5000);
-  expect(four.raft.explain()).toContain(`${one.id} has the data of cluster`);
+  expect(four.raft.explain()).toContain(`"${one.id}" has data from cluster`);
 });
 
-test.each([6, 7, 8])("%i nodes bootstrap one cluster of the three lowest ids", async (count) => {
+test.each([6, 7, 8])("%i nodes bootstrap one cluster from the three lowest IDs", async (count) => {
   const numbers = Array.from({ length: count }, (_, at) => at + 1);
   fleet.publish(numbers);
   const instances = await fleet.startEach(numbers);
@@ -125,27 +125,27 @@ test.each([6, 7, 8])("%i nodes bootstrap one cluster of the three lowest ids", a
   expect(fleet.clusterIds).toHaveLength(1);
 });
 
-test("initial voters bootstrap no cluster while another node has chosen other initial voters", async () => {
+test("nodes that disagree about the initial voters bootstrap at most one cluster", async () => {
   await fleet.startEach([1, 2, 3], { sees: () => [1, 2, 3] });
   await fleet.startEach([4, 5, 6], { sees: () => [4, 5, 6] });
   await fleet.start(7, { sees: () => [1, 2, 3, 4, 5, 6, 7] });
   await fleet.run(20_000);
   expect(fleet.clusterIds.length).toBeLessThanOrEqual(1);
-  expect(fleet.instances.flatMap(reported).join()).toContain("has chosen the initial voters");
+  expect(fleet.instances.flatMap(reported).join()).toContain("as the initial voters, but peer");
 });
 
-test("too few nodes report that, and bootstrap a cluster with the last one", async () => {
+test("nodes report a shortage of voters, and bootstrap once the last one starts", async () => {
   fleet.publish([1, 2]);
   const one = await fleet.start(1);
   await fleet.start(2);
   await fleet.run(10_000);
-  expect(reported(one)).toEqual([expect.stringMatching(/voters is 3, but .* only 2 nodes/)]);
+  expect(reported(one)).toEqual([expect.stringMatching(/`voters` is 3, but `peers` .* 2 nodes/)]);
   fleet.publish([1, 2, 3]);
   await fleet.start(3);
   await fleet.ready(fleet.instances);
 });
 
-describe("a first start that is interrupted", () => {
+describe("an interrupted bootstrap", () => {
   /**
    * Lets one initial voter win the first election, but drops its messages so that the others never
    * find out.
@@ -169,7 +169,7 @@ describe("a first start that is interrupted", () => {
       (voter: Instance) =>
         voter.close().then(() => fleet.start(voter.number, { disk: voter.disk })),
     ],
-  ])("an initial voter %s votes in no second first election for 20 s", async (_, resume) => {
+  ])("an initial voter %s won't vote in another first election for 20 s", async (_, resume) => {
     const { others } = await winUnnoticed();
     const voters = await Promise.all(others.map(resume));
     fleet.publish([...voters.map(({ number }) => number), 4]);
@@ -181,7 +181,7 @@ describe("a first start that is interrupted", () => {
     expect(fleet.clusterIds).toHaveLength(1);
   });
 
-  test("other initial voters bootstrap the cluster if the winner never returns", async () => {
+  test("the other initial voters bootstrap again if the winner never returns", async () => {
     const { winner, others } = await winUnnoticed();
     fleet.isLost = ({ type }) => type !== "announcement";
     await fleet.run(2000);
@@ -193,7 +193,7 @@ describe("a first start that is interrupted", () => {
     expect(voterIdsOf(four)).toEqual(idsOf([...others, four]));
   });
 
-  test("a late initial voter joins the cluster that runs, and not the abandoned winner", async () => {
+  test("a late initial voter joins the running cluster, not the abandoned winner", async () => {
     const { winner, others } = await winUnnoticed();
     const [late, staying] = others as [Instance, Instance];
     await fleet.crash([late, winner]);
@@ -219,13 +219,13 @@ describe("a first start that is interrupted", () => {
   });
 });
 
-test("a list beyond loopback bootstraps no cluster without bootstrapUntil", async () => {
+test("a list of non-loopback addresses doesn't bootstrap without bootstrapUntil", async () => {
   await fleet.startEach([1, 2, 3], { ...listing(1, 2, 3), bootstrapUntil: undefined });
   await fleet.run(3000);
   expect(fleet.clusterIds).toEqual([]);
 });
 
-test("empty nodes that have met data bootstrap no cluster when its holder is replaced", async () => {
+test("empty nodes that saw a peer with data don't bootstrap after it's replaced", async () => {
   const [one, ...others] = await fleet.bootstrap();
   await fleet.crash(others);
   await fleet.run(3000);

@@ -18,8 +18,8 @@ import { failureOf } from "../support/site.ts";
 
 useFleet();
 
-describe("a member without peers", () => {
-  test("ignores bootstrapUntil, and keeps its id and its data", async () => {
+describe("a node without the peers option", () => {
+  test("ignores bootstrapUntil and keeps its ID and data across restarts", async () => {
     const first = await fleet.start(1, { ...ALONE, bootstrapUntil: YESTERDAY });
     await fleet.settle(first.hit());
     await first.close();
@@ -29,12 +29,12 @@ describe("a member without peers", () => {
     expect((await fleet.start(2, ALONE)).id).not.toBe(first.id);
   });
 
-  test("says that it needs peers if its data has other voters", async () => {
+  test("asks for the peers option if its configuration has other voters", async () => {
     const [one] = await fleet.bootstrap();
     await one.close();
     const alone = await fleet.start(1, { ...ALONE, disk: one.disk });
     await fleet.run(6000);
-    expect(reported(alone)).toEqual([expect.stringContaining("so set peers")]);
+    expect(reported(alone)).toEqual([expect.stringContaining("so set `peers`")]);
     expect(alone.raft.explain()).not.toContain("recover");
   });
 
@@ -42,7 +42,7 @@ describe("a member without peers", () => {
     ["DNS without bootstrapUntil", { bootstrapUntil: undefined }],
     ["DNS after bootstrapUntil", { bootstrapUntil: YESTERDAY }],
     ["a list", listing(1, 2, 3)],
-  ])("grows into a cluster of three with %s", async (_, options) => {
+  ])("grows into a three-node cluster using %s", async (_, options) => {
     const alone = await fleet.start(1, ALONE);
     await fleet.settle(alone.hit());
     await alone.close();
@@ -60,7 +60,7 @@ describe("a member without peers", () => {
 });
 
 describe("a list", () => {
-  test("of one member that could bootstrap alone prevents new voters", async () => {
+  test("blocks promotions if it would let one member bootstrap alone", async () => {
     const one = await fleet.start(1, { ...listing(1), voters: 1 });
     const two = await fleet.start(2, { ...listing(1, 2), voters: 1 });
     await fleet.ready([one, two]);
@@ -72,7 +72,7 @@ describe("a list", () => {
     });
   });
 
-  test("is not blamed if a majority has lost its disks", async () => {
+  test("isn't blamed when a majority of the nodes have lost their disks", async () => {
     const options = listing(1, 2, 3);
     const [one, ...lost] = await fleet.bootstrap(options);
     await fleet.crash(lost);
@@ -80,12 +80,12 @@ describe("a list", () => {
     await fleet.run(15_000);
     expect(reported(one).join()).not.toContain("MEMBERS_OUTDATED");
     expect(one.raft.explain()).toMatch(
-      /with other disks run in the place.*volumes.*quorate recover/s,
+      /different data directories.*volumes.*quorate recover/s,
     );
     expect(one.raft.currentStatus().conditions).toMatchObject([{ reason: "disksReplaced" }]);
   });
 
-  test("follows two lost disks in quick succession", async () => {
+  test("lets the cluster replace two lost disks in quick succession", async () => {
     const options = listing(1, 2, 3);
     const [one, ...lost] = await fleet.bootstrap(options);
     const startedAtMs = fleet.clock.now();
@@ -98,7 +98,7 @@ describe("a list", () => {
     expect(fleet.clock.now() - startedAtMs).toBeLessThan(10_000);
   });
 
-  test("bootstraps a cluster if a host responds at only one of its two addresses", async () => {
+  test("still bootstraps if a host only responds at one of its two addresses", async () => {
     fleet.network.dns.set("localhost:7100", ["[::1]:7100", addressOf(1)]);
     const one = await fleet.start(1, {
       peers: ["localhost:7100"],
@@ -111,7 +111,7 @@ describe("a list", () => {
 });
 
 describe("addresses", () => {
-  test("all members restart with each other's addresses and new ones", async () => {
+  test("the cluster recovers when all members restart at swapped or new addresses", async () => {
     const before = await fleet.bootstrap();
     await fleet.settle(before[0].hit());
     await fleet.crash();
@@ -133,7 +133,7 @@ describe("addresses", () => {
     }
   });
 
-  test("a member that DNS does not list yet returns at a new address", async () => {
+  test("a member can return at a new address that isn't in DNS yet", async () => {
     const [one] = await fleet.bootstrap();
     await one.close();
     const moved = await fleet.start(9, { disk: one.disk });
@@ -141,7 +141,7 @@ describe("addresses", () => {
     expect(moved.addresses.of(moved.id)).toEqual({ peer: addressOf(9) });
   });
 
-  test("empty nodes at the addresses of lost voters inherit no vote", async () => {
+  test("empty nodes at lost voters' addresses don't inherit their votes", async () => {
     const initialVoters = await fleet.bootstrap();
     const [one, ...lost] = initialVoters;
     await fleet.crash(lost);
@@ -149,7 +149,7 @@ describe("addresses", () => {
     await fleet.run(15_000);
     expect(one.raft.currentStatus().leaderId).toBeUndefined();
     expect(voterIdsOf(one)).toEqual(idsOf(initialVoters));
-    expect(reported(one)).toEqual([expect.stringMatching(/NO_LEADER.*reaches 1 of 3 voters/)]);
+    expect(reported(one)).toEqual([expect.stringMatching(/NO_LEADER.*can reach 1 of 3 voters/)]);
     const { conditions } = healthOf(one);
     expect(conditions.filter(({ code }) => code === "QUORATE_NO_LEADER")).toHaveLength(1);
   });
@@ -166,7 +166,7 @@ describe("addresses", () => {
     expect(transport).toHaveBeenCalledWith(expected);
   });
 
-  test("an idle cluster makes two lookups a minute on each node, and no handshake", async () => {
+  test("an idle node does two DNS lookups a minute and no handshakes", async () => {
     await fleet.bootstrap({ bootstrapUntil: "2027-01-15T08:00:10Z" });
     await fleet.run(10_000);
     Object.assign(fleet.counts, { announcements: 0, lookups: 0, handshakes: 0 });
@@ -178,13 +178,13 @@ describe("addresses", () => {
 });
 
 describe("conditions", () => {
-  test("a name without addresses is reported once", async () => {
+  test("a DNS name that doesn't resolve is reported once", async () => {
     const one = await fleet.start(1);
     await fleet.run(20_000);
-    expect(reported(one)).toEqual([expect.stringContaining(`${NAME} does not resolve`)]);
+    expect(reported(one)).toEqual([expect.stringContaining(`"${NAME}" couldn't be resolved`)]);
   });
 
-  test("a voter that responds only now and then causes no repeated condition", async () => {
+  test("a voter that responds intermittently doesn't cause repeated conditions", async () => {
     const [one, two, three] = await fleet.bootstrap();
     await fleet.crash([three]);
     fleet.isLost = ({ type, from }) => {
@@ -195,7 +195,7 @@ describe("conditions", () => {
     expect(reported(one)).toEqual([...new Set(reported(one))]);
   });
 
-  test("a rejected handshake is reported, and not the missing permission", async () => {
+  test("a rejected handshake is reported instead of an expired bootstrapUntil", async () => {
     fleet.publish([1, 2]);
     const inner = fleet.transport(1);
     const rejection = new QuorateError({
@@ -213,11 +213,11 @@ describe("conditions", () => {
     });
     await fleet.run(20_000);
     expect(reported(one)).toEqual([
-      expect.stringMatching(/10.0.0.2:7100 fails \(another secret\).*same secret/),
+      expect.stringMatching(/10.0.0.2:7100 failed \(another secret\).*same secret/),
     ]);
   });
 
-  test("a node on the volume of another cluster stops", async () => {
+  test("a node started on another cluster's volume stops", async () => {
     const staging = await fleet.start(9, ALONE);
     await fleet.ready([staging]);
     await staging.close();
@@ -235,11 +235,11 @@ describe("options", () => {
     [{ peers: "a:1,b:1" }, "peers"],
     [{ peers: [] }, "peers"],
     [{ voters: 0 }, "voters must be"],
-    [{ id: "a", members: { a: "a:1" } }, "peers cannot be combined with id and members"],
-    [{ ...ALONE, id: "a" }, "members is missing"],
+    [{ id: "a", members: { a: "a:1" } }, "`peers` can't be combined with `id` and `members`"],
+    [{ ...ALONE, id: "a" }, "`members` is missing"],
     [{ transport: undefined }, "transport"],
-    [{ peers: "_app._tcp.internal" }, "peers has no single port"],
-    [{ peers: ["a:1", "a:2"] }, "peers has no single port"],
+    [{ peers: "_app._tcp.internal" }, "`peers` doesn't specify a single port"],
+    [{ peers: ["a:1", "a:2"] }, "`peers` doesn't specify a single port"],
     [{ listen: 0 }, "listen"],
     [{ address: "10.0.0.1" }, "address"],
     [{ advertise: { http: "{host}:80" } }, "advertise.http"],
@@ -250,10 +250,10 @@ describe("options", () => {
     });
   });
 
-  test("a transport without discovery is rejected, and closed", async () => {
+  test("a transport that doesn't support discovery is rejected and closed", async () => {
     const transport = fleet.network.transport("a");
     const close = vi.spyOn(transport, "close");
-    await expect(fleet.start(1, { transport })).rejects.toThrow(/cannot find nodes.*certificate/);
+    await expect(fleet.start(1, { transport })).rejects.toThrow(/can't discover.*certificate/);
     expect(close).toHaveBeenCalled();
   });
 });

@@ -52,7 +52,7 @@ function changesAt({ events }: Process): number {
 }
 
 describe("joining", () => {
-  test("an empty node becomes a learner, and a voter while voters are missing", async () => {
+  test("an empty node joins as a learner and is promoted if voters are needed", async () => {
     await bootstrap(4);
     await join("d", 4);
     const e = await join("e", 4);
@@ -60,14 +60,14 @@ describe("joining", () => {
     expect(await site.hitsAt(e)).toBe(1);
   });
 
-  test("without the option, no node is added", async () => {
+  test("nodes aren't added automatically without the voters option", async () => {
     await site.bootstrap(1);
     await site.start("d", { members: listOf("abcd") });
     await site.run(5000);
     expect(members()).toBe("abc/");
   });
 
-  test("a node of another cluster is not added", async () => {
+  test("a node from another cluster isn't added", async () => {
     const disk = memoryDisk();
     const other = await site.start("d", { disk, members: listOf("d") });
     await site.settle(other.ready());
@@ -79,7 +79,7 @@ describe("joining", () => {
     expect(members()).toBe("abc/");
   });
 
-  test("a node that was removed while it was stopped returns with its data", async () => {
+  test("a node that was removed while it was down rejoins with its data", async () => {
     const [, , c] = await bootstrap();
     await join("d");
     await c.close();
@@ -91,7 +91,7 @@ describe("joining", () => {
     expect(returned.raft.currentStatus().incarnation).toBe(c.raft.currentStatus().incarnation);
   });
 
-  test("a node that was removed while it was cut off returns without a restart", async () => {
+  test("a node that was removed during a partition rejoins without restarting", async () => {
     const [, , c] = await bootstrap();
     await join("d");
     site.unplug("c");
@@ -101,7 +101,7 @@ describe("joining", () => {
     expect(members()).toBe("abd/c");
   });
 
-  test("a list that is too short prevents a promotion, and the leader says so", async () => {
+  test("the leader reports when a members list is too short to allow a promotion", async () => {
     const a = await site.start("a", { voters: 3, members: listOf("a") });
     await site.settle(a.ready());
     await join("b");
@@ -111,7 +111,7 @@ describe("joining", () => {
 });
 
 describe("silence", () => {
-  test("a voter swaps with a learner after 2 s, and is removed after 30 s", async () => {
+  test("a silent voter is swapped for a learner after 2 s and removed after 30 s", async () => {
     const [, , c] = await bootstrap();
     await join("d");
     await c.close();
@@ -125,14 +125,14 @@ describe("silence", () => {
     expect(members()).toBe("abd/");
   });
 
-  test("a voter keeps its vote while no learner can take it", async () => {
+  test("a silent voter stays a voter if there's no learner to replace it", async () => {
     const [, , c] = await bootstrap();
     await c.close();
     await site.run(35_000);
     expect(members()).toBe("abc/");
   });
 
-  test("a learner that has not caught up gets no vote", async () => {
+  test("a learner isn't promoted until it has caught up", async () => {
     const [, , c] = await bootstrap();
     site.tamper = (sent) => (sent.to === "d" && sent.type === "appendRequest" ? undefined : sent);
     await start("d");
@@ -141,7 +141,7 @@ describe("silence", () => {
     expect(members()).toBe("abc/d");
   });
 
-  test("a voter that returns after a swap stays a learner", async () => {
+  test("a voter that returns after being replaced stays a learner", async () => {
     const [, , c] = await bootstrap();
     await join("d");
     site.unplug("c");
@@ -151,7 +151,7 @@ describe("silence", () => {
     expect(members()).toBe("abd/c");
   });
 
-  test("with long timeouts, a shorter silence or a pause causes no swap", async () => {
+  test("with long election timeouts, a short outage or pause doesn't cause a swap", async () => {
     const options = {
       ...automatic,
       raft: { heartbeatMs: 1000, electionTimeoutMs: [8000, 9000] },
@@ -170,7 +170,7 @@ describe("silence", () => {
     expect(changesAt(a)).toBe(before);
   });
 
-  test("an idle cluster sends no announcements, and changes nothing", async () => {
+  test("an idle cluster doesn't send announcements or change its membership", async () => {
     const [a] = await bootstrap();
     await join("d");
     await site.run(2000);
@@ -182,8 +182,8 @@ describe("silence", () => {
   });
 });
 
-describe("another value of voters", () => {
-  test("takes effect when all members have it, whichever of them leads", async () => {
+describe("changing the voters option", () => {
+  test("only takes effect once all members have the new value, whoever leads", async () => {
     const [a, b, c] = await bootstrap();
     await join("d", 5);
     await join("e", 5);
@@ -199,7 +199,7 @@ describe("another value of voters", () => {
     expect(members()).toBe("abcde/");
   });
 
-  test("if it is lower, reduces the voters when all members have it", async () => {
+  test("demotes voters once all members have a lower value", async () => {
     const [a, b, c] = await bootstrap();
     await site.restart(b, { ...automatic, voters: 1 });
     await site.run(500);
@@ -217,14 +217,14 @@ describe("close", () => {
   test.each([
     ["leader", 0, "bcd/"],
     ["follower", 1, "acd/"],
-  ] as const)("a %s gives its vote to a learner, and is removed", async (_, position, expected) => {
+  ] as const)("a %s hands its vote to a learner and is removed", async (_, position, expected) => {
     const leaving = (await bootstrap())[position];
     await join("d");
     expect(await durationOf(leaving.close(graceful))).toBeLessThan(500);
     expect(members()).toBe(expected);
   });
 
-  test("the only voter hands the cluster over", async () => {
+  test("a sole voter hands the cluster over to a learner", async () => {
     const a = await site.start("a", { ...automatic, voters: 1, members: listOf("a") });
     await site.settle(a.hit());
     await site.run(1000);
@@ -234,7 +234,7 @@ describe("close", () => {
     expect(await site.hitsAt(b)).toBe(1);
   });
 
-  test("a leader that is needed repeats a transfer that has failed", async () => {
+  test("a leader that the cluster depends on retries a failed leadership transfer", async () => {
     const a = await site.start("a", { ...automatic, voters: 1, members: listOf("a") });
     await site.settle(a.hit());
     await site.run(1000);
@@ -247,7 +247,7 @@ describe("close", () => {
     expect(members()).toBe("b/");
   });
 
-  test("a voter waits for a learner that still catches up", async () => {
+  test("a voter waits for a learner that's still catching up", async () => {
     const [, , c] = await bootstrap();
     site.tamper = (sent) => (sent.to === "d" && sent.type === "appendRequest" ? undefined : sent);
     await start("d");
@@ -260,14 +260,14 @@ describe("close", () => {
     expect(members()).toBe("abd/");
   });
 
-  test("a voter without a replacement stops at once, and keeps its vote", async () => {
+  test("a voter with no replacement stops immediately and remains a voter", async () => {
     const [, , c] = await bootstrap();
     expect(await durationOf(c.close(graceful))).toBeLessThan(200);
     await site.run(3000);
     expect(members()).toBe("abc/");
   });
 
-  test("a voter waits while the others need its vote, until a replacement starts", async () => {
+  test("a voter that's needed for quorum waits for a replacement to start", async () => {
     const [, b, c] = await bootstrap();
     await site.settle(c.close(graceful));
     const closed = b.close(graceful);
@@ -279,7 +279,7 @@ describe("close", () => {
     expect(members()).toBe("ade/");
   });
 
-  test("a learner waits until it is removed", async () => {
+  test("a learner waits until it has been removed", async () => {
     await bootstrap();
     const d = await join("d");
     site.tamper = (sent) => (sent.type === "announcement" && sent.to === "a" ? undefined : sent);
@@ -291,7 +291,7 @@ describe("close", () => {
     expect(members()).toBe("abc/");
   });
 
-  test("a late announcement of a closing voter does not remove its replacement on a new disk", async () => {
+  test("a closing voter's delayed announcement doesn't remove its replacement", async () => {
     const [a, , c] = await bootstrap();
     await site.settle(c.close(graceful));
     const announcements = site.messages.filter(
@@ -309,12 +309,12 @@ describe("close", () => {
     expect(changesAt(a)).toBe(changes);
   });
 
-  test("members that all close at once do not wait for each other", async () => {
+  test("members that all close at once don't wait for each other", async () => {
     const all = [...(await bootstrap()), await join("d")];
     expect(await durationOf(Promise.all(all.map((each) => each.close(graceful))))).toBeLessThan(50);
   });
 
-  test("a member that has long had no leader does not wait", async () => {
+  test("a member that has been leaderless for a while doesn't wait", async () => {
     const [a, b, c] = await bootstrap();
     await a.close();
     await b.close();
@@ -325,7 +325,7 @@ describe("close", () => {
 });
 
 describe("ready", () => {
-  test("a learner is not ready while a voter is silent", async () => {
+  test("a learner isn't ready while a voter is silent", async () => {
     const [, , c] = await bootstrap();
     await join("d");
     const e = await join("e");
@@ -338,7 +338,7 @@ describe("ready", () => {
     expect(members()).toBe("abd/ce");
   });
 
-  test("a learner is not ready while a voter has not responded to the new leader yet", async () => {
+  test("a learner isn't ready while a voter has yet to respond to the new leader", async () => {
     const [a] = await bootstrap();
     const d = await join("d");
     await a.close();
@@ -347,7 +347,7 @@ describe("ready", () => {
     expect(members()).toBe("bcd/a");
   });
 
-  test("a new learner is not ready just after a voter of an idle cluster has crashed", async () => {
+  test("a new learner isn't ready right after a voter crashes in an idle cluster", async () => {
     const [, , c] = await bootstrap();
     await site.run(10_000);
     await c.close();
@@ -355,7 +355,7 @@ describe("ready", () => {
     expect(members()).toBe("abd/c");
   });
 
-  test("a learner that restarts is not ready just after a voter has crashed", async () => {
+  test("a restarted learner isn't ready right after a voter crashes", async () => {
     const [, , c] = await bootstrap();
     const d = await join("d");
     await site.run(10_000);
@@ -365,7 +365,7 @@ describe("ready", () => {
     expect(members()).toBe("abd/c");
   });
 
-  test("a learner that was catching up when a voter crashed is not ready until it replaces that voter", async () => {
+  test("if a voter crashes during catch-up, a learner isn't ready until promoted", async () => {
     const [, , c] = await bootstrap();
     site.tamper = (sent) => (sent.to === "d" && sent.type === "appendRequest" ? undefined : sent);
     const d = await start("d");
@@ -376,7 +376,7 @@ describe("ready", () => {
     expect(members()).toBe("abd/c");
   });
 
-  test("a learner stays ready while the leader checks the voters for another one", async () => {
+  test("a learner stays ready while the leader checks the voters for another learner", async () => {
     await bootstrap();
     const d = await join("d");
     const e = await join("e");
@@ -390,7 +390,7 @@ describe("ready", () => {
     expect([...awaiting]).toEqual([false]);
   });
 
-  test("a new node is ready only when it has taken the vote of a missing voter", async () => {
+  test("a new node isn't ready until it has replaced a missing voter", async () => {
     const [, , c] = await bootstrap();
     await c.close();
     await site.run(2500);

@@ -20,7 +20,7 @@ async function removing() {
   return { leader: cluster.node(leaderId), removed, index };
 }
 
-test("a node that was removed while it was cut off learns of it, and follows when it is added again", async () => {
+test("a node removed during a partition finds out later and can be added back", async () => {
   const { leader, removed } = await removing();
   cluster.network.heal();
   await cluster.clock.run(2_000);
@@ -29,7 +29,7 @@ test("a node that was removed while it was cut off learns of it, and follows whe
     leaderId: undefined,
   });
   expect(cluster.node(removed).explain()).toBe(
-    `${removed} was removed from the cluster. Stop it, or add it again.`,
+    `Node "${removed}" was removed from the cluster. Shut it down or add it back.`,
   );
 
   const added = leader.changeMembership([{ type: "addLearner", id: removed }]);
@@ -39,7 +39,7 @@ test("a node that was removed while it was cut off learns of it, and follows whe
   expect(cluster.node(removed).currentStatus()).toMatchObject({ isRemoved: false, leaderId });
 });
 
-test("a node that was removed while it was down learns of it after its start, and reports it once", async () => {
+test("a node removed while it was down finds out on restart and reports it once", async () => {
   const { removed, index } = await removing();
   await cluster.node(removed).close();
   cluster.network.heal();
@@ -50,7 +50,7 @@ test("a node that was removed while it was down learns of it after its start, an
   expect(events.filter(({ type }) => type === "removed")).toEqual([{ type: "removed", index }]);
 });
 
-test("a node without a listener prints that it was removed", async () => {
+test("a node without an event listener logs that it was removed", async () => {
   const printed = vi.spyOn(console, "error").mockReturnValue();
   await removing();
   cluster.network.heal();

@@ -33,7 +33,7 @@ async function revert({ cSeesLaterLife }: { readonly cSeesLaterLife: boolean }) 
   return { a, b, c };
 }
 
-test("a peer that knows a later generation stops the machine before it votes", async () => {
+test("a peer that has seen a later generation stops a reverted VM before it votes", async () => {
   const { a, b, c } = await revert({ cSeesLaterLife: true });
   expect(failureOf(b)).toMatchObject({ code: "QUORATE_STORE_OUTDATED", details: { peer: "c" } });
   expect(c.events).toContainEqual(
@@ -43,7 +43,7 @@ test("a peer that knows a later generation stops the machine before it votes", a
   expect(await site.hitsAt(c)).toBe(10);
 });
 
-test("a peer that has seen a later generation counts no vote of the machine, even if none of its announcements arrives", async () => {
+test("a peer ignores a reverted VM's votes even if all announcements are lost", async () => {
   const [, b, c] = await site.bootstrap(0);
   const later = await site.start("b", { disk: structuredClone(b.disk) });
   await site.run(1000);
@@ -55,7 +55,7 @@ test("a peer that has seen a later generation counts no vote of the machine, eve
   for (const { raft } of [b, c]) expect(raft.currentStatus().leaderId).toBeUndefined();
 });
 
-test("messages of an earlier generation of the same run are not accepted", async () => {
+test("messages stamped with an earlier generation of the same run aren't admitted", async () => {
   const [a] = await site.bootstrap(0);
   const { stamp } = site.messages.findLast((each) => each.from === "b" && each.stamp) ?? {};
   await site.run(66_000);
@@ -65,7 +65,7 @@ test("messages of an earlier generation of the same run are not accepted", async
   expect(peer?.lastContactMs).toBeGreaterThan(2500);
 });
 
-test("a copy that is recognised too late reports the possible loss, at every start", async () => {
+test("an older copy detected too late reports possible data loss on every start", async () => {
   const { a, b } = await revert({ cSeesLaterLife: false });
   await site.restart(a);
   await site.run(5000);
@@ -74,7 +74,7 @@ test("a copy that is recognised too late reports the possible loss, at every sta
   await expect(site.restart(b)).rejects.toMatchObject(loss);
 });
 
-test("a copy that is recognised at its start reports no loss", async () => {
+test("an older copy that's detected at startup doesn't report data loss", async () => {
   const [, b] = await site.bootstrap(1);
   const copy = structuredClone(b.disk);
   const later = await site.restart(b);
@@ -85,7 +85,7 @@ test("a copy that is recognised at its start reports no loss", async () => {
   expect(failureOf(restored)).toMatchObject({ details: { writesMayBeLost: false } });
 });
 
-test("a machine that counts the same generations again is still recognised", async () => {
+test("a reverted VM is still detected after it reaches the same generation count", async () => {
   const [, b] = await site.bootstrap(0);
   await b.close();
   // With identical disks and random numbers, both processes get the same run ID.
@@ -101,7 +101,7 @@ test("a machine that counts the same generations again is still recognised", asy
   expect(failureOf(reverted)).toMatchObject({ code: "QUORATE_STORE_OUTDATED" });
 });
 
-test("a peer that restarts empty again and again does not displace the record of another", async () => {
+test("a peer that keeps restarting empty doesn't evict another peer's record", async () => {
   const [, b, c] = await site.bootstrap(0);
   const copy = structuredClone(b.disk);
   const later = await site.restart(b);
@@ -118,7 +118,7 @@ test("a peer that restarts empty again and again does not displace the record of
 });
 
 test.each(["was cut off", "was stopped"])(
-  "a node with lost writes that %s keeps them, however often it is started",
+  "a node that %s keeps the writes that the cluster lost, even across restarts",
   async (absence) => {
     const [a, b, c] = await site.bootstrap(0);
     const copy = structuredClone(b.disk);

@@ -32,7 +32,7 @@ test.each([
   ["DNS", {}],
   ["a list", listing(1, 2, 3)],
 ])(
-  "nodes that ran alone and meet through %s serve nothing until one is left",
+  "standalone nodes that meet through %s don't serve until only one is left",
   async (_, options) => {
     fleet.publish([1, 2, 3]);
     const one = await afterRunningAlone(1, options);
@@ -50,7 +50,7 @@ test.each([
   },
 );
 
-test("clusters that have met do not serve again when a partition separates them", async () => {
+test("competing clusters don't resume serving when a partition separates them", async () => {
   fleet.publish([1, 2]);
   const both = [await afterRunningAlone(1), await afterRunningAlone(2)];
   await fleet.run(2000);
@@ -59,14 +59,14 @@ test("clusters that have met do not serve again when a partition separates them"
   expect(await fleet.writing(both)).toEqual([]);
 });
 
-test("two clusters of three voters serve nothing until one of them is closed", async () => {
+test("two three-voter clusters stop serving until one of them is shut down", async () => {
   const { first, second } = await twoClusters();
   expect(await fleet.writing([...first, ...second])).toEqual([]);
   await fleet.settle(Promise.all(second.map((each) => each.close({ timeoutMs: 5000 }))));
   expect(await fleet.writing(first)).toEqual([1, 2, 3]);
 });
 
-test("any number of single voters cannot stop a cluster of several, and serve nothing", async () => {
+test("stray sole voters can't serve or stop a larger cluster, however many there are", async () => {
   const members = await fleet.bootstrap();
   fleet.publish([1, 2, 3, 4, 5, 6, 7]);
   const strays: Instance[] = [];
@@ -75,7 +75,7 @@ test("any number of single voters cannot stop a cluster of several, and serve no
   expect(await fleet.writing([...members, ...strays])).toEqual([1, 2, 3]);
 });
 
-test("a node that peers does not lead to cannot stop a single voter", async () => {
+test("a node that isn't in a sole voter's peers option can't stop it", async () => {
   const one = await afterRunningAlone(1, listing(1));
   const stray = await afterRunningAlone(2, listing(1, 2));
   await fleet.run(3000);

@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { CommitTimes } from "../../src/monitor/commit-times.ts";
 
-test("the first commit after a pause does not lower the settled index", () => {
+test("the first commit after an idle period doesn't lower the settled index", () => {
   const times = new CommitTimes();
   times.onCommit(10, 5000);
   times.onCommit(50_000, 5900);

@@ -25,11 +25,11 @@ test.each([
   [{ name: "a", http: "http://x:8" }, { name: "a" }, "a:8 a-bbbb"],
   [{ name: second }, {}, `${second}-aaaa ${second}`],
   [{ name: "\u001b[2J" }, { name: 7 }, `${first} ${second}`],
-])("%j and %j are called %s", (one, other, expected) => {
+])("%j and %j are displayed as %s", (one, other, expected) => {
   expect(namesOf(one, other).inText(`${first} ${second}`)).toBe(expected);
 });
 
-test("a removed member keeps its name and its version, and a path keeps its id", () => {
+test("a removed member keeps its name and version, and IDs in paths aren't replaced", () => {
   const names = namesOf({ name: "a", version: "1.2.0" }, { name: "b" });
   names.follow({ voters: [second], learners: [] });
   expect(names.inText(`${first} has left /data/${first}`)).toBe(`a has left /data/${first}`);
@@ -37,7 +37,7 @@ test("a removed member keeps its name and its version, and a path keeps its id",
 });
 
 test.each(["QUORATE_COMMAND_FAILED", "QUORATE_INPUT_INVALID", "QUORATE_SQL_REJECTED"])(
-  "%s keeps an id in the data that it quotes",
+  "%s errors don't replace IDs in the data they quote",
   (code) => {
     const error = new QuorateError({ code, message: `no row has the key ${first}` });
     expect(namesOf({ name: "a" }, {}).inError(error)).toBe(error);

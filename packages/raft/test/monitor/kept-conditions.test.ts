@@ -24,7 +24,7 @@ async function start() {
   return { monitor, codes, load, report };
 }
 
-test("a new certificate ends the condition of unusable files, but not that of an option", async () => {
+test("loading a new certificate clears the TLS condition but not the plain text one", async () => {
   const { codes, load, report } = await start();
   report("QUORATE_PLAIN_TEXT", "restart");
   report("QUORATE_TLS_FAILED", "certificateLoaded");
@@ -33,14 +33,14 @@ test("a new certificate ends the condition of unusable files, but not that of an
   expect(codes()).toEqual(["QUORATE_PLAIN_TEXT"]);
 });
 
-test.each([3, 20])("a reported expiry in %i days is listed once", async (days) => {
+test.each([3, 20])("a certificate that expires in %i days is listed once", async (days) => {
   const { codes, load, report } = await start();
   load(days);
   report("QUORATE_CERTIFICATE_EXPIRING", "certificateLoaded");
   expect(codes()).toEqual(["QUORATE_CERTIFICATE_EXPIRING"]);
 });
 
-test("an incident is in the history, and not in the health", async () => {
+test("an incident appears in the history but not in the health report", async () => {
   const { monitor, codes } = await start();
   monitor.onEvent({ type: "incident", code: "QUORATE_PAGE_REPAIRED", detail: "one page" });
   expect(monitor.history.after().at(-1)).toMatchObject({ type: "incident", level: "warn" });

@@ -17,18 +17,18 @@ function printed(...events: NodeEvent[]): string {
   return warn.mock.calls.join("\n");
 }
 
-test.each([`stop ${id}`, `stop ${id}.`])("a line has its time, names and the hint %j", (hint) => {
+test.each([`stop ${id}`, `stop ${id}.`])("a line has the time, names and hint %j", (hint) => {
   expect(printed({ type: "condition", code: "QUORATE_BUSY", detail: `${id} is busy`, hint })).toBe(
-    "1970-01-01T00:00:00.000Z WARN  web-1  QUORATE_BUSY: web-1 is busy. To do: stop web-1.",
+    "1970-01-01T00:00:00.000Z WARN  web-1  QUORATE_BUSY: web-1 is busy. Hint: stop web-1.",
   );
 });
 
 test.each<[NodeEvent, string]>([
   [{ ...rejected, code: "QUORATE_TLS_FAILED", reason: "secretMismatch" }, "Give all nodes"],
   [{ type: "condition", code: "QUORATE_CERTIFICATE_EXPIRING", detail: "soon" }, "Replace the"],
-  [{ type: "incident", code: "QUORATE_PAGE_REPAIRED", detail: "page 2" }, "Check the disk"],
-])("%j is printed with the remedy of its code", (event, remedy) => {
-  expect(printed(event)).toContain(`. To do: ${remedy}`);
+  [{ type: "incident", code: "QUORATE_PAGE_REPAIRED", detail: "page 2" }, "Check this node's disk"],
+])("%j is printed with the hint for its code", (event, remedy) => {
+  expect(printed(event)).toContain(`. Hint: ${remedy}`);
 });
 
 test.each<NodeEvent>([
@@ -36,11 +36,11 @@ test.each<NodeEvent>([
   { type: "peerDisconnected", peer: "b", code: "QUORATE_PEER_UNREACHABLE", detail: "closed" },
   { type: "messagesDropped", peer: "b", lane: "append", count: 1, reason: "queueFull" },
   { type: "loopStalled", stalledMs: 200 },
-])("$type is not printed, because a deploy causes it too", (event) => {
+])("$type isn't printed, because it also happens during a normal deployment", (event) => {
   expect(printed(event)).toBe("");
 });
 
-test("a thread that is blocked twice in a minute is printed once", () => {
+test("a thread that blocks twice in a minute is only reported once", () => {
   const blocked = { type: "incident", code: "QUORATE_SLOW", detail: "blocked" } as const;
   expect(printed(blocked, blocked).split("\n")).toHaveLength(1);
 });

@@ -69,10 +69,10 @@ const all = (count: number): readonly string[] =>
   Array.from({ length: count }, (_, at) => `word ${at}`);
 
 test.each([
-  { what: "a log alone", everyEntries: 1000 },
-  { what: "a snapshot and the log behind it", everyEntries: 10 },
+  { what: "only a log", everyEntries: 1000 },
+  { what: "a snapshot and later entries", everyEntries: 10 },
 ])(
-  "the survivor of three nodes goes on alone with all that it had: $what",
+  "the only survivor of three nodes continues alone with all its data: $what",
   async ({ everyEntries }) => {
     const id = await survivorOf(25, everyEntries);
     const before = structuredClone(cluster.disks.get(id));
@@ -97,7 +97,7 @@ test.each([
   },
 );
 
-test("an entry that no majority ever had takes effect in the new cluster", async () => {
+test("an entry that never reached a majority is applied in the new cluster", async () => {
   cluster = await TestCluster.started(3);
   const leader = await cluster.elect();
   cluster.isolate(leader);
@@ -111,7 +111,7 @@ test("an entry that no majority ever had takes effect in the new cluster", async
   expect((await restart(leader, target)).words).toEqual(["never committed"]);
 });
 
-test("the new store is rejected to the old cluster, and members of the old one to the new cluster", async () => {
+test("the recovered store can't join the old cluster, nor old members the new one", async () => {
   const id = await survivorOf(3);
   const target = memoryDisk();
   const beginning = await readClusterData(storesOn(cluster.disks.get(id)));
@@ -130,7 +130,7 @@ test("the new store is rejected to the old cluster, and members of the old one t
   });
 });
 
-test("a new cluster begins from a snapshot alone", async () => {
+test("a new cluster can be created from just a snapshot", async () => {
   cluster = new TestCluster(1);
   const bytes = word(all(4).join("\n"));
   const configuration = { voters: ["a", "b"], learners: [] };
@@ -154,11 +154,11 @@ test("a new cluster begins from a snapshot alone", async () => {
   expect((await restart("n1", target)).words).toEqual(all(4));
 });
 
-test("an unused source store and a used target store are rejected", async () => {
+test("an empty source store and a non-empty target store are both rejected", async () => {
   const id = await survivorOf(1);
   expect(await rejectionOf(readClusterData(storesOn(memoryDisk())))).toMatchObject({
     code: "QUORATE_ARGUMENT_INVALID",
-    hint: "name the data directory of a node",
+    hint: expect.stringContaining("existing node's data directory"),
   });
   const beginning = await readClusterData(storesOn(cluster.disks.get(id)));
   const onto = writeNewCluster(beginning, initialVoterOf(id), storesOn(cluster.disks.get("n3")));

@@ -29,40 +29,40 @@ async function expectCalm(nodes: readonly TestNode[], work?: Promise<unknown>): 
 }
 
 describe.each([{ adaptive: true }, { adaptive: false }])("with %j", (raft) => {
-  test("a snapshot of the leader", async () => {
+  test("a slow snapshot on the leader doesn't disrupt the cluster", async () => {
     const { leader, follower } = await cluster.begin({ raft });
     await cluster.grow(leader, 1500);
     await expectCalm([leader, follower], leader.takeSnapshot());
   });
 
-  test("a snapshot of the only follower that runs", async () => {
+  test("a slow snapshot on the only running follower doesn't disrupt the cluster", async () => {
     const { leader, follower, otherId } = await cluster.begin({ raft });
     await cluster.grow(leader, 1500);
     await cluster.node(otherId).close();
     await expectCalm([leader, follower], follower.takeSnapshot());
   });
 
-  test("a snapshot of a follower that the leader does not need", async () => {
+  test("a slow snapshot on a follower that isn't needed for quorum is harmless", async () => {
     const { leader, follower } = await cluster.begin({ raft });
     await cluster.grow(leader, 1500);
     await expectCalm([leader, follower], follower.takeSnapshot());
   });
 
-  test("the snapshots of all nodes at the same index", async () => {
+  test("slow snapshots on all nodes at the same index don't disrupt the cluster", async () => {
     const { leader } = await cluster.begin({ raft, snapshots: { everyEntries: 10 } });
     await cluster.grow(leader, 1500);
     await expectCalm([...cluster.nodes.values()]);
     expect(leader.currentStatus().firstIndex).toBeGreaterThan(10);
   });
 
-  test("a comparison of the states", async () => {
+  test("a slow state comparison doesn't disrupt the cluster", async () => {
     const { leader } = await cluster.begin({ raft, compareSnapshots: true });
     await cluster.grow(leader, 1000);
     await expectCalm([]);
     expect(cluster.events.filter(({ type }) => type === "condition")).toHaveLength(3);
   });
 
-  test("a restore at the only follower that runs", async () => {
+  test("a slow restore on the only running follower doesn't disrupt the cluster", async () => {
     const { leader, follower, followerId, otherId } = await cluster.begin({ raft });
     await follower.close();
     await cluster.grow(leader, 0);
@@ -73,7 +73,7 @@ describe.each([{ adaptive: true }, { adaptive: false }])("with %j", (raft) => {
     await expectCalm([leader], restarted.ready());
   });
 
-  test("a snapshot that has become five times as slow", async () => {
+  test("a snapshot that takes five times as long as the last one is harmless", async () => {
     const { leader } = await cluster.begin({ raft });
     await cluster.grow(leader, 1600);
     await expectCalm([leader], leader.takeSnapshot());
@@ -82,7 +82,7 @@ describe.each([{ adaptive: true }, { adaptive: false }])("with %j", (raft) => {
   });
 });
 
-test("a snapshot of a state that small commands have built", async () => {
+test("a slow snapshot of a state built from small commands is harmless", async () => {
   cluster.costs.snapshot = 2;
   const { leader } = await cluster.begin();
   const calls = Array.from({ length: 300 }, () => leader.propose(word("a")));
@@ -91,7 +91,7 @@ test("a snapshot of a state that small commands have built", async () => {
   await expectCalm([leader], leader.takeSnapshot());
 });
 
-test("the first snapshot after a restart, of which the node has no measurement", async () => {
+test("a slow first snapshot after a restart is harmless, despite having no estimate", async () => {
   await cluster.begin();
   await cluster.close();
   const { leader } = await cluster.begin();
@@ -99,7 +99,7 @@ test("the first snapshot after a restart, of which the node has no measurement",
   await expectCalm([leader], leader.takeSnapshot());
 });
 
-test("a slow restore at the start does not prolong the pause for a snapshot", async () => {
+test("a slow restore at startup doesn't lengthen the pause announced for a snapshot", async () => {
   cluster.costs.restore = 1000;
   const { leader, follower } = await cluster.begin({
     raft: { adaptive: false },
@@ -111,7 +111,7 @@ test("a slow restore at the start does not prolong the pause for a snapshot", as
   expect(leader.currentStatus().contactTimeoutMs).toBeGreaterThan(5000);
 });
 
-test("a leader that falls silent after its snapshot is replaced as fast as ever", async () => {
+test("failover is as fast as usual once the leader has finished its snapshot", async () => {
   const { leader, leaderId, follower } = await cluster.begin({ raft: { adaptive: false } });
   await cluster.grow(leader, 100);
   await cluster.clock.settle(Promise.all([leader.takeSnapshot(), follower.takeSnapshot()]));
@@ -121,7 +121,7 @@ test("a leader that falls silent after its snapshot is replaced as fast as ever"
   expect([undefined, leaderId]).not.toContain(follower.currentStatus().leaderId);
 });
 
-test("the pause of a follower that is lost meanwhile expires", async () => {
+test("a follower's announced pause expires if the leader loses contact with it", async () => {
   const { leader, leaderId, follower } = await cluster.begin();
   await cluster.grow(leader, 1000);
   const taken = follower.takeSnapshot();
@@ -134,7 +134,7 @@ test("the pause of a follower that is lost meanwhile expires", async () => {
   await cluster.clock.settle(taken);
 });
 
-test("the pause of a follower that the leader does not need delays no failover", async () => {
+test("a pause on a follower that isn't needed for quorum doesn't delay failover", async () => {
   const { leader, leaderId, follower } = await cluster.begin();
   await cluster.grow(leader, 200);
   const taken = follower.takeSnapshot();
@@ -145,7 +145,7 @@ test("the pause of a follower that the leader does not need delays no failover",
   await cluster.clock.settle(taken);
 });
 
-test.each(["leaderId", "followerId"] as const)("%s takes a snapshot while cut off", async (key) => {
+test.each(["leaderId", "followerId"] as const)("%s can snapshot while isolated", async (key) => {
   const roles = await cluster.begin();
   await cluster.grow(roles.leader, 0);
   cluster.isolate(roles[key]);
@@ -153,7 +153,7 @@ test.each(["leaderId", "followerId"] as const)("%s takes a snapshot while cut of
   expect(await cluster.clock.settle(taken)).toMatchObject({ index: 2 });
 });
 
-test("a close ends a snapshot that waits for its announcement", async () => {
+test("closing a node aborts a snapshot that's still waiting to announce its pause", async () => {
   const { leader } = await cluster.begin();
   await cluster.grow(leader, 0);
   const taken = Promise.allSettled([leader.takeSnapshot()]);
@@ -162,7 +162,7 @@ test("a close ends a snapshot that waits for its announcement", async () => {
   expect(await taken).toMatchObject([{ reason: { code: "QUORATE_CLOSED" } }]);
 });
 
-test("a slow snapshot is reported once, and is listed until a snapshot is fast", async () => {
+test("a slow snapshot is reported once, and a fast one clears the condition", async () => {
   const { leader } = await cluster.begin();
   const slow = { code: "QUORATE_SNAPSHOT_SLOW", hint: expect.stringContaining("zeroCopy") };
   for (const ms of [100, 400, 400, 100, 400]) {

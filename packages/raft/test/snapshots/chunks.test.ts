@@ -91,7 +91,7 @@ async function keepWriting(leader: TestNode, isEnough: () => boolean): Promise<v
   while (!isEnough()) await leader.propose(word("x"));
 }
 
-test("writes continue while a snapshot of a large state is taken, and no turn makes more than a chunk of it", async () => {
+test("writes continue during a large snapshot, which reads one chunk per loop turn", async () => {
   const chunks = 50;
   const machine = new LargeState(chunks);
   const turns = new Macrotasks();
@@ -139,7 +139,7 @@ function isChunk(what: string): boolean {
   return what === "chunk";
 }
 
-test("a snapshot is the state of the moment when it was begun, whatever is applied meanwhile", async () => {
+test("a snapshot captures the state when it started, ignoring later writes", async () => {
   const machine = new LargeState(20);
   const leader = await startWith({ everyEntries: 10_000 }, machine);
   await passFirstSnapshot(leader, machine);
@@ -153,7 +153,7 @@ test("a snapshot is the state of the moment when it was begun, whatever is appli
   expect(new Set(stored?.content)).toEqual(new Set([1]));
 });
 
-test("a snapshot that is requested during another snapshot is taken afterwards", async () => {
+test("a snapshot that's requested while another is running is taken afterwards", async () => {
   const machine = new LargeState(5);
   const leader = await startWith({ everyEntries: 10_000 }, machine);
   await passFirstSnapshot(leader, machine);
@@ -169,7 +169,7 @@ test("a snapshot that is requested during another snapshot is taken afterwards",
   expect(between.filter(isChunk)).toHaveLength(5);
 });
 
-test("a state machine that throws while it is asked for its state stops the node with QUORATE_SNAPSHOT_FAILED", async () => {
+test("the node stops with QUORATE_SNAPSHOT_FAILED if snapshot() throws", async () => {
   const broken = new WordList();
   const leader = await startLeader({ everyEntries: 5 }, broken);
   broken.snapshot = (): Uint8Array => {
@@ -182,7 +182,7 @@ test("a state machine that throws while it is asked for its state stops the node
   expect(leader.currentStatus().state).toBe("failed");
   const failure = await rejectionOf(leader.propose(word("y")));
   expect(failure).toMatchObject({
-    message: expect.stringMatching(/could not make its snapshot: out of ideas/),
+    message: expect.stringMatching(/failed to take a snapshot: out of ideas/),
   });
   for await (const event of events) {
     if (event.type !== "failed") continue;
@@ -191,7 +191,7 @@ test("a state machine that throws while it is asked for its state stops the node
   }
 });
 
-test("a snapshot that the disk rejects releases the state and deletes the written bytes", async () => {
+test("a failed snapshot write releases the state and discards the partial snapshot", async () => {
   const machine = new LargeState(20);
   cluster = new TestCluster(1);
   const store = memorySnapshotStore(cluster.disks.get("n1"));
@@ -228,7 +228,7 @@ test("the log keeps at most retainBytes after a snapshot", async () => {
   expect(tailBytes).toBeGreaterThan(2 ** 18);
 });
 
-test("a log of small entries is cut by entries, and the next snapshot waits until as many have followed", async () => {
+test("a log of small entries is compacted based on everyEntries and retainEntries", async () => {
   const leader = await startLeader({ everyEntries: 30, retainEntries: 10, retainBytes: 2 ** 19 });
   const stored = () => cluster.disks.get("n1")?.snapshot?.stored.index ?? 0;
   await write(leader, 40);

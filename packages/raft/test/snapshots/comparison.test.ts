@@ -23,7 +23,7 @@ async function startWith(changes: (machine: SumMachine) => Partial<SumMachine>, 
 }
 
 describe("a difference", () => {
-  test("is logged once with the index, the nodes and both causes, and writes continue", async () => {
+  test("is logged once with its index, nodes and causes, and writes continue", async () => {
     const warn = vi.fn<(fields: object, line: string) => void>();
     const logger = { debug() {}, info() {}, warn, error() {} };
     const cluster = await new SumCluster().startAll(() => ({ logger }));
@@ -34,7 +34,7 @@ describe("a difference", () => {
 
     expect(logger.warn).toHaveBeenCalledOnce();
     const line = logger.warn.mock.lastCall?.[1];
-    expect(line).toMatch(/SNAPSHOTS_DIFFER.*index 4.*diverged.*equal states as different bytes/);
+    expect(line).toMatch(/SNAPSHOTS_DIFFER.*index 4.*diverged.*same state in different ways/);
     expect(line).toContain("n1, n3: 1 bytes");
     expect(line).toContain("n2: 1 bytes");
     expect(cluster.sums).toEqual([4, 8, 4]);
@@ -50,7 +50,7 @@ describe("a difference", () => {
     expect(await codesOfLeader(cluster)).toContain(DIFFER);
   });
 
-  test("of the initial states is reported", async () => {
+  test("between the initial states is reported", async () => {
     const cluster = new SumCluster();
     cluster.files.set("n3", 5);
     await cluster.startAll();
@@ -58,7 +58,7 @@ describe("a difference", () => {
     expect(await codesOfLeader(cluster)).toEqual([DIFFER]);
   });
 
-  test("after a restart without a snapshot store is reported", async () => {
+  test("caused by restarting without a snapshot store is reported", async () => {
     const cluster = await new SumCluster().startAll(() => withoutStore);
     await cluster.write(10);
     await cluster.start("n1", withoutStore);
@@ -67,7 +67,7 @@ describe("a difference", () => {
     expect(await codesOfLeader(cluster)).toEqual([DIFFER]);
   });
 
-  test("lasts while the wrong node is down, and ends when it has a new disk", async () => {
+  test("stays reported while the diverged node is down, until it gets a new disk", async () => {
     const cluster = await new SumCluster().startAll();
     const { followerId, follower } = await cluster.roles();
     cluster.files.set(followerId, 7);
@@ -94,7 +94,7 @@ describe("a difference", () => {
   });
 });
 
-test("a request that arrives after later commands causes no alarm", async () => {
+test("a comparison request that arrives after later commands isn't a false alarm", async () => {
   const cluster = new SumCluster();
   const { clock } = cluster;
   await cluster.startAll((id) => {
@@ -112,7 +112,7 @@ test("a request that arrives after later commands causes no alarm", async () => 
   expect(cluster.eventsWith(DIFFER)).toEqual([]);
 });
 
-describe.each([false, true])("under constant writes, with zeroCopy %s", (zeroCopy) => {
+describe.each([false, true])("under constant writes with zeroCopy %s", (zeroCopy) => {
   /** Slows down `apply` so that it gets large batches, which the comparison has to split. */
   async function runBusyCluster(initialSumOfN2: number) {
     const cluster = new SumCluster();
@@ -140,20 +140,20 @@ describe.each([false, true])("under constant writes, with zeroCopy %s", (zeroCop
     return { cluster, indexesAtN1 };
   }
 
-  test("equal states cause no alarm, and the commands stay in order", async () => {
+  test("equal states aren't reported, and commands are applied in order", async () => {
     const { cluster, indexesAtN1 } = await runBusyCluster(0);
     expect(cluster.eventsWith(DIFFER)).toEqual([]);
     expect(indexesAtN1).toEqual(Array.from({ length: 150 }, (_, position) => position + 2));
   });
 
-  test("the first comparison finds a difference", async () => {
+  test("a difference is found by the first comparison", async () => {
     const { cluster } = await runBusyCluster(1);
     expect(cluster.eventsWith(DIFFER)).toHaveLength(1);
   });
 });
 
 describe("snapshot", () => {
-  test("is not called with compareSnapshots: false", async () => {
+  test("isn't called when compareSnapshots is false", async () => {
     const snapshot = vi.fn<() => Uint8Array>(() => word("0"));
     const options = { ...withoutStore, compareSnapshots: false };
     const cluster = await startWith(() => ({ snapshot }), options);
@@ -161,7 +161,7 @@ describe("snapshot", () => {
     expect(snapshot).not.toHaveBeenCalled();
   });
 
-  test("of a quarter MiB is called every 15 s", async () => {
+  test("is called every 15 s for a 256 KiB state", async () => {
     const snapshot = vi.fn<() => Uint8Array>(() => new Uint8Array(MiB / 4));
     const cluster = await startWith(() => ({ snapshot }), withoutStore);
     await cluster.clock.run(15_000);
@@ -170,7 +170,7 @@ describe("snapshot", () => {
     expect(snapshot).toHaveBeenCalledTimes(6);
   });
 
-  test("above 4 MiB is called once, and each node says once that it is not compared", async () => {
+  test("is only called once for a state over 4 MiB, and each node reports that once", async () => {
     const snapshot = vi.fn<() => Uint8Array>(() => new Uint8Array(4 * MiB + 1));
     const cluster = await startWith(() => ({ snapshot }), withoutStore);
     await cluster.clock.run(12_000);
@@ -197,21 +197,21 @@ describe("snapshot", () => {
     expect(await codesOfLeader(cluster)).toEqual([DIFFER]);
   });
 
-  test("that rejects does not end the process", async () => {
+  test("doesn't crash the process if it rejects", async () => {
     const snapshot = () => Promise.reject(new Error("not implemented")) as never;
     const cluster = await startWith(() => ({ snapshot }), withoutStore);
     await cluster.clock.run(1100);
     expect(cluster.eventsWith(NOT_COMPARED)).toHaveLength(3);
   });
 
-  test("that throws is reported once, and stops no node", async () => {
+  test("is reported once if it throws, and doesn't stop any node", async () => {
     const snapshot = () => {
       throw new Error("not implemented");
     };
     const cluster = await startWith(() => ({ snapshot }), withoutStore);
     await cluster.clock.run(7000);
     await cluster.write(1);
-    const detail = expect.stringContaining("snapshot of the state machine failed: not implemented");
+    const detail = expect.stringContaining("`snapshot()` method failed: not implemented");
     expect(cluster.eventsWith(NOT_COMPARED)).toMatchObject(cluster.ids.map(() => ({ detail })));
     expect(cluster.sums).toEqual([1, 1, 1]);
   });

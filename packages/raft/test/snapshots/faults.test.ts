@@ -37,7 +37,7 @@ function stalled(id: string): LogStorage {
   return { ...cluster.storage(id), write: () => never, compact: () => never };
 }
 
-test("a node that stopped after it stored a snapshot, and before it stored its term, starts again", async () => {
+test("a node can restart if it crashed after saving a snapshot but not its term", async () => {
   const id = await leftBehind();
   await start(id, { storage: stalled(id) });
   await cluster.clock.run(2_000);
@@ -52,18 +52,18 @@ test("a node that stopped after it stored a snapshot, and before it stored its t
   expect((await node.query("all", { consistency: "stale" })).result).toEqual(["a"]);
 });
 
-test("a snapshot without a log is rejected, and the store stays without an identity", async () => {
+test("a snapshot without a log is rejected, and the store isn't initialized", async () => {
   const id = await leftBehind();
   const disk = { ...memoryDisk(), snapshot: cluster.disks.get(await cluster.elect())?.snapshot };
   cluster.disks.set(id, disk);
   expect(await rejectionOf(start(id))).toMatchObject({
     code: "QUORATE_LOG_CORRUPT",
-    message: "the store has a snapshot but no identity",
+    message: expect.stringContaining("a snapshot but no node identity"),
   });
   expect(disk.identity).toBeUndefined();
 });
 
-test("a node whose disk corrupts a received snapshot stops instead of rejecting its repetitions forever", async () => {
+test("a node whose disk corrupts a received snapshot stops instead of retrying", async () => {
   const id = await leftBehind();
   const inner = memorySnapshotStore(cluster.disks.get(id));
   const store: SnapshotStore = {
@@ -81,7 +81,7 @@ test("a node whose disk corrupts a received snapshot stops instead of rejecting 
   expect(node.currentStatus().state).toBe("failed");
 });
 
-test("a node deletes a snapshot whose transfer has stopped for a minute, and can receive it again", async () => {
+test("a transfer that stalls for a minute is discarded and can start again later", async () => {
   const text = "a".repeat(600_000);
   const id = await leftBehind(text);
   const inner = memorySnapshotStore(cluster.disks.get(id));

@@ -9,7 +9,7 @@ import { word, WordList } from "../support/cluster.ts";
 import { SumCluster } from "../support/sums.ts";
 
 test.each([["n1"], ["n2", "n3"], ["n1", "n2", "n3"]].map((ids) => ({ ids })))(
-  "a restart of $ids applies no command twice",
+  "restarting $ids doesn't apply any command twice",
   async ({ ids }) => {
     const cluster = await new SumCluster().startAll();
     await cluster.write(10);
@@ -19,7 +19,7 @@ test.each([["n1"], ["n2", "n3"], ["n1", "n2", "n3"]].map((ids) => ({ ids })))(
   },
 );
 
-test("a node with a new log and an old state gets the leader's state", async () => {
+test("a node with an empty log and leftover state gets the leader's state", async () => {
   const cluster = await new SumCluster().startAll();
   await cluster.write(10);
   const { followerId } = await cluster.roles();
@@ -30,7 +30,7 @@ test("a node with a new log and an old state gets the leader's state", async () 
   expect(cluster.sums).toEqual([11, 11, 11]);
 });
 
-test("a node that stopped between its first snapshot and the compaction compacts later", async () => {
+test("a node that crashes right after its first snapshot compacts its log on restart", async () => {
   const cluster = new SumCluster(1);
   const storage = cluster.storage("n1");
   vi.spyOn(storage, "compact").mockRejectedValue(new Error("power lost"));
@@ -43,7 +43,7 @@ test("a node that stopped between its first snapshot and the compaction compacts
   expect(cluster.node("n1").currentStatus().firstIndex).toBe(2);
 });
 
-test("commands wait while the disk has no space for the first snapshot", async () => {
+test("commands wait until there's enough disk space for the first snapshot", async () => {
   const cluster = new SumCluster(1);
   const store = memorySnapshotStore(cluster.disks.get("n1"));
   const full = new QuorateError({ code: "QUORATE_STORAGE_FULL", message: "no space" });
@@ -58,7 +58,7 @@ test("commands wait while the disk has no space for the first snapshot", async (
   expect(cluster.disks.get("n1")?.snapshot?.stored.index).toBe(1);
 });
 
-test("a machine that misreads its empty snapshot does so on all nodes alike", async () => {
+test("a state machine that misreads its empty snapshot does so on every node", async () => {
   class Splitting extends WordList {
     override async restore(chunks: AsyncIterable<Uint8Array>): Promise<void> {
       this.words.splice(0, Infinity, ...(await text(chunks)).split("\n"));
@@ -72,13 +72,13 @@ test("a machine that misreads its empty snapshot does so on all nodes alike", as
   expect((await Promise.all(reads)).map(({ result }) => result.length)).toEqual([2, 2, 2]);
 });
 
-test("a restore that reads nothing fails the first start", async () => {
+test("the first start fails if restore() doesn't read the snapshot", async () => {
   const cluster = new SumCluster(1);
   const stateMachine = { ...cluster.machine("n1"), restore: async () => {} };
-  await expect(cluster.start("n1", { stateMachine })).rejects.toThrow("restore of the state");
+  await expect(cluster.start("n1", { stateMachine })).rejects.toThrow("`restore()` finished without");
 });
 
-test("a first start that fails at its transport can be retried with the same machine", async () => {
+test("a state machine can be reused if the transport fails on the first start", async () => {
   const cluster = new SumCluster(1);
   const stateMachine = cluster.machine("n1");
   const transport = cluster.network.transport("n1");
@@ -89,7 +89,7 @@ test("a first start that fails at its transport can be retried with the same mac
   expect(cluster.sums).toEqual([1]);
 });
 
-test("a restore from the archive replaces an old state, even after a slow first snapshot", async () => {
+test("an archive restore replaces leftover state, even after a slow first snapshot", async () => {
   const archive = memoryArchive();
   const cluster = new SumCluster(1);
   const store = memorySnapshotStore(cluster.disks.get("n1"));
@@ -110,7 +110,7 @@ test("a restore from the archive replaces an old state, even after a slow first 
   expect(cluster.sums).toEqual([4]);
 });
 
-test("an archive that is away from the beginning can later restore the first writes", async () => {
+test("the earliest writes can be restored even if the archive was down at first", async () => {
   const archive = memoryArchive();
   const put = vi.spyOn(archive, "put").mockRejectedValue(new Error("connection refused"));
   const cluster = new SumCluster(1);

@@ -72,12 +72,12 @@ async function write(leader: TestNode, count: number): Promise<readonly number[]
   return taken;
 }
 
-test("a small state is stored once for each 16 MiB of the log", async () => {
+test("a small state is snapshotted after every 16 MiB of log", async () => {
   const leader = await startNew(new SizedState(1));
   expect(await write(leader, 50)).toEqual([16, 32, 48]);
 });
 
-test("large entries delay the snapshot only while the disk has ample space", async () => {
+test("large entries only delay a snapshot while there's plenty of disk space", async () => {
   cluster = new TestCluster(1);
   const disk = cluster.disks.get("n1");
   const storage = Object.assign(memoryLogStorage(disk), { freeBytes: 4096 * MiB });
@@ -89,16 +89,16 @@ test("large entries delay the snapshot only while the disk has ample space", asy
   expect(await write(leader, 20)).toEqual([1, 1 + 16]);
 });
 
-test("ample space does not delay the snapshot of many entries", () => {
+test("free disk space doesn't delay a snapshot if the log has many entries", () => {
   expect(hasOutgrown({ entries: 1000, bytes: 16 * MiB, freeBytes: Infinity }, 0)).toBe(true);
 });
 
-test("a larger state is stored when the log has four times its size", async () => {
+test("a larger state is snapshotted once the log is four times its size", async () => {
   const leader = await startNew(new SizedState(6));
   expect(await write(leader, 70)).toEqual([16, 16 + 24, 16 + 24 + 24]);
 });
 
-test("a restart changes nothing about when the next snapshot is due", async () => {
+test("a restart doesn't change when the next snapshot is due", async () => {
   const leader = await startNew(new SizedState(6));
   expect(await write(leader, 16 + 10)).toEqual([16]);
   await leader.close();
@@ -106,7 +106,7 @@ test("a restart changes nothing about when the next snapshot is due", async () =
   expect(await write(again, 20)).toEqual([24 - 10]);
 });
 
-test("the log stays near retainBytes if each run writes less than that", async () => {
+test("the log stays near retainBytes even if less is written between restarts", async () => {
   cluster = new TestCluster(1);
   let retainedEntries = 0;
   for (let run = 0; run < 8; run += 1) {
@@ -122,7 +122,7 @@ test("the log stays near retainBytes if each run writes less than that", async (
   expect(retainedEntries).toBeLessThanOrEqual(12);
 });
 
-test("a state that has shrunk is stored more often after its next snapshot", async () => {
+test("snapshots become more frequent once one shows that the state has shrunk", async () => {
   const state = new SizedState(6);
   const leader = await startNew(state);
   expect(await write(leader, 16)).toEqual([16]);
@@ -132,14 +132,14 @@ test("a state that has shrunk is stored more often after its next snapshot", asy
 
 test.each([
   {
-    what: "1 GiB of the log, however large the state is",
+    what: "1 GiB of log, however large the state is",
     sizeBytes: 2 ** 40,
     entries: 1024,
     entryBytes: MiB,
   },
   { what: "twice the size of a large state", sizeBytes: 100 * MiB, entries: 200, entryBytes: MiB },
-  { what: "64 MiB at a state of 20 MiB", sizeBytes: 20 * MiB, entries: 64, entryBytes: MiB },
-  { what: "262 144 empty entries", sizeBytes: 0, entries: 2 ** 18, entryBytes: 0 },
+  { what: "64 MiB for a 20 MiB state", sizeBytes: 20 * MiB, entries: 64, entryBytes: MiB },
+  { what: "262,144 empty entries", sizeBytes: 0, entries: 2 ** 18, entryBytes: 0 },
 ])("a snapshot is due after $what", ({ sizeBytes, entries, entryBytes }) => {
   const isDueAfter = (count: number) =>
     hasOutgrown({ entries: count, bytes: count * entryBytes }, sizeBytes);

@@ -18,11 +18,11 @@ function volumeOf(first: number, last: number): LogVolume {
   return volume;
 }
 
-test("all bytes are counted", () => {
+test("totalBytes is the total size of all entries", () => {
   expect(volumeOf(1, 10).totalBytes).toBe(320 * KiB);
 });
 
-test("a reach covers no more bytes than asked for, and at most a mark less", () => {
+test("reach() never exceeds the byte limit, and falls short by at most one mark", () => {
   const volume = volumeOf(1, 100);
   for (const asked of [64 * KiB, 100 * KiB, 320 * KiB, 1000 * KiB]) {
     const reachedBytes = (100 - volume.reach(100, asked)) * 32 * KiB;
@@ -31,7 +31,7 @@ test("a reach covers no more bytes than asked for, and at most a mark less", () 
   }
 });
 
-test("the counted entries displace their share of the entries from before the start", () => {
+test("new entries displace a proportional share of the entries from before startup", () => {
   const volume = new LogVolume({ afterIndex: 100, count: 400 });
   volume.add(entries(501, 510));
   expect(volume.reach(510, 64 * KiB)).toBeGreaterThan(501);
@@ -39,17 +39,17 @@ test("the counted entries displace their share of the entries from before the st
   expect(new LogVolume().reach(500, 1)).toBe(500);
 });
 
-test("fewer bytes than one mark reach nothing but the end itself", () => {
+test("reach() covers no entries if the limit is less than the gap between marks", () => {
   expect(volumeOf(1, 100).reach(100, 1)).toBe(100);
 });
 
-test("a reach from the middle of the log does not count later entries", () => {
+test("reach() from the middle of the log ignores later entries", () => {
   const reachedBytes = (50 - volumeOf(1, 100).reach(50, 320 * KiB)) * 32 * KiB;
   expect(reachedBytes).toBeGreaterThan(128 * KiB);
   expect(reachedBytes).toBeLessThanOrEqual(320 * KiB);
 });
 
-test("a compaction drops the marks of the compacted entries", () => {
+test("compaction discards the marks for the compacted entries", () => {
   const volume = volumeOf(1, 100);
   volume.forget(90);
   expect(volume.reach(100, 10 * 32 * KiB), "within what is known").toBe(0);

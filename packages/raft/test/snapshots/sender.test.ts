@@ -38,7 +38,7 @@ function endlessStore(): { readonly store: SnapshotStore; readonly reading: Prom
   return { store, reading: begun.promise };
 }
 
-test("a read that fails because its transfer has ended is not a failure of the disk", async () => {
+test("a read that fails because its transfer ended isn't treated as a disk failure", async () => {
   const { store, reading } = endlessStore();
   const errors: unknown[] = [];
   const onStorageFailed = (error: unknown): void => void errors.push(error);
@@ -57,7 +57,7 @@ test("a read that fails because its transfer has ended is not a failure of the d
   expect(errors).toEqual([]);
 });
 
-test("a transfer whose snapshot was overwritten begins again with a new reader", async () => {
+test("a transfer restarts with a new reader if its snapshot is overwritten", async () => {
   const stale = new QuorateError({ code: "QUORATE_SNAPSHOT_STALE", message: "overwritten" });
   const events: string[] = [];
   const overwritten = (reader: SnapshotReader): SnapshotReader => ({
@@ -74,7 +74,7 @@ test("a transfer whose snapshot was overwritten begins again with a new reader",
   expect(link.isComplete).toBe(true);
 });
 
-test("a transfer to a dead peer frees its snapshot, and begins again at its return", async () => {
+test("a transfer to a dead peer releases its snapshot and restarts when it returns", async () => {
   let openReaders = 0;
   const counted = (reader: SnapshotReader): SnapshotReader => {
     openReaders += 1;

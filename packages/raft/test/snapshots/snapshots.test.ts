@@ -54,7 +54,7 @@ async function write(leader: TestNode, count: number, text = "word"): Promise<vo
   await cluster.clock.run(60);
 }
 
-test("the log is cut behind each snapshot, on every node, and a short tail stays", async () => {
+test("every node compacts its log after a snapshot, keeping a short tail", async () => {
   const leader = await startAll(3);
   await write(leader, 100);
   for (const id of cluster.ids) {
@@ -66,7 +66,7 @@ test("the log is cut behind each snapshot, on every node, and a short tail stays
   }
 });
 
-test("a restart begins from the snapshot and applies the log after it", async () => {
+test("a restarted node restores its snapshot and replays the rest of the log", async () => {
   const leader = await startAll(1);
   await write(leader, 90);
   await leader.close();
@@ -78,7 +78,7 @@ test("a restart begins from the snapshot and applies the log after it", async ()
   expect((await read).result).toHaveLength(90);
 });
 
-test("a follower that was down for longer than the log reaches back gets a snapshot and catches up", async () => {
+test("a follower that needs compacted entries catches up from a snapshot", async () => {
   const leader = await startAll(3);
   const [down = ""] = cluster.ids.filter((id) => id !== leader.currentStatus().id);
   await cluster.node(down).close();
@@ -99,7 +99,7 @@ test("a follower that was down for longer than the log reaches back gets a snaps
   expect(machines.get(down)?.words.length, "it is durable there").toBeGreaterThan(150);
 });
 
-test("a read that waits for an index is served from the snapshot that brings it", async () => {
+test("a read that's waiting for an index is served once a snapshot covers it", async () => {
   const leader = await startAll(3);
   const [down = ""] = cluster.ids.filter((id) => id !== leader.currentStatus().id);
   await cluster.node(down).close();
@@ -114,7 +114,7 @@ test("a read that waits for an index is served from the snapshot that brings it"
   for await (const { type } of events) if (type === "snapshotInstalled") break;
 });
 
-test("P73 a proposal whose index is in a snapshot that the next leader sent ends as unknown", async () => {
+test("P73 a proposal's outcome is unknown if a received snapshot covers its index", async () => {
   const leader = await startAll(3);
   const { id } = leader.currentStatus();
   cluster.isolate(id);
@@ -130,7 +130,7 @@ test("P73 a proposal whose index is in a snapshot that the next leader sent ends
   expect(machines.get(id)?.words).not.toContain("mine");
 });
 
-test("a transport that carries only small messages carries snapshots in small chunks", async () => {
+test("snapshot chunks shrink to fit the transport's message size limit", async () => {
   const maxMessageBytes = 8 * 1024;
   const chunks: number[] = [];
   const small = (id: string): Transport => {
@@ -156,7 +156,7 @@ test("a transport that carries only small messages carries snapshots in small ch
   expect(Math.max(...chunks)).toBe(maxMessageBytes / 2);
 });
 
-test("a large snapshot travels in chunks and resumes where a cut link stopped it", async () => {
+test("a large snapshot is sent in chunks and resumes after the link is cut", async () => {
   const leader = await startAll(3, { everyEntries: 40 });
   const [down = ""] = cluster.ids.filter((id) => id !== leader.currentStatus().id);
   await cluster.node(down).close();
@@ -173,7 +173,7 @@ test("a large snapshot travels in chunks and resumes where a cut link stopped it
   expect(machines.get(down)?.words).toEqual(machines.get(leader.currentStatus().id)?.words);
 });
 
-test("a snapshot of 200 chunks needs far fewer than 200 round trips of 20 ms", async () => {
+test("a 200-chunk snapshot takes far fewer than 200 round trips of 20 ms", async () => {
   const leader = await startAll(3, { transport: (id) => distant(id, 0) });
   const [down = ""] = cluster.ids.filter((id) => id !== leader.currentStatus().id);
   const { term } = leader.currentStatus();
@@ -192,7 +192,7 @@ function distant(id: string, delayMs: number): Transport {
   return network.wrap({ ...cluster.network.transport(id), maxMessageBytes: 8 * 1024 });
 }
 
-test("a node reports the snapshot that it receives until it is installed", async () => {
+test("a node reports an incoming snapshot's progress until it's installed", async () => {
   const leader = await startAll(3, { everyEntries: 40 });
   const [down = ""] = cluster.ids.filter((id) => id !== leader.currentStatus().id);
   await cluster.node(down).close();
@@ -224,7 +224,7 @@ test("a node reports the snapshot that it receives until it is installed", async
   expect(incoming()).toBeUndefined();
 });
 
-test("P51 a new member that joins by snapshot learns the configuration with it", async () => {
+test("P51 a new member learns the configuration from the snapshot it receives", async () => {
   cluster = new TestCluster(4);
   const initialVoters = ["n1", "n2", "n3"];
   for (const id of initialVoters) await start(id, { initialVoters });
@@ -241,7 +241,7 @@ test("P51 a new member that joins by snapshot learns the configuration with it",
   });
 });
 
-test("a snapshot can be requested, and is rejected after the node was closed", async () => {
+test("takeSnapshot() takes a snapshot on demand, and rejects once the node is closed", async () => {
   const leader = await startAll(1, { everyEntries: 1_000, retainEntries: 2 });
   await write(leader, 30);
   expect(await leader.takeSnapshot()).toEqual({ index: 31, term: 1 });
@@ -251,7 +251,7 @@ test("a snapshot can be requested, and is rejected after the node was closed", a
   expect(await rejectionOf(leader.takeSnapshot())).toMatchObject({ code: "QUORATE_CLOSED" });
 });
 
-test("a log that begins after its snapshots end is rejected", async () => {
+test("a node refuses to start if no snapshot covers its compacted entries", async () => {
   const leader = await startAll(1);
   await write(leader, 60);
   await leader.close();
@@ -259,11 +259,11 @@ test("a log that begins after its snapshots end is rejected", async () => {
   if (disk !== undefined) disk.snapshot = undefined;
   expect(await rejectionOf(start("n1"))).toMatchObject({
     code: "QUORATE_LOG_CORRUPT",
-    message: expect.stringMatching(/a snapshot up to there is needed, but there is none/),
+    message: expect.stringMatching(/needs a snapshot.*there is no snapshot/),
   });
 });
 
-test("a node that stopped between storing a snapshot and compacting its log restarts from the snapshot", async () => {
+test("a node that crashed before compacting its log restarts from its snapshot", async () => {
   const leader = await startAll(3);
   const [down = ""] = cluster.ids.filter((id) => id !== leader.currentStatus().id);
   await cluster.node(down).close();
@@ -276,7 +276,7 @@ test("a node that stopped between storing a snapshot and compacting its log rest
   expect(machines.get(down)?.words).toHaveLength(100);
 });
 
-test("P62 a snapshot that becomes due while another one is stored is taken right after it", async () => {
+test("P62 a snapshot that comes due while another is being saved is taken next", async () => {
   cluster = new TestCluster(1);
   const store = memorySnapshotStore(cluster.disks.get("n1"));
   const commits: number[] = [];
@@ -302,7 +302,7 @@ test("P62 a snapshot that becomes due while another one is stored is taken right
   expect(leader.currentStatus().firstIndex).toBeGreaterThan(50);
 });
 
-test("P61 the entries after a snapshot stay in the log while that snapshot is being sent", async () => {
+test("P61 the entries after a snapshot are retained while it's being sent", async () => {
   const { leader, down, sentIndex, release } = await stalledTransfer();
   const outruns = reportsOf(leader, "snapshotOutrun");
   await write(leader, 100);
@@ -315,7 +315,7 @@ test("P61 the entries after a snapshot stay in the log while that snapshot is be
   expect(machines.get(down)?.words).toHaveLength(200);
 });
 
-test("P61 a peer that takes too long does not keep the log growing, and is sent a newer snapshot as well", async () => {
+test("P61 a slow peer can't pin the log forever, and is sent a newer snapshot", async () => {
   const { leader, down, sentIndex, release } = await stalledTransfer({ pinnedBytes: 2 ** 18 });
   const outruns = reportsOf(leader, "snapshotOutrun");
   await write(leader, 100, "x".repeat(2 ** 13));

@@ -40,7 +40,7 @@ function corrupted(
 }
 
 test.each([10, 100])(
-  "with %i ms each way, a transfer is ten times faster than one chunk for each round trip",
+  "with %i ms latency, a transfer is ten times faster than one chunk per round trip",
   async (latencyMs) => {
     const link = await SnapshotLink.started({ chunks: 320, latencyMs });
     expect(await link.run()).toBeLessThan((320 * 2 * latencyMs) / 10);
@@ -50,13 +50,13 @@ test.each([10, 100])(
   },
 );
 
-test.each([0, 0.5, 1, 2.5])("a snapshot of %d chunks arrives", async (chunks) => {
+test.each([0, 0.5, 1, 2.5])("a snapshot of %d chunks is transferred", async (chunks) => {
   const link = await SnapshotLink.started({ chunks });
   expect(await link.run()).toBeLessThan(2 * ROUND_TRIP_MS);
   expect(link.isComplete).toBe(true);
 });
 
-test("only the last chunk has the checksum, which the store need not know", async () => {
+test("only the last chunk carries the checksum, even if the store doesn't provide it", async () => {
   const link = await SnapshotLink.started({ chunks: 3, reader: withoutChecksum });
   await link.run();
   const checksums = link.chunks.map(({ checksum }) => checksum);
@@ -64,7 +64,7 @@ test("only the last chunk has the checksum, which the store need not know", asyn
   expect(link.isComplete).toBe(true);
 });
 
-test.each([0, 40, 99])("if chunk %i is lost, no other chunk is repeated", async (position) => {
+test.each([0, 40, 99])("if chunk %i is lost, only that chunk is resent", async (position) => {
   const isLost = once((offsetBytes: number) => offsetBytes === position * CHUNK_BYTES);
   const link = await SnapshotLink.started({
     copies: (sent) => ("data" in sent && sent.data.length && isLost(sent.offsetBytes) ? [] : [0]),
@@ -74,7 +74,7 @@ test.each([0, 40, 99])("if chunk %i is lost, no other chunk is repeated", async 
   expect(link.chunks).toHaveLength(101);
 });
 
-test("lost responses cause no repetition if a later response arrives", async () => {
+test("a lost response doesn't cause a resend if a later response arrives", async () => {
   const link = await SnapshotLink.started({
     copies: ({ type, sequence }) => (type === "snapshotResponse" && sequence % 3 === 0 ? [] : [0]),
   });
@@ -83,7 +83,7 @@ test("lost responses cause no repetition if a later response arrives", async () 
   expect(link.chunks).toHaveLength(100);
 });
 
-test("repeated and reordered messages neither restart a transfer nor make it slow", async () => {
+test("duplicated and reordered messages don't restart or slow down a transfer", async () => {
   const random = seeded(1);
   const link = await SnapshotLink.started({ copies: () => [15 * random(), 300 * random()] });
   expect(await link.run()).toBeLessThan((100 * ROUND_TRIP_MS) / 3);
@@ -92,7 +92,7 @@ test("repeated and reordered messages neither restart a transfer nor make it slo
 });
 
 test.each([1, 2, 3, 4, 5, 6, 7, 8])(
-  "a transfer survives loss, copies, delays and a restart of each side (seed %i)",
+  "a transfer survives loss, duplicates, delays and restarts on both sides (seed %i)",
   async (seed) => {
     const random = seeded(seed);
     const copies = () => [0, 1].filter(() => random() < 0.6).map(() => 80 * random());
@@ -108,7 +108,7 @@ test.each([1, 2, 3, 4, 5, 6, 7, 8])(
   },
 );
 
-test("a transfer resumes after a cut, during which only probes are sent", async () => {
+test("a transfer only sends probes during a partition, and resumes afterwards", async () => {
   let isCut = false;
   const link = await SnapshotLink.started({ copies: () => (isCut ? [] : [0]) });
   await link.run(100);
@@ -123,7 +123,7 @@ test("a transfer resumes after a cut, during which only probes are sent", async 
   expect(link.chunks.length).toBeLessThanOrEqual(100 + WINDOW_CHUNKS);
 });
 
-test("a sender that has restarted resumes, and its checksum covers the skipped bytes", async () => {
+test("a restarted sender resumes, and its checksum includes the skipped bytes", async () => {
   const link = await SnapshotLink.started({ reader: withoutChecksum });
   await link.run(140);
   await link.startSender();
@@ -132,7 +132,7 @@ test("a sender that has restarted resumes, and its checksum covers the skipped b
   expect(link.chunks.length).toBeLessThanOrEqual(100 + WINDOW_CHUNKS + 1);
 });
 
-test("an empty node that has joined another cluster begins a new draft", async () => {
+test("an empty node discards its partial snapshot when it joins another cluster", async () => {
   const link = await SnapshotLink.started();
   await link.run(140);
   link.clusterId = "c2";
@@ -142,7 +142,7 @@ test("an empty node that has joined another cluster begins a new draft", async (
   expect(link.chunks.filter(({ offsetBytes }) => offsetBytes === CHUNK_BYTES)).toHaveLength(2);
 });
 
-test("the snapshot of another sender starts at its first byte", async () => {
+test("a transfer from a different sender starts from the first byte", async () => {
   const link = await SnapshotLink.started();
   await link.run(140);
   link.content.reverse();
@@ -152,7 +152,7 @@ test("the snapshot of another sender starts at its first byte", async () => {
   expect(link.chunks.filter(({ from }) => from === "n3")).toHaveLength(100);
 });
 
-test("a sender with a new disk and other bytes does not complete the draft of its old disk", async () => {
+test("a sender with a new disk doesn't complete its old disk's partial snapshot", async () => {
   const link = await SnapshotLink.started();
   await link.run(140);
   link.content.reverse();
@@ -162,7 +162,7 @@ test("a sender with a new disk and other bytes does not complete the draft of it
   expect(link.errors).toEqual([]);
 });
 
-test("a receiver that has restarted gets the snapshot from its first byte", async () => {
+test("a restarted receiver gets the snapshot again from the first byte", async () => {
   const link = await SnapshotLink.started();
   await link.run(140);
   await link.startReceiver();
@@ -171,7 +171,7 @@ test("a receiver that has restarted gets the snapshot from its first byte", asyn
 });
 
 test.each([5, 2_000])(
-  "a disk that needs %i ms for a chunk gets each chunk once, and at most a window",
+  "a disk that takes %i ms per chunk gets each chunk once, at most a window at a time",
   async (writeMs) => {
     const link: SnapshotLink = await SnapshotLink.started({
       chunks: 24,
@@ -185,7 +185,7 @@ test.each([5, 2_000])(
   },
 );
 
-test("a full disk is reported, and the transfer starts again", async () => {
+test("a full disk is reported, and the transfer starts over", async () => {
   const full = new QuorateError({ code: "QUORATE_STORAGE_FULL", message: "full" });
   const isFull = once((offsetBytes: number) => offsetBytes === 50 * CHUNK_BYTES);
   const link = await SnapshotLink.started({
@@ -197,7 +197,7 @@ test("a full disk is reported, and the transfer starts again", async () => {
 });
 
 test.each([4, 20, 100, 1_500])(
-  "a link that needs %i ms for a chunk is used well, and its queue stays short",
+  "a link that takes %i ms per chunk is kept busy without building a long queue",
   async (chunkMs) => {
     const chunks = chunkMs < 100 ? 200 : 20;
     const link = await SnapshotLink.started({ chunks, chunkMs });
@@ -208,7 +208,7 @@ test.each([4, 20, 100, 1_500])(
   },
 );
 
-test("chunks that probes overtake on a slow link are rarely repeated", async () => {
+test("chunks are rarely resent when probes overtake them on a slow link", async () => {
   const link = await SnapshotLink.started({
     chunks: 20,
     copies: (sent) => ("data" in sent && sent.data.length > 0 ? [1_500] : [0]),
@@ -218,7 +218,7 @@ test("chunks that probes overtake on a slow link are rarely repeated", async () 
   expect(link.chunks.length).toBeLessThan(25);
 });
 
-test.each([1, 4])("a transport that queues %i chunks drops few", async (queueChunks) => {
+test.each([1, 4])("few chunks are dropped if the transport queues %i", async (queueChunks) => {
   // Each read from the sender's disk takes a millisecond.
   const reader = (inner: SnapshotReader): SnapshotReader => ({
     ...inner,
@@ -241,14 +241,14 @@ test.each<[string, (reader: SnapshotReader) => SnapshotReader]>([
     (reader) => corrupted(reader, (offsetBytes) => offsetBytes === CHUNK_BYTES),
   ],
   ["is too short", (reader) => ({ ...reader, read: async () => new Uint8Array(0) })],
-])("a sender whose snapshot %s fails, and nothing is installed", async (_, reader) => {
+])("a sender fails if its snapshot %s, and nothing is installed", async (_, reader) => {
   const link = await SnapshotLink.started({ reader });
   await link.run(2_000);
   expect(link.errors).toMatchObject([{ code: "QUORATE_SNAPSHOT_CORRUPT" }]);
   expect(link.target.snapshot).toBeUndefined();
 });
 
-test("a snapshot that does not match the last chunk's checksum is sent again", async () => {
+test("a snapshot is resent if it doesn't match the checksum in the last chunk", async () => {
   const isHit = once((offsetBytes: number) => offsetBytes === CHUNK_BYTES);
   const link = await SnapshotLink.started({
     copies: (sent) => {
@@ -265,7 +265,7 @@ test("a snapshot that does not match the last chunk's checksum is sent again", a
   expect(link.chunks).toHaveLength(200);
 });
 
-test("a backup gets a checksum from a store that does not know it", async () => {
+test("a backup gets a checksum even if the store doesn't provide one", async () => {
   const link = await SnapshotLink.started();
   await link.run();
   const store = memorySnapshotStore({ ...link.target });

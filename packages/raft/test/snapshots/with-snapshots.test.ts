@@ -88,7 +88,7 @@ async function receive(store: SnapshotStore, index: number): Promise<StoredSnaps
   return writer.commit();
 }
 
-test("install passes the state in chunks, and lets other work run between them", async () => {
+test("install() restores in chunks and yields to the event loop between them", async () => {
   const { machine, done } = await largeState();
   const stored = await machine.persist(positionAt(1));
   done.length = 0;
@@ -96,7 +96,7 @@ test("install passes the state in chunks, and lets other work run between them",
   expect(done.join()).toBe("256 KiB,turn,256 KiB,turn,256 KiB,turn,256 KiB");
 });
 
-test("install ends a running persist before it restores", async () => {
+test("install() aborts a running persist() before restoring", async () => {
   const { machine, store, done } = await largeState();
   const persisted = rejectionOf(machine.persist(positionAt(1)));
   await machine.install(await receive(store, 5));
@@ -104,7 +104,7 @@ test("install ends a running persist before it restores", async () => {
   expect(await persisted).toMatchObject({ code: "QUORATE_SNAPSHOT_STALE" });
 });
 
-test("a persist that the store rejects releases the state, although it read no chunk", async () => {
+test("a rejected persist() releases the state even if it hasn't read any chunks", async () => {
   const { machine, store, done } = await largeState();
   await receive(store, 5);
   await rejectionOf(machine.persist(positionAt(1)));
@@ -114,7 +114,7 @@ test("a persist that the store rejects releases the state, although it read no c
 test.each([
   [new QuorateError({ code: "QUORATE_BUSY", message: "own" }), "QUORATE_BUSY"],
   [new Error("plain"), "QUORATE_SNAPSHOT_FAILED"],
-])("%s of snapshot or restore has the code %s", async (error, code) => {
+])("%s from snapshot() or restore() is reported as %s", async (error, code) => {
   const fail = (): never => {
     throw error;
   };
@@ -123,7 +123,7 @@ test.each([
   expect(await rejectionOf(machine.install(await receive(store, 5)))).toMatchObject({ code });
 });
 
-test("install fails if the store fails, even if restore catches the error", async () => {
+test("install() fails if the store fails, even if restore() catches the error", async () => {
   const { machine, store } = await largeState({
     async restore(chunks) {
       await store.close();
@@ -134,7 +134,7 @@ test("install fails if the store fails, even if restore catches the error", asyn
   expect(await rejectionOf(installed)).toMatchObject({ code: "QUORATE_CLOSED" });
 });
 
-test("a generator method captures the state before the next command is applied", async () => {
+test("a snapshot() generator captures the state before the next command is applied", async () => {
   const captured: string[][] = [];
   const list = new WordList();
   function* snapshot() {

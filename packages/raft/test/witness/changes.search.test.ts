@@ -1,3 +1,5 @@
+// Tests rolling restarts and membership changes in a two-node cluster with a witness.
+
 import { expect, test } from "vitest";
 import { ALONE, listing } from "../support/fleet-setup.ts";
 import { type Instance, type InstanceOptions, voterIdsOf } from "../support/fleet.ts";
@@ -16,7 +18,7 @@ async function deploy(pair: Pair, instances: readonly Instance[], options?: Inst
   return restarted;
 }
 
-test("a deploy needs no claim, and not even the bucket", async () => {
+test("a rolling restart doesn't claim the ticket, and works without the bucket", async () => {
   const pair = new Pair();
   const both = await deploy(pair, await pair.form());
   await pair.whole();
@@ -25,7 +27,7 @@ test("a deploy needs no claim, and not even the bucket", async () => {
   await deploy(pair, both);
 });
 
-test("one node becomes a pair with one restart, and serves before the second is there", async () => {
+test("one node becomes a pair in one restart, and serves before its partner joins", async () => {
   const pair = new Pair();
   const single = await pair.start(1, { ...ALONE, witness: false });
   await pair.settle(single.hit());
@@ -45,7 +47,7 @@ test.each([
   [{ voters: 3 }, "leader"],
   [{ voters: 3 }, "follower"],
 ])(
-  "with %j, first on the %s, a pair becomes three nodes, and then a pair again",
+  "a pair grows to three nodes and shrinks back when %j is deployed to the %s first",
   async (option, first) => {
     const pair = new Pair();
     const old = await pair.form();
@@ -66,7 +68,7 @@ test.each([
   },
 );
 
-test("a third node takes the place of one that fails", async () => {
+test("a third node replaces a voter that fails", async () => {
   const pair = new Pair();
   const [leader, follower] = await pair.form();
   const third = await pair.start(3, listing(1, 2, 3));
@@ -77,7 +79,7 @@ test("a third node takes the place of one that fails", async () => {
   expect(await pair.writing(running)).toHaveLength(1);
 });
 
-test.each([0, 1])("the ticket is dropped if node %i of the two lacks the option", async (which) => {
+test.each([0, 1])("the ticket is dropped if node %i disables the witness", async (which) => {
   const pair = new Pair();
   const old = await pair.form();
   await pair.crash();
@@ -88,7 +90,7 @@ test.each([0, 1])("the ticket is dropped if node %i of the two lacks the option"
   expect(both.map(ticketOf)).toEqual([undefined, undefined]);
 });
 
-test("the node that replaces a leaving leader may crash at once", async () => {
+test("the pair survives if a departing leader's replacement crashes immediately", async () => {
   const pair = new Pair();
   await pair.startEach([1, 2, 3], listing(1, 2, 3));
   await pair.ready(pair.instances);

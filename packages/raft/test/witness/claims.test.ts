@@ -1,7 +1,9 @@
+// Tests how the nodes in a two-node cluster claim the ticket. At most one of them may win it.
+
 import { expect, test } from "vitest";
 import { Pair } from "../support/pair.ts";
 
-test("in a partition, the leader wins, and the follower returns afterwards", async () => {
+test("the leader wins the ticket in a partition, and the follower rejoins afterwards", async () => {
   const pair = new Pair();
   const both = await pair.form();
   pair.partition([1], [2]);
@@ -11,7 +13,7 @@ test("in a partition, the leader wins, and the follower returns afterwards", asy
   await pair.whole();
 });
 
-test("a tie has one winner", async () => {
+test("only one node wins when both claim the ticket at the same time", async () => {
   const pair = new Pair();
   const both = await pair.form();
   const marked = new Set<number>();
@@ -25,7 +27,7 @@ test("a tie has one winner", async () => {
   expect(await pair.writing(both)).toHaveLength(1);
 });
 
-test("nobody wins in a bucket that was emptied", async () => {
+test("neither node wins if the bucket has been emptied", async () => {
   const pair = new Pair();
   const both = await pair.form();
   pair.objects.clear();
@@ -33,7 +35,7 @@ test("nobody wins in a bucket that was emptied", async () => {
   expect(await pair.writing(both)).toEqual([]);
 });
 
-test("a leader that receives nothing leaves no mark that would stop the follower", async () => {
+test("a leader that can't receive doesn't leave a mark that blocks the follower", async () => {
   const pair = new Pair();
   const [leader, follower] = await pair.form();
   pair.isLost = ({ to }) => to === leader.id;
@@ -43,7 +45,7 @@ test("a leader that receives nothing leaves no mark that would stop the follower
   expect(await pair.writing([follower])).toHaveLength(1);
 });
 
-test("nobody wins if the listings lack new marks", async () => {
+test("neither node wins if bucket listings omit new marks", async () => {
   const pair = new Pair();
   const both = await pair.form();
   pair.before = () => {
@@ -53,7 +55,7 @@ test("nobody wins if the listings lack new marks", async () => {
   expect(await pair.writing(both)).toEqual([]);
 });
 
-test("a machine that may be set back with its memory does not claim at once", async () => {
+test("a VM that may have been reverted to a memory snapshot waits before claiming", async () => {
   const pair = new Pair();
   await pair.form();
   pair.clock.moveWallTime(60_000);

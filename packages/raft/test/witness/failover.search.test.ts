@@ -1,3 +1,5 @@
+// Tests failover in a two-node cluster when a node, its disk or the witness bucket fails.
+
 import { memoryArchive } from "@quorate/memory";
 import { expect, test } from "vitest";
 import { healthOf } from "../../src/index.ts";
@@ -11,7 +13,7 @@ const placements = {
 };
 
 test.each(["peers", "members"] as const)(
-  "with %s, each node fails in turn, and returns with or without its disk",
+  "with %s, each node can fail in turn and return with or without its disk",
   async (placement) => {
     const pair = new Pair();
     const optionsOf = placements[placement];
@@ -25,7 +27,7 @@ test.each(["peers", "members"] as const)(
       await pair.crash([victim]);
       await pair.settle(survivor.hit({ timeoutMs: 1000 }));
       expect(codesOf(survivor)).toEqual(["QUORATE_ON_ONE_DISK"]);
-      expect(reported(survivor).join()).toContain("is on one disk");
+      expect(reported(survivor).join()).toContain("only stored on one disk");
       expect(healthOf(survivor).tolerates).toBe(0);
       if (fault.endsWith("disk")) await pair.start(victim.number, optionsOf(victim.number));
       else await pair.restart(victim, optionsOf(victim.number));
@@ -38,7 +40,7 @@ test.each(["peers", "members"] as const)(
   },
 );
 
-test("writes and reads of a whole pair do not wait for a bucket that hangs", async () => {
+test("a healthy pair keeps serving reads and writes while the bucket hangs", async () => {
   const pair = new Pair();
   const [leader, follower] = await pair.form();
   pair.before = () => new Promise(() => {});
@@ -52,7 +54,7 @@ test("writes and reads of a whole pair do not wait for a bucket that hangs", asy
   expect(codesOf(leader)).toEqual([]);
 });
 
-test("a node fails while the bucket is down, and the other continues when it is back", async () => {
+test("if a node fails while the bucket is down, the other takes over once it's back", async () => {
   const pair = new Pair();
   const [leader, follower] = await pair.form();
   pair.isBucketDown = true;
@@ -62,7 +64,7 @@ test("a node fails while the bucket is down, and the other continues when it is 
   expect(await pair.writing([follower])).toHaveLength(1);
 });
 
-test("a node that returns while the bucket is down votes again, without a ticket", async () => {
+test("a node that returns while the bucket is down is promoted without a ticket", async () => {
   const pair = new Pair();
   const [leader, follower] = await pair.form();
   await pair.crash([follower]);
@@ -75,7 +77,7 @@ test("a node that returns while the bucket is down votes again, without a ticket
   await pair.whole();
 });
 
-test("a node that crashes at any moment after each start never stops the other", async () => {
+test("a node in a crash loop never stops its partner, whenever it crashes", async () => {
   const pair = new Pair();
   const [leader, follower] = await pair.form();
   pair.before = () => pair.wait(20);
@@ -91,7 +93,7 @@ test("a node that crashes at any moment after each start never stops the other",
   expect(pair.kinds.filter((kind) => kind !== "process")).toEqual(["open"]);
 });
 
-test("a node that is killed while it gives up its vote does not stop the other", async () => {
+test("a node that's killed while giving up its vote doesn't stop its partner", async () => {
   const pair = new Pair();
   const [leader, follower] = await pair.form();
   pair.isLost = ({ type }) => type === "appendResponse";
@@ -101,7 +103,7 @@ test("a node that is killed while it gives up its vote does not stop the other",
   expect(await pair.writing([leader])).toHaveLength(1);
 });
 
-test("the node that missed writes waits for the one that ran alone, which needs no bucket", async () => {
+test("a node that missed writes waits for its partner, which doesn't need the bucket", async () => {
   const pair = new Pair();
   const [leader, follower] = await pair.form();
   await pair.crash([follower]);
@@ -109,13 +111,13 @@ test("the node that missed writes waits for the one that ran alone, which needs 
   await pair.crash([leader]);
   const outdated = await pair.restart(follower);
   await pair.until(() => codesOf(outdated).includes("QUORATE_NO_LEADER/partnerRanAlone"));
-  expect(reported(outdated).at(-1)).toContain("Both lose writes");
+  expect(reported(outdated).at(-1)).toContain("Either way, you'll lose");
   pair.isBucketDown = true;
   await pair.restart(leader);
   expect(await pair.settle(outdated.hits())).toBe(1);
 });
 
-test("after both have stopped, either continues alone, but only after 10 s", async () => {
+test("after both nodes stop, either can continue alone, but only after 10 s", async () => {
   const pair = new Pair();
   const [, follower] = await pair.form();
   await pair.settle(follower.hit());
@@ -128,7 +130,7 @@ test("after both have stopped, either continues alone, but only after 10 s", asy
   expect(codesOf(restarted)).toEqual(["QUORATE_ON_ONE_DISK"]);
 });
 
-test("an older copy of a disk does not claim if the archive has more", async () => {
+test("an older copy doesn't claim the ticket if the archive has later entries", async () => {
   const pair = new Pair();
   const [, follower] = await pair.form();
   const disk = structuredClone(follower.disk);
@@ -137,11 +139,11 @@ test("an older copy of a disk does not claim if the archive has more", async () 
   await pair.crash();
   const copy = await pair.restart(follower, { disk });
   await pair.run(12_000);
-  expect(reported(copy).at(-1)).toContain("The archive has entries that this disk lacks");
+  expect(reported(copy).at(-1)).toContain("entries that this node doesn't have");
   expect(pair.kinds).toEqual(["open"]);
 });
 
-test("a node whose cluster was restored elsewhere does not claim", async () => {
+test("a node doesn't claim the ticket if its cluster was restored elsewhere", async () => {
   const pair = new Pair();
   const [leader] = await pair.form();
   const { clusterId } = leader.raft;
@@ -149,7 +151,7 @@ test("a node whose cluster was restored elsewhere does not claim", async () => {
   pair.objects.set(`descents/next-${clusterId}-2-${clusterId}-2-0`, new Uint8Array(0));
   const old = await pair.restart(leader);
   await pair.run(12_000);
-  expect(reported(old).at(-1)).toContain("A restore has replaced its cluster");
+  expect(reported(old).at(-1)).toContain("replaced by a restored one");
 });
 
 test.each(["missing", "marked"])("the leader replaces a ticket that is %s", async (reason) => {
@@ -167,7 +169,7 @@ test.each(["missing", "marked"])("the leader replaces a ticket that is %s", asyn
 });
 
 test.each(["put", "list", "delete"])(
-  "the leader reports that the follower may not %s",
+  "the leader reports when the follower's %s requests are denied",
   async (denied) => {
     const pair = new Pair();
     const [leader, follower] = await pair.form();
@@ -175,13 +177,13 @@ test.each(["put", "list", "delete"])(
       if (number === follower.number && action === denied) throw new Error("access denied");
     };
     await pair.until(() => healthOf(leader).tolerates === 0);
-    expect(reported(leader).at(-1)).toMatch(`${follower.id} cannot use the archive`);
+    expect(reported(leader).at(-1)).toMatch(`"${follower.id}" can't use the archive`);
     await pair.run(5000);
     expect(pair.kinds.length).toBeLessThan(4);
   },
 );
 
-test("a node that starts alone does not win in a copy of the bucket", async () => {
+test("a node that starts alone can't win the ticket in a copy of the bucket", async () => {
   const pair = new Pair();
   const [leader, follower] = await pair.form();
   const archive = { ...memoryArchive(new Map(pair.objects)), name: "copy" };
@@ -192,7 +194,7 @@ test("a node that starts alone does not win in a copy of the bucket", async () =
   expect(await pair.writing([leader, moved])).toEqual([leader.number]);
 });
 
-test("a promotion waits for a bucket that fails briefly", async () => {
+test("a promotion waits out a brief bucket outage", async () => {
   const pair = new Pair();
   const [leader, follower] = await pair.form();
   await pair.crash([follower]);

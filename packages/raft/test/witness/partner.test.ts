@@ -13,10 +13,10 @@ function partnerThatMisses(lostCalls: number): Partner {
   return new Partner("n2", { call }, new AbortController().signal);
 }
 
-test("a lost call is sent again", async () => {
+test("a lost call is retried", async () => {
   expect(await partnerThatMisses(2).list("")).toEqual(["open"]);
 });
 
-test("a partner that misses three calls counts as silent", async () => {
+test("a partner that misses three calls is treated as silent", async () => {
   await expect(partnerThatMisses(3).list("")).rejects.toMatchObject({ reason: "silent" });
 });

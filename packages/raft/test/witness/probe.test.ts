@@ -1,3 +1,5 @@
+// Tests the probe that checks whether both nodes see the same, up-to-date witness bucket.
+
 import type { Archive, ArchiveObject } from "@quorate/contracts";
 import { memoryArchive } from "@quorate/memory";
 import { expect, test } from "vitest";
@@ -31,7 +33,7 @@ function hasFailedProbe(instance: Instance): boolean {
   return codesOf(instance).includes("QUORATE_WITNESS_UNUSABLE/probeFailed");
 }
 
-test("two gateways with cached listings do not let both nodes continue", async () => {
+test("two gateways that cache listings can't cause a split brain", async () => {
   const pair = new Pair();
   const start = (number: number) => pair.start(number, { archive: cachingGateway(pair.objects) });
   const both = [await start(1), await start(2)];
@@ -41,7 +43,7 @@ test("two gateways with cached listings do not let both nodes continue", async (
   expect(await pair.writing(both)).toEqual([]);
 });
 
-test.each([1, 2])("a cache at node %i alone fails the probe", async (number) => {
+test.each([1, 2])("the probe fails if only node %i uses cached listings", async (number) => {
   const pair = new Pair();
   await pair.start(number, { archive: cachingGateway(pair.objects) });
   await pair.start(3 - number);

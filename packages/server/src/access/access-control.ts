@@ -131,8 +131,8 @@ export class AccessControl {
     checkAccess(access, this.#ports);
     if (this.isOpen === (typeof access === "object")) {
       throw invalidAccess(
-        "a running node cannot switch between open and restricted access",
-        "restart the node",
+        "can't switch between open and restricted access while the node is running",
+        "restart the node to apply this change",
       );
     }
     this.#access = access;
@@ -167,16 +167,19 @@ export class AccessControl {
   lookUp({ hash, remote }: Credentials): Account | ClientRejection {
     if (this.isOpen) return this.#anonymous;
     if (hash !== undefined) {
-      return this.#tokens.get(hash) ?? unauthenticated("the token is unknown, or was revoked");
+      return this.#tokens.get(hash) ?? unauthenticated("the token is unknown or has been revoked");
     }
     const certificate = remote.certificate?.();
-    if (certificate === undefined) return unauthenticated("the client sent no token");
+    if (certificate === undefined) return unauthenticated("the client didn't send a token");
     if ("rejection" in certificate) {
-      return unauthenticated(`the client sent no token, and ${certificate.rejection}`);
+      return unauthenticated(`the client didn't send a token, and ${certificate.rejection}`);
     }
     const account = this.#certificates.get(certificate.name);
     return (
-      account ?? unauthenticated(`access.certificates does not list the name "${certificate.name}"`)
+      account ??
+      unauthenticated(
+        `certificate name "${certificate.name}" isn't listed in \`access.certificates\``,
+      )
     );
   }
 }
@@ -234,7 +237,7 @@ export class Caller {
   require(required: Role): void {
     if (this.hasRole(required)) return;
     const { name, role } = this.#account;
-    const message = `${name} has the role ${role}, but this request needs the role ${required}`;
+    const message = `this request requires the "${required}" role, but client "${name}" has the "${role}" role`;
     throw new QuorateError({ code: "QUORATE_FORBIDDEN", message });
   }
 
@@ -270,7 +273,8 @@ export class Caller {
    */
   checkBundle(): void {
     if ((this.#account.limits.requestsPerSecond ?? Infinity) === Infinity) return;
-    const message = "a client with a limit of requests must send each call on its own";
+    const message =
+      "a client with a request rate limit must send calls individually instead of bundling them";
     throw new QuorateError({ code: "QUORATE_RATE_LIMITED", message, retryable: false });
   }
 
@@ -345,7 +349,7 @@ export class Caller {
   }
 
   #limited(limit: string): QuorateError {
-    const message = `${this.#account.name} has reached its limit of ${limit}`;
+    const message = `client "${this.#account.name}" has reached its limit of ${limit}`;
     return new QuorateError({ code: "QUORATE_RATE_LIMITED", message });
   }
 }

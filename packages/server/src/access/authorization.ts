@@ -154,12 +154,14 @@ export class Permissions {
     const user = await this.#ask(async () => {
       const found = (await authorization.identify?.(details)) ?? undefined;
       if (found === undefined || typeof found.id === "string") return found;
-      throw new TypeError("authorize.identify must return undefined or an object with a string id");
+      throw new TypeError(
+        "`authorize.identify` must return undefined or an object with a string `id`",
+      );
     });
     if (user !== undefined) return user;
     throw new QuorateError({
       code: "QUORATE_UNAUTHENTICATED",
-      message: "the service does not recognize the user",
+      message: "the service doesn't recognize this user",
       hint: "log in, or send the token or cookie that the service expects",
     });
   }
@@ -172,13 +174,13 @@ export class Permissions {
     const { clock, onDefect } = this.#parts;
     const timeout = Promise.withResolvers<never>();
     const cancelTimer = clock.schedule(clock.now() + TIMEOUT_MS, () => {
-      timeout.reject(new Error(`the option authorize has not decided within ${TIMEOUT_MS} ms`));
+      timeout.reject(new Error(`the \`authorize\` callback didn't return within ${TIMEOUT_MS} ms`));
     });
     try {
       return await Promise.race([inEmptyContext(decide), timeout.promise]);
     } catch (error) {
       onDefect(error);
-      const message = "the service could not decide whether the request is allowed";
+      const message = "the service couldn't determine whether the request is allowed";
       throw new QuorateError({ code: "QUORATE_INTERNAL", reason: "authorize", message });
     } finally {
       cancelTimer();
@@ -223,7 +225,7 @@ function forbidden({ type, path }: Action): QuorateError {
   const subject = { call: "call", query: "query", changes: "change feed", admin: "request" }[type];
   return new QuorateError({
     code: "QUORATE_FORBIDDEN",
-    message: `the service does not allow this user the ${subject} ${path.slice(0, 256)}`,
-    hint: "check the user and the input; the option authorize of the service decides",
+    message: `this user doesn't have permission for the ${subject} "${path.slice(0, 256)}"`,
+    hint: "check the user and the input against the service's `authorize` option",
   });
 }

@@ -79,7 +79,7 @@ const limits = optional(
 );
 const grant = { name: text, role: oneOf(...roles), limits };
 const tokenHash = schema.is(
-  "sha256: and 64 hexadecimal digits",
+  '"sha256:" followed by 64 hex digits',
   (value) => typeof value === "string" && /^sha256:[0-9a-f]{64}$/.test(value),
 );
 const rules = only<AccessRules>({
@@ -106,9 +106,11 @@ export function accessMistake(
   }
   const { tokens = [], certificates = [] } = value as AccessRules; // checked above
   const keys = [...tokens.map((token) => token.hash), ...certificates.map(({ name }) => name)];
-  if (keys.length === 0) return { path: "access", message: "must list a token or a certificate" };
+  if (keys.length === 0) {
+    return { path: "access", message: "must list at least one token or certificate" };
+  }
   if (new Set(keys).size < keys.length) {
-    return { path: "access", message: "lists a token or a certificate twice" };
+    return { path: "access", message: "lists the same token or certificate twice" };
   }
   return undefined;
 }
@@ -123,16 +125,19 @@ export type ExposedPort = { readonly host: string; readonly tls?: object | undef
 export function checkAccess(access: Access | undefined, ports: readonly ExposedPort[]): void {
   const mistake = access === undefined ? undefined : accessMistake(access);
   if (mistake !== undefined) {
-    throw invalidAccess(`${mistake.path} ${mistake.message}`, "correct this option");
+    throw invalidAccess(`${mistake.path} ${mistake.message}`, "fix the `access` option");
   }
   for (const { host, tls } of ports.filter((port) => !isLoopback(port.host))) {
     if (access === undefined) {
-      const hint = 'list tokens, or set access to "open" in a trusted network';
-      throw invalidAccess(`access is missing, and other machines can reach ${host}`, hint);
+      const hint = 'add tokens to `access`, or set it to "open" if you trust the network';
+      throw invalidAccess(
+        `the \`access\` option is required because other hosts can reach ${host}`,
+        hint,
+      );
     }
     if (access !== "open" && access.insecure !== true && tls === undefined) {
-      const hint = "set tls for each port, or access.insecure in a trusted network";
-      throw invalidAccess(`tokens would travel to ${host} unencrypted`, hint);
+      const hint = "set `tls` on each port, or set `access.insecure` if you trust the network";
+      throw invalidAccess(`tokens would be sent to ${host} unencrypted`, hint);
     }
   }
 }

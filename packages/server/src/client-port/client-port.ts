@@ -35,8 +35,8 @@ export class ClientPort {
     const { maxConnections } = this.#shared.limits;
     if (this.#isClosing || (this.#connections.size >= maxConnections && !this.#makeRoom())) {
       const detail = this.#isClosing
-        ? "the node is closing"
-        : `the node has ${maxConnections} busy clients`;
+        ? "the node is shutting down"
+        : `all ${maxConnections} of the node's client connections are busy`;
       channel.write(rejectionFrame({ code: "QUORATE_BUSY", detail, clusterName: "", nodeId: "" }));
       channel.end();
       return { onData: () => {}, onDrain: () => {}, onClose: () => {} };
@@ -83,7 +83,7 @@ export class ClientPort {
     const [oldest] = idle.toSorted((a, b) => a.usedAtMs - b.usedAtMs);
     oldest?.reject({
       code: "QUORATE_BUSY",
-      detail: "the connection was idle, and another client needed its place",
+      detail: "the idle connection was closed to make room for another client",
     });
     return oldest !== undefined;
   }

@@ -243,7 +243,7 @@ export class ClientConnection {
     const { access, remote } = this.#parts;
     const { versions, token } = readHello(payload);
     if (!versions.includes(protocolVersion)) {
-      const detail = `the node supports none of the client's versions: ${versions.join(", ")}`;
+      const detail = `the node doesn't support any of the client's protocol versions: ${versions.join(", ")}`;
       this.reject({ code: "QUORATE_VERSION_MISMATCH", detail });
       return;
     }
@@ -527,15 +527,15 @@ function certificateRejection({ access, remote }: ConnectionParts): ClientReject
   return {
     code: "QUORATE_TLS_FAILED",
     reason: "certificateRejected",
-    detail: `the client is not served: ${certificate.rejection}`,
+    detail: `the client was rejected: ${certificate.rejection}`,
   };
 }
 
 function tooManyWatches(maxWatches: number): QuorateError {
   return new QuorateError({
     code: "QUORATE_BUSY",
-    message: `this connection has ${maxWatches} watches, which is the limit`,
-    hint: "end some watches, or watch a query that covers several keys",
+    message: `this connection has reached its limit of ${maxWatches} watches`,
+    hint: "close some watches, or watch a single query that covers several keys",
     retryable: true,
   });
 }

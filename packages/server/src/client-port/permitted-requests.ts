@@ -99,7 +99,7 @@ export function watchAs(
 async function permittedWrite(permissions: Permissions, bytes: Uint8Array): Promise<Uint8Array> {
   const request = decodeRequest(bytes);
   if (request.type === "call" && request.engine !== TABLES) {
-    const message = `calls of the engine ${request.engine} cannot be authorized`;
+    const message = `calls to engine ${request.engine} can't be authorized`;
     throw new QuorateError({ code: "QUORATE_FORBIDDEN", message });
   }
   const user = await permissions.require(callActions(callsOf(request).flatMap(callsIn)));
@@ -112,11 +112,11 @@ async function permittedWrite(permissions: Permissions, bytes: Uint8Array): Prom
  * watch started.
  */
 function expired(cause: unknown): QuorateError {
-  const message = `the permission of the watch has expired: ${messageOf(cause)}`;
+  const message = `the watch's authorization has expired: ${messageOf(cause)}`;
   return new QuorateError({
     code: "QUORATE_INTERNAL",
     reason: "authorize",
     message,
-    hint: "watch again",
+    hint: "restart the watch",
   });
 }

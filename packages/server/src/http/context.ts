@@ -116,10 +116,10 @@ export function scopeOf(c: Context | undefined): RequestScope {
   if (scope !== undefined) return scope;
   throw new QuorateError({
     code: "QUORATE_ARGUMENT_INVALID",
-    message: "the argument c is not the Hono context of an authenticated request",
+    message: "the `c` argument isn't the Hono context of an authenticated request",
     hint:
-      "pass the context of the handler (a call or query takes it as its last argument), " +
-      "and give its app to serve as the option routes",
+      "pass the handler's context (calls and queries take it as their last argument), and pass " +
+      "the handler's app to `serve` in the `routes` option",
   });
 }
 

@@ -1,5 +1,5 @@
-// Route helpers for use by other Quorate packages. They don't validate their arguments and aren't
-// covered by semantic versioning.
+// Route helpers for use by other Quorate packages. They follow semantic versioning, but don't
+// validate their arguments.
 
 export { isDeeperThan } from "../json/json-value.ts";
 export { scopeOf } from "./context.ts";

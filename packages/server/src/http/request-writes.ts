@@ -84,8 +84,10 @@ export function writesOf(
 function tooLate(): QuorateError {
   return new QuorateError({
     code: "QUORATE_ABORTED",
-    message: "the write was not started, because its request has already failed without an effect",
-    hint: "await every call before the handler ends, or use node.call for work in the background",
+    message:
+      "the write wasn't started because its request has already failed and reported that it " +
+      "had no effect",
+    hint: "await every call before the handler returns, or use `node.call` for background work",
     outcome: "none",
   });
 }

@@ -68,7 +68,10 @@ export function startHttpService<S extends State>(
     onDefect,
   };
   const metrics: MetricTable = {
-    quorate_events_dropped_total: ["Events that readers of /v1/events missed", () => feed.dropped],
+    quorate_events_dropped_total: [
+      "Total number of events missed by /v1/events readers",
+      () => feed.dropped,
+    ],
     ...options.metrics,
   };
   const app = createHttpApp(service, {

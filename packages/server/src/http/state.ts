@@ -285,8 +285,8 @@ function latestDetails(c: Context): ResponseDetails {
   const { details } = scopeOf(c);
   if (details !== undefined) return details;
   throw new Error(
-    `the route ${routePath(c)} uses respond or respondEmpty before any call or query has ended, ` +
-      "so there is no index to report: await the call first, or respond with c.json",
+    `route "${routePath(c)}" called \`respond\` or \`respondEmpty\` before any call or query ` +
+      "finished, so there is no index to report; await the call first, or use `c.json` instead",
   );
 }
 

@@ -25,7 +25,7 @@ const MAX_NAME_LENGTH = 64;
  * saying where the input belongs.
  */
 export function strictRoutes(routes: Routes): Hono {
-  checkArgument(schema.port("Hono app", "basePath"), "routes", routes);
+  checkArgument(schema.port("a Hono app", "basePath"), "routes", routes);
   // Copy the app with `basePath`, because creating a new one would lose the original's `onError`
   // handler.
   const copy = (routes as Hono).basePath("/"); // works whatever the app's type arguments are
@@ -68,7 +68,7 @@ function rejectUnknownParameters(c: Context, declared: Declaration): void {
 
 async function rejectBody(c: Context, declared: Declaration): Promise<void> {
   if (!(await hasBody(c))) return;
-  const message = `The request has a body. ${describeInputs(declared)}`;
+  const message = `The request has an unexpected body. ${describeInputs(declared)}`;
   throw requestError("QUORATE_REQUEST_INVALID", message, { field: "" });
 }
 
@@ -90,7 +90,7 @@ function rejectMisplacedFields(body: unknown, declared: Declaration): void {
 function unknownInput(kind: "parameter" | "field", name: string, declared: Declaration): Error {
   const field = name.slice(0, MAX_NAME_LENGTH);
   const place = findPlace(name, declared);
-  const remedy = place === undefined ? describeInputs(declared) : `Use ${place}.`;
-  const message = `The ${kind} "${field}" is unknown here. ${remedy}`;
+  const remedy = place === undefined ? describeInputs(declared) : `Use ${place} instead.`;
+  const message = `Unknown ${kind} "${field}". ${remedy}`;
   return requestError("QUORATE_REQUEST_INVALID", message, { field });
 }

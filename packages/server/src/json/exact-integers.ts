@@ -27,8 +27,8 @@ export function findInexactInteger(json: string): InexactInteger | undefined {
     const becomes = Number(source);
     if (source.startsWith('"') || String(becomes) === source) continue;
     const message =
-      `The integer ${source} at position ${position} would be stored as ${becomes}. ` +
-      "Write it as a string.";
+      `The integer ${source} at position ${position} would be stored as ${becomes}. Pass it as ` +
+      "a string instead.";
     return { position, message };
   }
   return undefined;

@@ -46,9 +46,11 @@ function plainMember([name, value]: [string, unknown]): [string, JsonValue][] {
  */
 export function whyUnstorable(value: JsonValue): string | undefined {
   if (typeof value === "number" && !Number.isFinite(value)) {
-    return "a number is too large for a double-precision value";
+    return "a number is too large for a double-precision float";
   }
-  if (typeof value === "string" && !value.isWellFormed()) return "a text has half a surrogate pair";
+  if (typeof value === "string" && !value.isWellFormed()) {
+    return "a string contains an unpaired surrogate";
+  }
   if (typeof value !== "object" || value === null) return undefined;
   // Each object entry is a `[name, value]` array, so the recursion checks property names too.
   for (const part of Array.isArray(value) ? value : Object.entries(value)) {

@@ -29,8 +29,9 @@ export function checkCluster(raft: Raft, expectedId: string | undefined): void {
   if (clusterId !== undefined && leaderId !== undefined) {
     throw clusterChanged(id, { clusterId, expectedClusterId });
   }
-  const own = clusterId === undefined ? "no cluster yet" : `the cluster ${clusterId}`;
-  const message = `${id} has no leader of the cluster ${expectedClusterId}: it belongs to ${own}`;
+  const own =
+    clusterId === undefined ? "hasn't joined a cluster yet" : `belongs to cluster "${clusterId}"`;
+  const message = `node "${id}" doesn't know of a leader for cluster "${expectedClusterId}" because it ${own}`;
   throw new QuorateError({ code: "QUORATE_NO_LEADER", message });
 }
 

@@ -89,7 +89,7 @@ export class MembershipMonitor {
     } else if (status.isWaitingToBeAdded) {
       this.#changePlace("joining", this.#describeWaiting());
     } else if (this.#place !== undefined && isInLog(status)) {
-      this.#changePlace("joined", `${status.id} is now a member of the cluster`);
+      this.#changePlace("joined", `node "${status.id}" is now a member of the cluster`);
     }
   }
 
@@ -100,16 +100,18 @@ export class MembershipMonitor {
   }
 
   #describeRemoval(): string {
-    const removal = `${this.#nodeId} was removed from the cluster`;
-    if (this.#isAddedByLeader) return `${removal}. The leader adds it again, unless it leaves`;
-    return `${removal}. Stop this node, or add it again: ${this.#commandToAdd()}`;
+    const removal = `node "${this.#nodeId}" was removed from the cluster`;
+    if (this.#isAddedByLeader) {
+      return `${removal}. The leader will add it back unless the node is leaving`;
+    }
+    return `${removal}. Stop this node, or add it back by running \`${this.#commandToAdd()}\``;
   }
 
   #describeWaiting(): string {
-    const waiting = `${this.#nodeId} waits to be added to the cluster`;
+    const waiting = `node "${this.#nodeId}" is waiting to be added to the cluster`;
     return this.#isAddedByLeader
       ? `${waiting} by the leader`
-      : `${waiting}: ${this.#commandToAdd()}`;
+      : `${waiting}; to add it, run \`${this.#commandToAdd()}\``;
   }
 
   get #isAddedByLeader(): boolean {

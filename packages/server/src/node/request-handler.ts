@@ -221,8 +221,8 @@ export function tooLarge(
 ): QuorateError {
   return new QuorateError({
     code: "QUORATE_TOO_LARGE",
-    message: `the ${what} has ${sizeBytes} bytes, the limit is ${limitBytes}`,
-    hint: "use smaller values, or several requests",
+    message: `the ${what} is ${sizeBytes} bytes, which exceeds the limit of ${limitBytes} bytes`,
+    hint: "use smaller values, or split the work across several requests",
     outcome: what === "response" ? "unknown" : "none",
   });
 }
@@ -239,7 +239,7 @@ function okResult({ index, term }: EntryId, value: unknown): CallResult {
 function stopped(id: string, cause: unknown): QuorateError {
   return new QuorateError({
     code: "QUORATE_CLOSED",
-    message: `${id} has stopped`,
+    message: `node "${id}" has stopped`,
     hint: "send the request to another node",
     retryable: true,
     outcome: isQuorateError(cause) ? cause.outcome : "unknown",
@@ -255,7 +255,7 @@ function behindClient(
   details: { minIndex: number; lastApplied: number },
 ): QuorateError {
   const message =
-    `${id} is up to date at index ${details.lastApplied}, ` +
-    `but the watch requires index ${details.minIndex}`;
+    `node "${id}" is up to date at index ${details.lastApplied}, but the watch requires at ` +
+    `least index ${details.minIndex}`;
   return new QuorateError({ code: "QUORATE_MEMBER_BEHIND", reason: "minIndex", message, details });
 }

@@ -53,7 +53,9 @@ function countNothing(): void {}
 function tooManyInputs(): QuorateError {
   return new QuorateError({
     code: "QUORATE_BUSY",
-    message: `the inputs of watches and waiting queries fill ${MAX_BYTES} bytes`,
-    hint: "use smaller inputs, end some watches, or ask another node",
+    message:
+      `the inputs of watches and pending queries have reached the memory limit of ${MAX_BYTES} ` +
+      "bytes",
+    hint: "use smaller inputs, close some watches, or try another node",
   });
 }

@@ -94,7 +94,7 @@ export class OpenWatches {
 function serverClosing(): QuorateError {
   return new QuorateError({
     code: "QUORATE_STALE_TOO_OLD",
-    message: "the watch has ended: the node is closing",
-    hint: "watch at another node",
+    message: "the watch ended because the node is shutting down",
+    hint: "restart the watch on another node",
   });
 }

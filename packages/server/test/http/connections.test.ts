@@ -144,7 +144,7 @@ test("one watch more than allowed is 503 and says what to do", async () => {
   await new TestClient().send(watch).received(200);
   const rejected = new TestClient().send(watch);
   await rejected.received(503);
-  expect(rejected.text).toContain("raise http.maxWatches");
+  expect(rejected.text).toContain("`http.maxWatches`");
 });
 
 test("a write that arrives slowly makes room for other requests", async () => {

@@ -31,7 +31,7 @@ test("a name that is not one of the node is rejected, unless it is listed", asyn
   expect(await rejected.json()).toMatchObject({
     code: "QUORATE_FORBIDDEN",
     reason: "host",
-    detail: 'n1 does not accept the host name "evil.example".',
+    detail: expect.stringMatching(/"n1" .*host name "evil\.example"/),
     hint: expect.stringContaining("http.hosts"),
     outcome: "none",
   });

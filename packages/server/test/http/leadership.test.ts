@@ -67,21 +67,21 @@ test.each([
     reason: "inProgress",
     status: 409,
     retryable: true,
-    hint: /^Wait until the other transfer has ended/,
+    hint: /^Wait for the other transfer/,
   },
   {
     reason: "alreadyLeader",
     status: 409,
     retryable: false,
-    hint: /^The voters are n1, n2, n3: choose one that/,
+    hint: /^Choose a voter .*n1, n2, n3/,
   },
   {
     reason: "notAVoter",
     status: 422,
     retryable: false,
-    hint: /^The voters are n1, n2, n3: choose one that/,
+    hint: /^Choose a voter .*n1, n2, n3/,
   },
-  { reason: "noOtherVoter", status: 422, retryable: false, hint: /^The voters are/ },
+  { reason: "noOtherVoter", status: 422, retryable: false, hint: /^Choose a voter/ },
 ])(
   "a transfer that is rejected as $reason is $status",
   async ({ reason, status, retryable, hint }) => {
@@ -119,7 +119,7 @@ test("a transfer whose end nobody saw is 504 with an unknown outcome", async () 
     json: {
       code: "QUORATE_PROPOSAL_TIMEOUT",
       outcome: "unknown",
-      hint: "Check the current leader before you retry the request.",
+      hint: expect.stringContaining("Check which node is the leader"),
     },
   });
 });
@@ -137,10 +137,10 @@ test.each(["idempotency-key", "if-match", "if-none-match"])(
 );
 
 test.each([
-  { to: 7, detail: 'The field "to" must be the id of a node, as a string.' },
-  { to: null, detail: 'The field "to" must be the id of a node, as a string.' },
-  { to: "", detail: 'The field "to" has 0 bytes; ids have 1 to 256.' },
-  { to: "ü".repeat(129), detail: 'The field "to" has 258 bytes; ids have 1 to 256.' },
+  { to: 7, detail: 'The "to" field must be a string containing a node ID.' },
+  { to: null, detail: 'The "to" field must be a string containing a node ID.' },
+  { to: "", detail: 'The "to" field must be 1 to 256 bytes long, but is 0 bytes.' },
+  { to: "ü".repeat(129), detail: 'The "to" field must be 1 to 256 bytes long, but is 258 bytes.' },
 ])("the target $to is 400", async ({ to, detail }) => {
   const reply = await service.request("POST", path, { body: { to } });
   expect(reply).toMatchObject({

@@ -37,9 +37,9 @@ test("a new node waits until it is added, votes when it has caught up, and reads
   expect(cluster.serverEventsOf("n4")).toEqual([
     {
       type: "joining",
-      detail:
-        "n4 waits to be added to the cluster: " +
-        "quorate members add n4 --http n4.test --client n4.test:1",
+      detail: expect.stringMatching(
+        /"n4" is waiting to be added.*`quorate members add n4 --http n4.test --client n4.test:1`$/,
+      ),
     },
   ]);
   const ready = await cluster.request("n4", "GET", "/readyz");
@@ -95,7 +95,7 @@ test("a leader that removes itself commits that and hands over", async () => {
   const notice = await eventually("the old leader says that it was removed", () =>
     cluster.serverEventsOf(old).find(({ type }) => type === "removed"),
   );
-  expect(notice.detail).toContain(`${old} was removed from the cluster. Stop this node`);
+  expect(notice.detail).toContain(`"${old}" was removed from the cluster. Stop this node`);
   await cluster.stopNode(old);
   expect(await cluster.leader()).not.toBe(old);
   await voters(
@@ -117,7 +117,7 @@ test("a follower that was removed while it was cut off learns of it when the lin
   const notice = await eventually("it says that it was removed", () =>
     cluster.serverEventsOf(removed).find(({ type }) => type === "removed"),
   );
-  expect(notice.detail).toContain(`add it again: quorate members add ${removed} --http`);
+  expect(notice.detail).toContain(`add it back by running \`quorate members add ${removed} --http`);
 });
 
 test("a change under the condition of an older list is rejected", async () => {
@@ -243,9 +243,9 @@ test("two of three initial voters bootstrap no cluster, and name the missing ini
   await cluster.startNode("n2");
   const diagnosis = await eventually("the status says so", async () => {
     const { json } = await cluster.request("n1", "GET", "/v1/status");
-    return String(json["diagnosis"]).includes("No response: n3") ? json : undefined;
+    return String(json["diagnosis"]).includes("No response from n3") ? json : undefined;
   });
-  expect(diagnosis["diagnosis"]).toContain("bootstrapping a cluster requires all 3 voters");
+  expect(diagnosis["diagnosis"]).toContain("all 3 initial voters must be running");
   expect(diagnosis).toMatchObject({ term: 0, lastIndex: 0, leader: null });
   await cluster.startNode("n3");
   await cluster.leader();

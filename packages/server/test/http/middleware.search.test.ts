@@ -302,13 +302,13 @@ test("the validators of a route check its requests and describe it in the OpenAP
 });
 
 test.each([
-  ["one schema for the whole object", v.object({ item: v.string() }), "schemas by name"],
+  ["one schema for the whole object", v.object({ item: v.string() }), "a single schema"],
   ["a field that is not a schema", { item: v.string }, "a Standard Schema"],
 ])("a validator rejects %s, and shows the right form", (_mistake, fields, expected) => {
   const error = {
     code: "QUORATE_ARGUMENT_INVALID",
     message: expect.stringContaining(expected),
-    hint: expect.stringContaining("not v.object"),
+    hint: expect.stringContaining("instead of `v.object"),
   };
   expect(() => validateJson(fields as never)).toThrow(expect.objectContaining(error));
   expect(() => validateQuery(fields as never)).toThrow(expect.objectContaining(error));

@@ -32,8 +32,8 @@ test("a node that can respond is alive and ready", async () => {
 });
 
 const noVote =
-  "its vote does not count yet: it waits for its readmission, its promotion, " +
-  "or the commit of a change of the members";
+  "this node's vote doesn't count yet because it's waiting to be readmitted or promoted, " +
+  "or for a membership change to commit";
 
 type Moment = {
   readonly when: string;
@@ -43,13 +43,13 @@ type Moment = {
 };
 
 test.each<Moment>([
-  { when: "no leader is known", status: { leaderId: undefined }, reason: "no leader is known" },
+  { when: "no leader is known", status: { leaderId: undefined }, reason: "there is no known leader" },
   { when: "it shuts down", fields: { draining: true }, reason: "the node is shutting down" },
   { when: "it is closed", status: { state: "closed" }, reason: "the node is closed" },
   {
     when: "its disk is full",
     status: { isDiskLow: true },
-    reason: "disk space or file descriptors are used up, so the node takes no writes; free some",
+    reason: "the node can't accept writes until you free up disk space or file descriptors",
   },
   {
     when: "the log still records its previous disk",
@@ -74,14 +74,14 @@ test.each<Moment>([
     when: "it applies a long log",
     status: { lastApplied: 70 },
     fields: { failure: tooLate },
-    reason: "the node has not caught up with the leader: it has applied the log up to index 70",
+    reason: "the node hasn't caught up with the leader (its last applied index is 70)",
   },
   {
     when: "it installs a snapshot",
     status: { incomingSnapshot: { index: 900, receivedBytes: 10, sizeBytes: 40 } },
     fields: { failure: tooLate },
     reason:
-      "the node installs a snapshot from the leader that ends with index 900: 10 of 40 bytes have arrived",
+      "the node is installing a snapshot from the leader up to index 900 (10 of 40 bytes received)",
   },
   {
     when: "it has too many reads",
@@ -110,7 +110,7 @@ test.each<Moment>([
 test("a node that loses its leader while it catches up names that reason", async () => {
   service.failure = tooLate;
   service.onQuery = () => (service.status = { leaderId: undefined });
-  expect((await service.request("GET", "/readyz")).json["reasons"]).toEqual(["no leader is known"]);
+  expect((await service.request("GET", "/readyz")).json["reasons"]).toEqual(["there is no known leader"]);
 });
 
 test("probes that arrive together cost one read", async () => {
@@ -146,6 +146,6 @@ test("changed settings ask for a restart only while an empty node waits", async 
 test("a reason that is a sentence gets no second full stop", async () => {
   service.explanation = "n1 was removed.";
   expect((await service.request("GET", "/readyz")).json["detail"]).toBe(
-    "n1 is not ready: n1 was removed.",
+    'Node "n1" is not ready: n1 was removed.',
   );
 });

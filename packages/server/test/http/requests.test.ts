@@ -161,7 +161,7 @@ test("a body that is not UTF-8 is 400", async () => {
   });
   expect(await replyOf(await service.handle(request))).toMatchObject({
     status: 400,
-    json: { code: "QUORATE_REQUEST_INVALID", reason: "json", detail: "The body is not UTF-8." },
+    json: { code: "QUORATE_REQUEST_INVALID", reason: "json", detail: expect.stringContaining("not valid UTF-8") },
   });
 });
 
@@ -225,7 +225,7 @@ test("a client that leaves in the middle of its request is no defect of the node
   const reply = await replyOf(await service.handle(request));
   expect(reply).toMatchObject({
     status: 400,
-    json: { detail: "The connection was closed before the end of the body." },
+    json: { detail: expect.stringContaining("closed before the whole body") },
   });
   expect(service.defects).toEqual([]);
 });

@@ -63,28 +63,28 @@ test("a call without the context does not compile, and rejects with the remedy",
 
 test("callersOf rejects one definition in place of a state", () => {
   // @ts-expect-error: a state names its definitions
-  expect(() => callersOf(shop.counters)).toThrow("state is one definition");
+  expect(() => callersOf(shop.counters)).toThrow(/`state` .*a single definition/);
 });
 
 test.each([validateJson, responseSchema])("%o rejects one schema in place of fields", (helper) => {
-  expect(() => helper(v.object({}) as never)).toThrow("fields is one schema");
+  expect(() => helper(v.object({}) as never)).toThrow(/`fields` .*a single schema/);
 });
 
 test.each<[string, Handler, string]>([
-  ["respond without a call", (c) => respond(c, {}), "respond with c.json"],
-  ["a misspelled parameter", (c) => c.text(nameParam(c, "typo")), "add :typo to its path"],
+  ["respond without a call", (c) => respond(c, {}), "use `c.json`"],
+  ["a misspelled parameter", (c) => c.text(nameParam(c, "typo")), "add `:typo`"],
   ["a second readJson", (c) => readJson(c).then(() => readJson(c)) as never, "c.req.json()"],
   ["an exception", () => Promise.reject(new Error("own")), "own"],
 ])("%s is reported with its remedy, and Quorate is not blamed", async (_kind, handler, logged) => {
   const { status, json, defects } = await post(route(handler));
   expect(status).toBe(500);
-  expect(JSON.stringify(json)).not.toContain("defect");
+  expect(JSON.stringify(json)).not.toContain("bug");
   expect(defects).toMatchObject([{ message: expect.stringContaining(logged) }]);
 });
 
 test("respond rejects an array, to which it cannot add the index", async () => {
   const { json } = await post(route(async (c) => respond(c, [await read.counters.get("hits", c)])));
-  expect(json).toMatchObject({ detail: "body must be an object, not an array of 1." });
+  expect(json).toMatchObject({ detail: "body must be an object, not an array of length 1." });
 });
 
 test("Hono can read the body after validateJson", async () => {

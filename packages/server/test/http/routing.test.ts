@@ -113,7 +113,7 @@ describe.each(["GET", "HEAD"])("%s", (method) => {
         routes: new Hono().get("/wrong", () => returned as never),
       });
       expect((await ask(method, "/wrong")).status).toBe(500);
-      const message = expect.stringContaining("the route GET /wrong has returned no Response");
+      const message = expect.stringContaining("GET /wrong didn't return a Response");
       expect(defects).toMatchObject([{ message }]);
     },
   );
@@ -177,7 +177,7 @@ describe.each(["with", "after", "in chunks after"])(
       const reply = await send("post", (c) => first(c).then(() => readJson(c)));
       expect(reply).toMatchObject({
         status: 500,
-        defects: [{ message: expect.stringContaining("the route reads the body twice") }],
+        defects: [{ message: expect.stringContaining("read the request body twice") }],
       });
     });
 

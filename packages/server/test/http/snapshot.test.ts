@@ -82,7 +82,7 @@ test("a follower stores one too when it is asked to, and says what it holds", as
   expect(reply.headers.get("raft-index")).toBe("8");
   expect((await service.request("POST", path, { body: { now: true } })).json["field"]).toBe("now");
   expect((await new FakeService().request("POST", path)).json).toMatchObject({
-    detail: "n1 has no snapshot.",
+    detail: expect.stringContaining(`"n1" doesn't have a snapshot`),
   });
 });
 
@@ -90,7 +90,7 @@ test("a node without snapshots says so, and a follower points to the leader", as
   const none = await get(new FakeService());
   expect(await none.json()).toMatchObject({
     code: "QUORATE_NOT_FOUND",
-    detail: "n1 has no snapshot.",
+    detail: expect.stringContaining(`"n1" doesn't have a snapshot`),
   });
   const service = withSnapshot();
   service.failure = notLeader;

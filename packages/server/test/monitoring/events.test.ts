@@ -39,7 +39,7 @@ test("after a failover every node has the same summary of the election, even a n
     expect(summary).toMatchObject({
       ...shared,
       node: id,
-      text: expect.stringContaining(`it committed ${committedAtMs - startedAtMs} ms after`),
+      text: expect.stringContaining(`first commit came ${committedAtMs - startedAtMs} ms after`),
     });
   }
 });

@@ -27,12 +27,12 @@ test("the last errors of a peer and of the broker stay in the status after they 
 });
 
 test.each<Fault>([
-  ["the leader's disk is full", (c) => c.fullDisks.add("n1"), "the disk of n1 is full"],
-  ["the state is full", (c) => c.write("big", "x".repeat(9000)), "maxStateBytes of 10000 bytes"],
+  ["the leader's disk is full", (c) => c.fullDisks.add("n1"), '"n1" is out of disk space'],
+  ["the state is full", (c) => c.write("big", "x".repeat(9000)), "maxStateBytes.* 10000 bytes"],
   [
     "nothing commits",
     (c) => (c.loses = ({ type }) => type === "appendRequest"),
-    "no entry was committed",
+    "no entries have been committed",
   ],
 ])("a follower is ready only for reads while %s", async (_name, inject, cause) => {
   await using cluster = await VirtualCluster.start({ stateLimits: { maxStateBytes: 10_000 } });
@@ -40,7 +40,7 @@ test.each<Fault>([
   cluster.loses = ({ type }) => type === "timeoutNow";
   await inject(cluster);
   await expect(cluster.write("more", "x".repeat(2000))).rejects.toHaveProperty("code");
-  const reasons = [expect.stringMatching(`^writes are rejected: .*${cause}`)];
+  const reasons = [expect.stringMatching(`^writes are being rejected: .*${cause}`)];
   expect(await cluster.get("n2", "/readyz")).toMatchObject({ status: 503, json: { reasons } });
   expect((await cluster.get("n2", "/readyz?writes=optional")).status).toBe(200);
   cluster.fullDisks.clear();

@@ -60,7 +60,7 @@ test("a follower that has heartbeats but not the latest entries is not ready", a
   await becomesReady(cluster, follower);
   behind = follower;
   await write(cluster, "new");
-  await isUnready(cluster, follower, "has not caught up with the leader");
+  await isUnready(cluster, follower, "hasn't caught up with the leader");
   behind = "";
   expect(await becomesReady(cluster, follower)).toBe(true);
 });
@@ -78,7 +78,7 @@ test("a node that receives a snapshot is not ready until it has installed it", a
     await cluster.request(id, "POST", "/v1/cluster/snapshot");
   }
   await cluster.startNode(follower);
-  await isUnready(cluster, follower, "installs a snapshot from the leader");
+  await isUnready(cluster, follower, "is installing a snapshot from the leader");
   const old = await cluster.request(follower, "GET", "/v1/registers/r?consistency=stale");
   expect(old.status).toBe(404);
   isStalled = false;

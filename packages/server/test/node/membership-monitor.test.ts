@@ -59,7 +59,7 @@ test("a node reports that it waits, has joined, was removed, and has joined agai
   const a = await start("a", ["a"]);
   const b = await start("b", ["a", "b"]);
   await clock.run(4000);
-  const detail = "b waits to be added to the cluster: quorate members add b --http b:8101";
+  const detail = expect.stringMatching(/"b" is waiting to be added.*`quorate members add b --http b:8101`$/);
   expect(b.notices).toEqual([{ type: "joining", detail }]);
   expect(b.monitor.diagnose()).toEqual([{ text: detail }]);
 
@@ -75,7 +75,7 @@ test("the command that adds a node has --http even if the options have no such a
   await start("a", ["a"]);
   const b = await start("b", [], { members: { a: "a:7101", b: "b:7101" } });
   await clock.run(4000);
-  expect(b.monitor.diagnose()?.[0]?.text).toMatch(/members add b --peer b:7101 --http HOST:PORT$/);
+  expect(b.monitor.diagnose()?.[0]?.text).toMatch(/members add b --peer b:7101 --http HOST:PORT`$/);
 });
 
 test("an initial voter reports the missing initial voters after three seconds, and only once", async () => {
@@ -83,14 +83,14 @@ test("an initial voter reports the missing initial voters after three seconds, a
   await clock.run(2500);
   expect(a.conditions()).toEqual([]);
   await clock.run(5000);
-  const detail = expect.stringContaining("No response: b");
+  const detail = expect.stringContaining("No response from b");
   expect(a.conditions()).toMatchObject([{ detail }]);
 });
 
 test("a node that may not bootstrap a cluster reports it once, although the suggested time moves", async () => {
   const a = await start("a", ["a"], { bootstrapUntil: "2000-01-01T00:00Z" });
   await clock.run(8000);
-  const detail = expect.stringContaining("bootstrapUntil has passed");
+  const detail = expect.stringContaining("`bootstrapUntil` time has passed");
   const hint = expect.stringContaining('set "bootstrapUntil": "2027-01-15T');
   expect(a.conditions()).toMatchObject([{ detail, hint }]);
 });

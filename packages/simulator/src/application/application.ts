@@ -64,7 +64,9 @@ export class Application {
     const { options, faults } = this;
     const { world, process, clock, report } = host;
     const machine = this.cluster.machines.find(({ id }) => id === ports.id);
-    if (machine === undefined) throw new RangeError(`the cluster has no machine ${ports.id}`);
+    if (machine === undefined) {
+      throw new RangeError(`host "${ports.id}" isn't part of the simulated cluster`);
+    }
     const random = this.#random.fork();
     this.#setWallClock(machine, host);
     const parts = { options, machine, ports, host, random, faults, batches: this.#batches };
@@ -93,7 +95,9 @@ export class Application {
     } catch (error) {
       const wasAborted = signal.aborted && isCausedBy(error, signal.reason);
       const isExpected = !process.isAlive || node.signal.aborted || this.isClosed || wasAborted;
-      if (!isExpected) report("application", `${node.id} threw ${String(error)}`);
+      if (!isExpected) {
+        report("application", `\`main\` on node "${node.id}" threw ${String(error)}`);
+      }
     }
     program.hasReturned = true;
   }

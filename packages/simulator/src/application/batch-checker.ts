@@ -52,7 +52,7 @@ export class BatchChecker {
       // There's nothing to await, because the table engine applies entries synchronously.
       void state.apply([entry]);
       const after = progressOf(state);
-      this.#checkOrder(`index ${entry.index} at ${machine.id}`, before, after);
+      this.#checkOrder(`index ${entry.index} on node "${machine.id}"`, before, after);
       const isBatch = after.lastBatch !== before.lastBatch;
       if (isBatch) this.#checkRate(member, entry);
       return undefined;
@@ -63,12 +63,12 @@ export class BatchChecker {
     const { report } = this.#cluster;
     if (after.elapsedMs < before.elapsedMs) {
       const change = `from ${before.elapsedMs} to ${after.elapsedMs}`;
-      report("elapsed time", `${place} sets elapsedMs back ${change}`);
+      report("elapsed time", `${place} moved \`elapsedMs\` backwards ${change}`);
     }
     const hasWritten = after.hash !== before.hash;
     if (after.revision < before.revision + (hasWritten ? 1 : 0)) {
-      const revisions = `the revision ${after.revision} after ${before.revision}`;
-      report("unique revisions", `${place} ${hasWritten ? "writes with" : "sets"} ${revisions}`);
+      const revisions = `revision ${after.revision}, although the previous revision was ${before.revision}`;
+      report("unique revisions", `${place} ${hasWritten ? "wrote with" : "set"} ${revisions}`);
     }
   }
 
@@ -93,7 +93,10 @@ export class BatchChecker {
     if (!isInherited && this.#leadMs(applied) > this.#leadMs(limit) + ROUNDING_MS) {
       const countedMs = applied.elapsedMs - limit.elapsedMs;
       const passedMs = (applied.trueMs - limit.trueMs).toFixed(1);
-      report("elapsed time", `index ${index} advances elapsedMs by ${countedMs} in ${passedMs} ms`);
+      report(
+        "elapsed time",
+        `index ${index} advanced \`elapsedMs\` by ${countedMs}, but only ${passedMs} ms had passed`,
+      );
     }
     if (state.layer.leadingTerm === term) {
       const present = { elapsedMs: state.layer.queryContext().elapsedMs, trueMs: world.nowMs };

@@ -168,7 +168,7 @@ const optionsSchema = schema.object({
  * `QUORATE_STATE_INVALID` if validation fails.
  */
 export function checkApplication(options: unknown): AnyApplication {
-  const hint = "pass { seed, state, main } or { seed, releases, main }";
+  const hint = "pass `{ seed, state, main }` or `{ seed, releases, main }`";
   check(optionsSchema, { name: "", value: options, hint });
   // The cast is safe because `check` has validated these fields. `expandOptions` validates the
   // rest.
@@ -177,11 +177,13 @@ export function checkApplication(options: unknown): AnyApplication {
     readonly releases?: readonly State[];
   };
   if (state !== undefined && given.releases !== undefined) {
-    throw invalidOption("state and releases are both given: give only one of them");
+    throw invalidOption("`state` and `releases` can't be used together; pass only one of them");
   }
-  if (Object.is(given.faults, null)) throw invalidOption("faults is null: leave it out");
+  if (Object.is(given.faults, null)) throw invalidOption("`faults` can't be null; omit it instead");
   const [first = state, ...later] = given.releases ?? [];
-  if (first === undefined) throw invalidOption(`the application has no state: ${hint}`);
+  if (first === undefined) {
+    throw invalidOption(`either \`state\` or a non-empty \`releases\` is required; ${hint}`);
+  }
   if (state !== undefined) checkState(state);
   given.releases?.forEach((release, position) => checkState(release, `releases[${position}]`));
   checkOption("wallClockErrorMs", given.wallClockErrorMs ?? 0, [0, 1e12]);

@@ -59,10 +59,14 @@ export class ProposalChannel {
 }
 
 function rejected(): QuorateError {
-  return new QuorateError({ code: "QUORATE_BUSY", message: "simulated: Raft rejected an entry" });
+  return new QuorateError({
+    code: "QUORATE_BUSY",
+    message: "simulated: Raft rejected the proposal",
+  });
 }
 
 function timedOut(): QuorateError {
-  const message = "simulated: an entry was not committed in time; the outcome is unknown";
+  const message =
+    "simulated: the proposal timed out before it was committed; its outcome is unknown";
   return new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", message });
 }

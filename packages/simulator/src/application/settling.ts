@@ -72,7 +72,8 @@ function untilServing(application: Application, until: RunUntil): Promise<void> 
   const limitMs = cluster.settings.recoveryMs;
   return until(() => cluster.leader !== undefined && unserved().length === 0, {
     limitMs,
-    finding: () => `${idsOf(unserved())} did not become ready within ${limitMs} ms without faults`,
+    finding: () =>
+      `${idsOf(unserved())} didn't become ready within ${limitMs} ms, even with faults disabled`,
   });
 }
 
@@ -88,8 +89,8 @@ async function endPrograms(application: Application, settle: Settling<State>, un
     limitMs: timeoutMs,
     property: "settling",
     finding: () =>
-      `main has not returned on ${idsOf(busy())} within ${timeoutMs} ms: ` +
-      "let it return when its signal is aborted, or raise settle.timeoutMs",
+      `\`main\` didn't return on ${idsOf(busy())} within ${timeoutMs} ms; make sure it returns ` +
+      "when its `signal` is aborted, or increase `settle.timeoutMs`",
   });
   // On a node that was removed from the cluster, `main` may never return. Crash those nodes so that
   // they can't write during the check.
@@ -104,7 +105,7 @@ async function runCheck(application: Application, settle: Settling<State>, until
   const { check, timeoutMs = DEFAULT_TIMEOUT_MS } = settle;
   const [machine] = membersOf(cluster);
   const program = machine && application.programOf(machine);
-  if (program === undefined) throw new Error("the settled cluster has no running node");
+  if (program === undefined) throw new Error("can't run `settle.check` because no node is running");
   let hasEnded = false;
   const run = async (): Promise<void> => {
     try {
@@ -118,7 +119,8 @@ async function runCheck(application: Application, settle: Settling<State>, until
   await until(() => hasEnded, {
     limitMs: timeoutMs,
     property: "settling",
-    finding: () => `settle.check has not ended within ${timeoutMs} ms: raise settle.timeoutMs`,
+    finding: () =>
+      `\`settle.check\` didn't finish within ${timeoutMs} ms; increase \`settle.timeoutMs\``,
   });
 }
 

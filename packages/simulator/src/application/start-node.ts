@@ -62,7 +62,7 @@ export function startApplicationNode(
     onEvent: (event) => onEvent(event, parts),
     onCommandFailed:
       options.onCommandFailed ??
-      (({ path, error }) => report("commands", `${path} threw ${String(error)}`)),
+      (({ path, error }) => report("commands", `command \`${path}\` threw ${String(error)}`)),
     host: {
       startRaft: (setup) => startRaft(setup, parts),
       around: withSeededGlobals({ wallTime: wallClock, random: random.fork().next }),
@@ -122,7 +122,7 @@ function slowDownCommands({ tables }: RaftSetup["machine"], parts: ApplicationNo
 
 function onEvent(event: NodeEvent, { ports, host }: ApplicationNodeParts): void {
   if (event.type === "condition" && event.code === "QUORATE_STATE_DIVERGED") {
-    host.report("equal replicas", `${ports.id} reports ${event.code}: ${event.detail}`);
+    host.report("equal replicas", `node "${ports.id}" reported ${event.code}: ${event.detail}`);
   }
   ports.onEvent?.(event);
 }

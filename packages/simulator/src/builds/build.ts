@@ -65,16 +65,16 @@ export const presentBuild: Build = { name: "present", start: (options) => RaftNo
 /** Throws `QUORATE_OPTIONS_INVALID` if the builds can't be used together in one cluster. */
 export function checkBuilds(builds: readonly Build[]): void {
   if (builds.length === 0) {
-    throw invalidOption("builds is empty: give at least one, or leave it out");
+    throw invalidOption("`builds` is empty; pass at least one build, or omit the option");
   }
   const names = builds.map(({ name }) => name);
   if (new Set(names).size < names.length) {
-    throw invalidOption(`builds has a name twice: ${names.join(", ")}`);
+    throw invalidOption(`\`builds\` contains duplicate names: ${names.join(", ")}`);
   }
   const lacking = builds.filter(({ codec }) => codec === undefined).map(({ name }) => name);
   if (lacking.length === 0 || lacking.length === builds.length) return;
   throw invalidOption(
-    `builds has some with a codec and some without (${lacking.join(", ")}): ` +
-      "give a codec to all builds or to none",
+    `\`builds\` mixes builds with and without a codec (missing from ${lacking.join(", ")}); ` +
+      "set `codec` on every build or on none",
   );
 }

@@ -19,7 +19,7 @@ export class Rollout {
   readonly #running = new Map<NodeId, Build>();
 
   constructor([oldest, ...later]: readonly Build[], counters: ReachedCounters) {
-    if (oldest === undefined) throw new RangeError("a cluster without a build");
+    if (oldest === undefined) throw new RangeError("a cluster needs at least one build");
     this.#builds = [oldest, ...later];
     this.#counters = counters;
   }

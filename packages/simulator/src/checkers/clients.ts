@@ -23,17 +23,20 @@ export const clientCheckers: Checkers = {
     const committedAt = new Map<Uint8Array, number>();
     const rejected = new Map<Uint8Array, ClientCommand>();
     const describe = ({ operation, client }: ClientCommand): string =>
-      `operation ${operation} of client ${client}`;
+      `operation ${operation} from client ${client}`;
     const expectNotBoth = (command: ClientCommand | undefined, index: number | undefined): void => {
       if (command === undefined || index === undefined) return;
-      report(`${describe(command)} was rejected as having no effect, but is committed at ${index}`);
+      report(
+        `${describe(command)} was rejected as having no effect, but was committed at index ` +
+          `${index}`,
+      );
     };
     return {
       onCommit: (_node, { index, data, kind }) => {
         if (kind !== "command") return;
         const earlier = getOrInsert(committedAt, asProposed(data), index);
         if (earlier !== index) {
-          report(`one command is committed twice: at index ${earlier} and at index ${index}`);
+          report(`the same command was committed twice, at indexes ${earlier} and ${index}`);
         }
         expectNotBoth(rejected.get(asProposed(data)), index);
       },
@@ -41,8 +44,8 @@ export const clientCheckers: Checkers = {
         const entry = committed.get(index)?.entry;
         if (entry?.term === term && asProposed(entry.data) === command.data) return;
         report(
-          `${describe(command)} was acknowledged at ${index}:${term}, ` +
-            "but is not the committed entry at that index",
+          `${describe(command)} was acknowledged at ${index}:${term}, but isn't the entry ` +
+            "committed at that index",
         );
       },
       onRejected: (command) => {
@@ -78,20 +81,25 @@ export const clientCheckers: Checkers = {
         const what = `operation ${operation}`;
         const text = retryable.resultText(result);
         if (text === undefined) {
-          if (!isOver()) report(`${id} discarded the result of ${what} while its client waits`);
+          if (!isOver()) {
+            report(
+              `node "${id}" discarded the result of ${what} while the client was still waiting ` +
+                "for it",
+            );
+          }
           return;
         }
         if (expired < index) {
           report(
-            `${what} was rejected at index ${expired} because its session had expired, ` +
-              `but ${id} responded to it at index ${index}`,
+            `${what} was rejected at index ${expired} because its session had expired, but ` +
+              `node "${id}" returned a result for it at index ${index}`,
           );
         }
         const first = getOrInsert(firstTexts, operation, text);
         if (first === text) return;
         report(
-          `${what} first returned ${first}, ` +
-            `but ${id} responded to it with ${text} at index ${index}`,
+          `${what} first returned ${first}, but node "${id}" returned ${text} for it at index ` +
+            `${index}`,
         );
       },
     };
@@ -139,7 +147,8 @@ export const clientCheckers: Checkers = {
         }
         if (type === "heartbeatResponse" && message.round > (rounds.get(term) ?? message.round)) {
           report(
-            `${id} confirmed round ${message.round} of term ${term} before any leader sent it`,
+            `node "${id}" acknowledged heartbeat round ${message.round} of term ${term} before ` +
+              "any leader had sent it",
           );
         }
         if (type !== "heartbeatResponse" && type !== "appendResponse") return;
@@ -168,8 +177,8 @@ export const clientCheckers: Checkers = {
         if (requests.confirms(node, arrivedMs)) return;
         if ((isForwarded ? nodes : [node]).some((leader) => isConfirmed(leader, arrivedMs))) return;
         report(
-          `${node.id} served a read of client ${client}, ` +
-            "but no majority has responded to a leader since the read arrived",
+          `node "${node.id}" served a read for client ${client}, but no leader has heard from ` +
+            "a majority since the read arrived",
         );
       },
     };
@@ -185,7 +194,10 @@ export const clientCheckers: Checkers = {
         const text = JSON.stringify(result) ?? "undefined";
         const first = getOrInsert(results, index, { text, id });
         if (first.text !== text) {
-          report(`index ${index} returned ${first.text} on ${first.id}, but ${text} on ${id}`);
+          report(
+            `index ${index} returned ${first.text} on node "${first.id}", but ${text} on node ` +
+              `"${id}"`,
+          );
         }
       },
     };

@@ -26,7 +26,7 @@ export const electionCheckers: Checkers = {
     const leaderOfTerm = new Map<number, NodeId>();
     const claim = (id: NodeId, term: number): void => {
       const leader = getOrInsert(leaderOfTerm, term, id);
-      if (leader !== id) report(`${leader} and ${id} both lead term ${term}`);
+      if (leader !== id) report(`nodes "${leader}" and "${id}" are both leaders in term ${term}`);
     };
     return {
       onSend: ({ id }, { type, term }) => {
@@ -40,7 +40,10 @@ export const electionCheckers: Checkers = {
           claim(id, term);
         } else if (hasChanged && leaderId !== undefined && leaderOfTerm.get(term) !== leaderId) {
           const leader = leaderOfTerm.get(term) ?? "no server";
-          report(`${id} follows ${leaderId} in term ${term}, but ${leader} leads that term`);
+          report(
+            `node "${id}" is following "${leaderId}" in term ${term}, but ${leader} was ` +
+              "elected in that term",
+          );
         }
       },
     };
@@ -81,8 +84,8 @@ export const electionCheckers: Checkers = {
         if (isElectedBy(configuration) || isElectedBy(configurationBefore)) return;
         const voters = [...new Set(votes.map((vote) => vote.id))].join(", ");
         report(
-          `${id} leads term ${term} with the votes of only ${voters}, ` +
-            `which are no quorum of ${describeConfiguration(configuration)}`,
+          `node "${id}" became leader in term ${term} with votes from only ${voters}, which ` +
+            `isn't a quorum of ${describeConfiguration(configuration)}`,
         );
       },
     };
@@ -99,7 +102,9 @@ export const electionCheckers: Checkers = {
         const voter = `${id} ${incarnation ?? ""}`;
         const earlier = getOrInsert(votes, `${voter} ${message.term}`, candidate);
         if (earlier !== candidate) {
-          report(`${voter} voted for ${earlier} and for ${candidate} in term ${message.term}`);
+          report(
+            `voter ${voter} voted for both "${earlier}" and "${candidate}" in term ${message.term}`,
+          );
         }
       },
     };
@@ -126,7 +131,8 @@ export const electionCheckers: Checkers = {
         if (votedFor === id) campaigned(term, id);
         if (candidatesOf.get(term)?.has(votedFor)) return;
         report(
-          `${id} voted for ${votedFor} in term ${term}, but ${votedFor} is no candidate there`,
+          `node "${id}" voted for "${votedFor}" in term ${term}, but "${votedFor}" wasn't a ` +
+            "candidate in that term",
         );
       },
       onTurn: ({ id, status: before }, { role, term, state, votedFor }) => {
@@ -136,7 +142,7 @@ export const electionCheckers: Checkers = {
         const wasCandidate = state === "failed" && votedFor === id;
         if (role === "candidate" || role === "leader" || wasCandidate) campaigned(term, id);
         if (!candidatesOf.has(term)) {
-          report(`${id} is in term ${term}, in which no server has campaigned`);
+          report(`node "${id}" is in term ${term}, but no server has campaigned in that term`);
         }
       },
     };
@@ -172,8 +178,10 @@ export const electionCheckers: Checkers = {
       if (promise === undefined || promise.term >= term) return;
       if (nowMs() >= promise.untilMs - ROUNDING_MS) return;
       const sinceMs = Math.round(nowMs() - promise.arrivedMs);
-      const when = `${sinceMs} ms after a heartbeat of term ${promise.term} that it acknowledged`;
-      report(`${voter} voted for ${candidate} in term ${term}, ${when}`);
+      const when =
+        `only ${sinceMs} ms after receiving a heartbeat from term ${promise.term} that it ` +
+        "acknowledged";
+      report(`node "${voter}" voted for "${candidate}" in term ${term}, ${when}`);
     };
     return {
       onStart: ({ id }) => promises.delete(id),

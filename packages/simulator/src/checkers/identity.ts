@@ -24,7 +24,11 @@ export const identityCheckers: Checkers = {
         if (!durable.hasData) return;
         const first = getOrInsert(firstIds, id, durable.clusterId);
         const other = [clusterId, status.clusterId ?? first].find((each) => each !== first);
-        if (other !== undefined) report(`${id} has data of cluster ${first}, but uses id ${other}`);
+        if (other !== undefined) {
+          report(
+            `node "${id}" has data from cluster "${first}", but is using cluster ID "${other}"`,
+          );
+        }
       },
     };
   },
@@ -41,7 +45,10 @@ export const identityCheckers: Checkers = {
         if (!hasBootstrapped) return;
         const leadership = `${id} ${incarnation} ${status.term}`;
         if (getOrInsert(firstLeaders, clusterId, leadership) === leadership) return;
-        report(`${id} bootstrapped a cluster with the id ${clusterId} of an earlier cluster`);
+        report(
+          `node "${id}" bootstrapped a cluster with ID "${clusterId}", which an earlier ` +
+            "cluster already used",
+        );
       },
     };
   },
@@ -72,7 +79,10 @@ export const identityCheckers: Checkers = {
           senders.set(message.stamp, log.hasData ? clusterId : undefined);
         }
         if (!responses.has(message.type) || !foreign.get(id)?.get(message.to)) return;
-        report(`${id} of cluster ${clusterId} responded to ${message.to} of another cluster`);
+        report(
+          `node "${id}" in cluster "${clusterId}" responded to node "${message.to}", which is ` +
+            "in a different cluster",
+        );
       },
     };
   },

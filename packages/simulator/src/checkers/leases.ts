@@ -26,8 +26,8 @@ export const leaseCheckers: Checkers = {
       const leftMs = untilMs - nowMs();
       if (index >= commitIndex || leftMs <= ROUNDING_MS) return;
       report(
-        `index ${commitIndex} is committed, ` +
-          `but ${holder} may read at index ${index} for another ${leftMs.toFixed(1)} ms`,
+        `index ${commitIndex} is committed, but ${holder} can still serve reads at index ` +
+          `${index} for another ${leftMs.toFixed(1)} ms`,
       );
     };
     const onCrash = ({ id }: ObservedNode): void => {
@@ -37,7 +37,7 @@ export const leaseCheckers: Checkers = {
       // the clone would also be leader.
       if (held === undefined || held.untilMs === Infinity) return;
       const lasting = ofEnded.filter(({ untilMs }) => untilMs > nowMs());
-      ofEnded = [...lasting, { ...held, holder: `an earlier process of ${id}` }];
+      ofEnded = [...lasting, { ...held, holder: `an earlier process on node "${id}"` }];
     };
     return {
       onCrash,

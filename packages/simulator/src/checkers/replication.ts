@@ -25,7 +25,9 @@ export const replicationCheckers: Checkers = {
     onTurn: ({ id, log, durable }, { durableIndex }) => {
       if (durableIndex <= log.base.index) return;
       if (durable.termAt(durableIndex) === log.termAt(durableIndex)) return;
-      report(`${id} reports index ${durableIndex} as durable, but that entry is not on its disk`);
+      report(
+        `node "${id}" reported index ${durableIndex} as durable, but that entry isn't on its disk`,
+      );
     },
     onSend: ({ id, log, durable }, message) => {
       const candidate = candidateOf(id, message);
@@ -35,8 +37,8 @@ export const replicationCheckers: Checkers = {
       const isKept = term > message.term || (term === message.term && votedFor === candidate);
       if (candidate !== undefined && !isKept) {
         report(
-          `${id} voted for ${candidate} in term ${message.term}, ` +
-            `but its disk has term ${term} with a vote for ${votedFor ?? "no server"}`,
+          `node "${id}" voted for "${candidate}" in term ${message.term}, but its disk records ` +
+            `term ${term} and a vote for ${votedFor ?? "no server"}`,
         );
       }
       if (message.type !== "appendResponse" || !message.accepted) return;
@@ -48,8 +50,8 @@ export const replicationCheckers: Checkers = {
         return;
       }
       report(
-        `${id} acknowledged index ${matchIndex}, but that entry is not on its disk, ` +
-          `whose log ends at ${durable.lastIndex}`,
+        `node "${id}" acknowledged index ${matchIndex}, but that entry isn't on its disk; the ` +
+          `durable log ends at index ${durable.lastIndex}`,
       );
     },
   }),
@@ -66,13 +68,14 @@ export const replicationCheckers: Checkers = {
       if (lastIndex !== log.lastIndex || lastTerm !== log.lastTerm) {
         const stored = `${log.lastIndex}:${log.lastTerm}`;
         report(
-          `the log of ${id} ends at ${lastIndex}:${lastTerm}, but its stored log ends at ${stored}`,
+          `the log on node "${id}" ends at ${lastIndex}:${lastTerm}, but its stored log ends ` +
+            `at ${stored}`,
         );
       }
       if (firstIndex === log.base.index + 1) return;
       report(
-        `the log of ${id} starts at ${firstIndex}, ` +
-          `but its stored log starts at ${log.base.index + 1}`,
+        `the log on node "${id}" starts at index ${firstIndex}, but its stored log starts at ` +
+          `index ${log.base.index + 1}`,
       );
     },
   }),
@@ -89,7 +92,10 @@ export const replicationCheckers: Checkers = {
         ({ term }) => term > status.term,
       );
       if (!isDeposed) {
-        report(`${id} leads term ${status.term} and truncates its log from index ${truncateFrom}`);
+        report(
+          `node "${id}" truncated its log from index ${truncateFrom} while it was leader in ` +
+            `term ${status.term}`,
+        );
       }
     },
   }),
@@ -108,12 +114,12 @@ export const replicationCheckers: Checkers = {
           const name = `${entry.index}:${entry.term}`;
           const first = getOrInsert(known, name, { entry, previousTerm, id });
           if (!isSameEntry(first.entry, entry)) {
-            report(`entry ${name} has different contents on ${first.id} and on ${id}`);
+            report(`entry ${name} has different contents on nodes "${first.id}" and "${id}"`);
           }
           if (first.previousTerm === previousTerm) continue;
           report(
-            `the entry before ${name} has term ${first.previousTerm} on ${first.id}, ` +
-              `but term ${previousTerm} on ${id}`,
+            `the entry before ${name} has term ${first.previousTerm} on node "${first.id}", ` +
+              `but term ${previousTerm} on node "${id}"`,
           );
         }
       },
@@ -133,8 +139,8 @@ export const replicationCheckers: Checkers = {
         if (inTerm >= status.term || entry.index <= log.base.index) continue;
         if (log.termAt(entry.index) === entry.term) continue;
         report(
-          `${id} leads term ${status.term} without entry ${entry.index}:${entry.term}, ` +
-            `which was committed in term ${inTerm}`,
+          `node "${id}" became leader in term ${status.term} without entry ` +
+            `${entry.index}:${entry.term}, which was committed in term ${inTerm}`,
         );
       }
     },
@@ -151,22 +157,25 @@ export const replicationCheckers: Checkers = {
         const first = committed.get(entry.index)?.entry;
         if (first === undefined || isSameEntry(first, entry)) return;
         report(
-          `${id} committed ${entry.index}:${entry.term}, ` +
-            `but a different entry of term ${first.term} is already committed at that index`,
+          `node "${id}" committed ${entry.index}:${entry.term}, but a different entry from ` +
+            `term ${first.term} was already committed at that index`,
         );
       },
       onApply: ({ id }, { index, term, data }) => {
         const last = appliedUpTo.get(id) ?? 0;
-        if (index <= last) report(`${id} applied index ${index} after index ${last}`);
+        if (index <= last) report(`node "${id}" applied index ${index} after index ${last}`);
         for (let skipped = last + 1; skipped < index; skipped++) {
           if (committed.get(skipped)?.entry.kind === "command") {
-            report(`${id} did not apply index ${skipped}`);
+            report(`node "${id}" never applied index ${skipped}`);
           }
         }
         appliedUpTo.set(id, index);
         const entry = committed.get(index)?.entry;
         if (entry === undefined || (entry.term === term && entry.data === data)) return;
-        report(`${id} applied a command at index ${index} that differs from the committed command`);
+        report(
+          `node "${id}" applied a command at index ${index} that differs from the committed ` +
+            "command",
+        );
       },
     };
   },
@@ -195,8 +204,8 @@ export const replicationCheckers: Checkers = {
         .flatMap(([holder, stores]) => (stores.length > 0 ? [holder] : []))
         .join(", ");
       report(
-        `${id} committed ${index}:${term}, but the entry is durable only on [${names}], ` +
-          `which is no quorum of ${describeConfiguration(configuration)}`,
+        `node "${id}" committed ${index}:${term}, but the entry is only durable on [${names}], ` +
+          `which isn't a quorum of ${describeConfiguration(configuration)}`,
       );
     },
   }),
@@ -210,8 +219,8 @@ export const replicationCheckers: Checkers = {
       const committedTerm = log.termAt(commitIndex);
       if (!hasLed || commitIndex <= before.commitIndex || committedTerm === term) return;
       report(
-        `${id} leads term ${term} and advanced its commit index to ${commitIndex}, ` +
-          `an entry of term ${committedTerm}`,
+        `node "${id}", the leader in term ${term}, advanced its commit index to ` +
+          `${commitIndex}, which is an entry from term ${committedTerm}`,
       );
     },
   }),
@@ -250,14 +259,17 @@ export const replicationCheckers: Checkers = {
           const before = match.get(peerId) ?? 0;
           if (matchIndex === before) continue;
           if (matchIndex < before && !wiped.has(peerId)) {
-            report(`${id} lowered the matchIndex of ${peerId} from ${before} to ${matchIndex}`);
+            report(
+              `node "${id}" lowered the matchIndex for peer "${peerId}" from ${before} to ` +
+                `${matchIndex}`,
+            );
           }
           match.set(peerId, matchIndex);
           const knownIndex = acknowledged.get(`${peerId} ${id} ${term}`) ?? 0;
           if (matchIndex > knownIndex) {
             report(
-              `${id} has matchIndex ${matchIndex} for ${peerId}, ` +
-                `but ${peerId} acknowledged only ${knownIndex} in term ${term}`,
+              `node "${id}" has matchIndex ${matchIndex} for peer "${peerId}", but that peer ` +
+                `only acknowledged index ${knownIndex} in term ${term}`,
             );
           }
           const peer = nodes.find((node) => node.id === peerId);
@@ -267,8 +279,11 @@ export const replicationCheckers: Checkers = {
           // only wiped afterwards.
           if (peer.stores.some((store) => store.holds(matchIndex, own))) continue;
           const held = peer.durable.termAt(matchIndex);
-          const what = held === undefined ? "nothing" : `an entry of term ${held}`;
-          report(`${id} counts entry ${matchIndex}:${own} for ${peerId}, which has ${what} there`);
+          const what = held === undefined ? "nothing" : `an entry from term ${held}`;
+          report(
+            `node "${id}" considers entry ${matchIndex}:${own} replicated to peer "${peerId}", ` +
+              `which has ${what} at that index`,
+          );
         }
       },
     };

@@ -28,7 +28,9 @@ export const serverCheckers: Checkers = {
         compared.set(id, { stored, used });
         if (isSameConfiguration(stored, used)) return;
         const [inUse, inLog] = [used, stored].map(describeConfiguration);
-        report(`${id} uses the configuration ${inUse}, but its log has ${inLog}`);
+        report(
+          `node "${id}" is using configuration ${inUse}, but the latest one in its log is ${inLog}`,
+        );
       },
     };
   },
@@ -67,14 +69,14 @@ export const serverCheckers: Checkers = {
           // incarnations.
           if (entry.index === 1 && from === to) continue;
           const change =
-            `${id} changed the configuration from ${from} (index ${beforeIndex}) ` +
-            `to ${to} (entry ${entry.index}:${term})`;
-          if (!quorumsOverlap(before, after)) report(`${change}, but their quorums do not overlap`);
+            `node "${id}" changed the configuration from ${from} (index ${beforeIndex}) to ` +
+            `${to} (entry ${entry.index}:${term})`;
+          if (!quorumsOverlap(before, after)) report(`${change}, but their quorums don't overlap`);
           if (beforeIndex > 0 && !committed.has(beforeIndex)) {
             report(`${change} before the previous configuration was committed`);
           }
           if (!committedTerms.has(term)) {
-            report(`${change} before it committed an entry of its own term`);
+            report(`${change} before committing an entry from its own term`);
           }
         }
         begun.delete(id);
@@ -94,33 +96,37 @@ export const serverCheckers: Checkers = {
     };
     return {
       onSnapshot: ({ id }, { stored: { index, term, configuration }, appliedIndex, content }) => {
-        const what = `the snapshot of ${id} at ${index}:${term}`;
+        const what = `the snapshot at ${index}:${term} on node "${id}"`;
         const entry = committed.get(index)?.entry;
         if (entry !== undefined && entry.term !== term) {
-          report(`${what} conflicts with the committed entry ${index}:${entry.term}`);
+          report(`${what} conflicts with committed entry ${index}:${entry.term}`);
         }
         // Only commands modify the state, so the snapshot should reflect the last command at or
         // before its index.
         const lastCommand = lastOfKind("command", index)?.index ?? 0;
         if (appliedIndex !== lastCommand) {
-          report(`${what} holds the state of index ${appliedIndex}`);
+          report(`${what} contains the state as of index ${appliedIndex}`);
         }
         const change = lastOfKind("configuration", index);
         const expected = change === undefined ? initialVoters : configurationOf(change);
         if (!isSameConfiguration(configuration, expected)) {
           const [stated, actual] = [configuration, expected].map(describeConfiguration);
-          report(`${what} has the configuration ${stated}, but at its index it was ${actual}`);
+          report(
+            `${what} has configuration ${stated}, but the configuration at that index was ` +
+              `${actual}`,
+          );
         }
         const first = getOrInsert(contents, index, { content, id });
         if (!isSameBytes(first.content, content)) {
-          report(`${what} differs from the snapshot of ${first.id} at that index`);
+          report(`${what} differs from the snapshot at the same index on node "${first.id}"`);
         }
       },
       onCompact: ({ id, durable }, { index }) => {
         const saved = durable.snapshot?.stored.index ?? 0;
         if (saved < index) {
           report(
-            `${id} discards its log up to ${index}, but its durable snapshot ends at ${saved}`,
+            `node "${id}" is discarding its log up to index ${index}, but its durable snapshot ` +
+              `ends at index ${saved}`,
           );
         }
       },
@@ -145,26 +151,31 @@ export const serverCheckers: Checkers = {
         // Vote responses are exempt, because a vote that was waiting on a disk write is sent with
         // the term it was granted in.
         if (term < before && type !== "voteResponse") {
-          report(`${id} sent a message of term ${term} after a message of term ${before}`);
+          report(
+            `node "${id}" sent a message with term ${term} after sending one with term ${before}`,
+          );
         }
       },
       onTurn: ({ id, status: before, log }, { term, commitIndex, lastApplied, state }) => {
         if (term < (before?.term ?? promisedTerm.get(id) ?? 0)) {
-          report(`the term of ${id} decreased to ${term}`);
+          report(`the term on node "${id}" decreased to ${term}`);
         }
         if (commitIndex < (before?.commitIndex ?? 0)) {
-          report(`the commit index of ${id} decreased to ${commitIndex}`);
+          report(`the commit index on node "${id}" decreased to ${commitIndex}`);
         }
         if (lastApplied < (before?.lastApplied ?? 0)) {
-          report(`the applied index of ${id} decreased to ${lastApplied}`);
+          report(`the applied index on node "${id}" decreased to ${lastApplied}`);
         }
         if (lastApplied > commitIndex) {
-          report(`${id} applied ${lastApplied}, but committed only ${commitIndex}`);
+          report(
+            `node "${id}" applied index ${lastApplied}, but has only committed up to ` +
+              `${commitIndex}`,
+          );
         }
         // Skip nodes that have just failed, since they may not have stored the entries they
         // received.
         if (state !== "running" || commitIndex <= log.lastIndex) return;
-        report(`${id} committed ${commitIndex}, but its log ends at ${log.lastIndex}`);
+        report(`node "${id}" committed index ${commitIndex}, but its log ends at ${log.lastIndex}`);
       },
     };
   },

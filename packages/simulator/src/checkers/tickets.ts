@@ -77,7 +77,10 @@ export class Tickets implements BucketObserver {
       this.#winners.set(folder, caller);
       this.#reached.ticketsWon += 1;
     } else if (earlier.process !== caller.process) {
-      this.#report("one winner", `${earlier.id} and ${caller.id} have both won ${folder}`);
+      this.#report(
+        "one winner",
+        `nodes "${earlier.id}" and "${caller.id}" both won the ticket at "${folder}"`,
+      );
     }
   }
 }

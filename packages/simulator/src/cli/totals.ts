@@ -105,7 +105,7 @@ export function describeTotals(
   const hours = (simulatedMs / 3_600_000).toFixed(2);
   return [
     `${seeds} seeds, ${verdict}`,
-    `${hours} h simulated in ${Math.round(wallMs / 1000)} s (${speed}x real time a worker)`,
+    `${hours} h simulated in ${Math.round(wallMs / 1000)} s (${speed}x real time per worker)`,
     `${operations} operations, ${injected} faults, slowest recovery ${recoveryMs} ms`,
     `${reruns} runs repeated`,
   ].join("; ");

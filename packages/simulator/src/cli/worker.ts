@@ -46,7 +46,7 @@ async function runSeed(seed: number, task: CliTask): Promise<SeedReport> {
     const reruns = task.rerunEvery > 0 && seed % task.rerunEvery === 0 ? 1 : 0;
     const isSame = reruns === 0 || (await run()).traceHash === traceHash;
     const report = { ...emptyTotals, ...sums, reruns, seeds: 1 };
-    return isSame ? report : { ...report, ...failed(`seed ${seed} gave two different traces`) };
+    return isSame ? report : { ...report, ...failed(`seed ${seed} produced two different traces`) };
   } catch (error) {
     const isViolation = codeOf(error) === "QUORATE_SIMULATION_FAILED";
     const failure = isViolation ? messageOf(error) : `seed ${seed}: ${String(error)}`;
@@ -90,6 +90,8 @@ export async function loadBuilds(
   if (url === undefined) return {};
   // `simulate` validates the individual builds, so only check for an array here.
   const { builds } = (await import(url)) as { readonly builds: readonly Build[] };
-  if (!Array.isArray(builds)) throw new RangeError(`${url} exports no list "builds"`);
+  if (!Array.isArray(builds)) {
+    throw new RangeError(`module "${url}" must export an array named \`builds\``);
+  }
   return { builds };
 }

@@ -82,7 +82,10 @@ export class Lives {
   /** Starts a new life, making the given cluster the current one. */
   begin(clusterId: string, configuration: Configuration, configurationIndex: number): void {
     if (this.#ended.has(clusterId)) {
-      this.#report("new cluster id", `a new cluster has the id ${clusterId} of an earlier one`);
+      this.#report(
+        "new cluster id",
+        `a new cluster has ID "${clusterId}", which an earlier cluster already used`,
+      );
     }
     this.#begun.add(clusterId);
     this.current = { clusterId, configuration, configurationIndex, isLost: false };
@@ -97,7 +100,9 @@ export class Lives {
   readonly onCommit = ({ id, clusterId }: ObservedNode, entry: Entry): void => {
     const { current } = this;
     if (entry.index > (this.#ended.get(clusterId) ?? Number.POSITIVE_INFINITY)) {
-      const finding = `${id} committed a new entry of cluster ${clusterId}, which has a successor`;
+      const finding =
+        `node "${id}" committed a new entry in cluster "${clusterId}", which has already been ` +
+        "replaced";
       this.#report("one cluster at a time", finding);
     }
     if (entry.kind !== "configuration" || this.#ended.has(clusterId)) return;
@@ -131,7 +136,9 @@ export class Lives {
 
   #end({ clusterId, isLost }: Life, successor: NodeId): void {
     if (!isLost) {
-      const finding = `${successor} bootstrapped a cluster beside ${clusterId}, which has a majority`;
+      const finding =
+        `node "${successor}" bootstrapped a new cluster while cluster "${clusterId}" still had ` +
+        "a majority";
       this.#report("one cluster at a time", finding);
     }
     // Let the old cluster commit the entries it already has, because acknowledgements from the lost

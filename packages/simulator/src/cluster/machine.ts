@@ -367,7 +367,10 @@ export class Machine implements ObservedNode {
       process,
       pause: (call) => this.#pauseIn(call, process),
       onOverlap: (method, running) =>
-        report("one call at a time", `${this.id} called ${method} during ${running}`),
+        report(
+          "one call at a time",
+          `node "${this.id}" called \`${method}\` while \`${running}\` was still running`,
+        ),
       onApply: (command, result) => inspector.notify("onApply", this, command, result),
       onFirstRestore: () => world.promisesSettled(FIRST_RESTORE_HOPS),
       onRestore: (appliedIndex) => inspector.notify("onRestore", this, appliedIndex),
@@ -473,7 +476,7 @@ export class Machine implements ObservedNode {
     if (this.running !== boot) return;
     const { world, machines, report } = this.#cluster;
     if (event.type === "condition" && event.code === "QUORATE_SNAPSHOTS_DIFFER") {
-      report("equal replicas", `${this.id} reports ${event.code}: ${event.detail}`);
+      report("equal replicas", `node "${this.id}" reported ${event.code}: ${event.detail}`);
     }
     if (event.type !== "failed") return;
     const { reached } = world;
@@ -496,12 +499,14 @@ export class Machine implements ObservedNode {
     boot.node = node;
     const { report } = this.#cluster;
     if (boot.clusterName !== CLUSTER_NAME) {
-      report("identity", `${this.id} started under the name of another cluster`);
+      report("identity", `node "${this.id}" started successfully with another cluster's name`);
     }
     if (hasClonedStore(this)) {
-      report("identity", `${this.id} started on the store of another node`);
+      report("identity", `node "${this.id}" started successfully with another node's store`);
     }
-    if (this.disk.isCorrupted) report("no corrupted log", `${this.id} started on a corrupted disk`);
+    if (this.disk.isCorrupted) {
+      report("no corrupted log", `node "${this.id}" started successfully on a corrupted disk`);
+    }
   }
 
   #onStartFailed(boot: Boot, error: unknown): void {
@@ -513,7 +518,7 @@ export class Machine implements ObservedNode {
     if (counter !== undefined) {
       world.reached[counter] += 1;
     } else if (this.disk.failure === undefined) {
-      report("unexpected stop", `${this.id} did not start: ${String(error)}`);
+      report("unexpected stop", `node "${this.id}" failed to start: ${String(error)}`);
     }
   }
 

@@ -167,7 +167,7 @@ export class WatchedStateMachine implements Machine {
 
   #throw(): never {
     this.#watcher.onThrow();
-    throw new Error("simulated: the state machine has run out of memory");
+    throw new Error("simulated: the state machine ran out of memory");
   }
 
   /**

@@ -115,7 +115,7 @@ export class AddressNetwork {
     const delayMs = found !== undefined || isRejected ? 2 * this.#delayMs() : CONNECT_TIMEOUT_MS;
     return later(asker.process, delayMs, () => {
       if (found === undefined) {
-        throw new QuorateError({ code: UNREACHABLE, message: `${address} has not responded` });
+        throw new QuorateError({ code: UNREACHABLE, message: `${address} didn't respond` });
       }
       const { nodeId, incarnation } = found.receiver.identity;
       const own = this.#listeners.get(asker.address);
@@ -164,8 +164,13 @@ function eventOf(
   if (link.target !== undefined) return { type: "peerConnected", peer };
   const type = before?.target === undefined ? "peerUnreachable" : "peerDisconnected";
   return found === undefined
-    ? { type, peer, code: UNREACHABLE, detail: `${link.address} does not respond` }
-    : { type, peer, code: "QUORATE_NODE_MISMATCH", detail: `${link.address} is another node` };
+    ? { type, peer, code: UNREACHABLE, detail: `${link.address} isn't responding` }
+    : {
+        type,
+        peer,
+        code: "QUORATE_NODE_MISMATCH",
+        detail: `${link.address} belongs to a different node`,
+      };
 }
 
 /**

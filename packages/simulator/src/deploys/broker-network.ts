@@ -122,7 +122,7 @@ export class BrokerNetwork {
     const found = reached.find(({ announced }) => announced === address);
     return later(caller.process, found === undefined ? PROBE_MS : 2 * this.#delayMs(), () => {
       if (found === undefined) {
-        const message = `${address} does not respond`;
+        const message = `${address} isn't responding`;
         throw new QuorateError({ code: "QUORATE_PEER_UNREACHABLE", message });
       }
       const { nodeId, incarnation } = found.receiver.identity;
@@ -134,7 +134,7 @@ export class BrokerNetwork {
   #connected({ process }: Host): Client {
     const client = this.#clients.get(process);
     if (client !== undefined && !this.#isDown) return client;
-    const message = `no connection to ${BROKER}`;
+    const message = `not connected to ${BROKER}`;
     throw new QuorateError({ code: "QUORATE_LOOKUP_FAILED", message });
   }
 

@@ -49,7 +49,7 @@ export class Dns {
     };
     return () => {
       if (random.chance(this.omission)) {
-        const message = "the simulated DNS server has not responded";
+        const message = "the simulated DNS server didn't respond";
         throw new QuorateError({ code: "QUORATE_PEER_UNREACHABLE", message });
       }
       return [...new Set(this.#records.filter(isShown).map(({ address }) => address))];

@@ -97,7 +97,7 @@ export class Instance {
     this.phase = "stopping";
     this.#note("terminate", "");
     this.#host.process.post(GRACE_MS, () => {
-      const finding = `${this.options.name} did not close within ${GRACE_MS} ms`;
+      const finding = `instance "${this.options.name}" didn't shut down within ${GRACE_MS} ms`;
       this.#site.report("bounded close", finding);
     });
     node.close().then(

@@ -103,7 +103,9 @@ async function deploy(
   network.loss = 0;
   dns.omission = 0;
   await untilAllWrite(site);
-  await site.until(`${site.voters} voters, and no other nodes`, () => hasWantedMembers(site));
+  await site.until(`the cluster to have ${site.voters} voters and no other nodes`, () =>
+    hasWantedMembers(site),
+  );
 }
 
 /**
@@ -136,9 +138,9 @@ function failureOf(site: Site, violation: Violation, options: DeployOptions): De
   const paragraphs = [
     `${violation.property} does not hold after ${site.world.nowMs.toFixed(3)} ms ` +
       `(seed ${seed}, with ${discovery}): ${violation.finding}`,
-    ["The latest events:", ...site.world.trace.describeLatest()].join("\n"),
-    ["The instances:", ...site.running.map((instance) => instance.describe())].join("\n"),
-    `The same run again: await simulateDeploys(${JSON.stringify(options)})`,
+    ["Most recent events:", ...site.world.trace.describeLatest()].join("\n"),
+    ["Instances:", ...site.running.map((instance) => instance.describe())].join("\n"),
+    `To reproduce this run: await simulateDeploys(${JSON.stringify(options)})`,
   ];
   const details = { ...violation, code: "QUORATE_SIMULATION_FAILED", seed } as const;
   return Object.assign(new Error(paragraphs.join("\n\n")), details);
@@ -147,12 +149,14 @@ function failureOf(site: Site, violation: Violation, options: DeployOptions): De
 function checkOptions(options: unknown): void {
   const given: Readonly<Record<string, unknown>> = Object(options);
   const { seed, broker = false, voters = 3, steps: names = [] } = given;
-  if (!Number.isSafeInteger(seed)) throw invalidOption("seed is not a safe integer: give one");
-  if (typeof broker !== "boolean") throw invalidOption("broker is not true or false");
+  if (!Number.isSafeInteger(seed)) throw invalidOption("`seed` must be a safe integer");
+  if (typeof broker !== "boolean") throw invalidOption("`broker` must be true or false");
   if (![1, 2, 3, 5].some((count) => count === voters)) {
-    throw invalidOption("voters is not 1, 2, 3 or 5");
+    throw invalidOption("`voters` must be 1, 2, 3 or 5");
   }
   if (!Array.isArray(names) || names.some((name) => !allSteps.includes(name))) {
-    throw invalidOption(`steps is not a list of these names: ${allSteps.join(", ")}`);
+    throw invalidOption(
+      `\`steps\` must be an array containing only these names: ${allSteps.join(", ")}`,
+    );
   }
 }

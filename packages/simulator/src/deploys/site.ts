@@ -116,20 +116,22 @@ export class Site implements Platform {
     const deadlineMs = this.world.nowMs + STEP_TIMEOUT_MS;
     while (!isReached()) {
       if (this.world.nowMs >= deadlineMs) {
-        this.report("progress", `waited ${STEP_TIMEOUT_MS} ms in vain for: ${goal}`);
+        this.report("progress", `timed out after ${STEP_TIMEOUT_MS} ms waiting for ${goal}`);
       }
       await this.sleep(POLL_MS);
     }
   }
 
   untilReady(instances: readonly Instance[] = this.wanted): Promise<void> {
-    const goal = `${instances.map(({ options }) => options.name).join(", ")} ready`;
+    const goal = `${instances.map(({ options }) => options.name).join(", ")} to become ready`;
     return this.until(goal, () => instances.every(({ phase }) => phase !== "starting"));
   }
 
   /** Waits until every instance that has received SIGTERM has exited. */
   untilExited(): Promise<void> {
-    return this.until("exits", () => this.running.every(({ isWanted }) => isWanted));
+    return this.until("terminated instances to exit", () =>
+      this.running.every(({ isWanted }) => isWanted),
+    );
   }
 
   report(property: string, finding: string): void {

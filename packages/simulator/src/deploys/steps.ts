@@ -318,7 +318,7 @@ export function untilAllWrite(
 ): Promise<void> {
   const sinceMs = site.world.nowMs;
   const haveWritten = () => instances.every(({ wroteAtMs }) => wroteAtMs >= sinceMs);
-  return site.until("a write of each instance", haveWritten);
+  return site.until("every instance to complete a write", haveWritten);
 }
 
 async function replaceCrashed(site: Site): Promise<Instance | undefined> {

@@ -60,9 +60,14 @@ export class Writes {
       if (clusterId === undefined) return;
       this.#clusterIds.add(clusterId);
       if (this.clusters > 1) {
-        this.#report("one cluster", `${[...this.#clusterIds].join(" and ")} acknowledge writes`);
+        this.#report(
+          "one cluster",
+          `clusters ${[...this.#clusterIds].join(" and ")} both acknowledged writes`,
+        );
       } else if (this.#values.has(value) || value <= highestBefore) {
-        const finding = `the counter is ${value} again, after it was ${this.#highest}`;
+        const finding =
+          `a write returned counter value ${value}, but the counter had already reached ` +
+          `${this.#highest}`;
         this.#report("no lost write", finding);
       }
       this.#values.add(value);

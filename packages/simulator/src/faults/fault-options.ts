@@ -194,8 +194,8 @@ export function expandFaults(
     Object.keys(choice).some((kind) => !Object.hasOwn(kinds, kind))
   ) {
     throw invalidOption(
-      `faults is ${JSON.stringify(choice)}: ` +
-        "give swarm, all, none, or an object with strengths for the names in `faultKinds`",
+      '`faults` must be "swarm", "all", "none", or an object that maps names from `faultKinds` ' +
+        `to strengths, but got ${JSON.stringify(choice)}`,
     );
   }
   for (const kind of faultKinds) {

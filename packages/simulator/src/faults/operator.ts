@@ -110,7 +110,8 @@ export class Operator {
     };
     recoverStore({ old: machine.durable, from, world, random: this.#random }).then(
       (store) => this.#later(0, () => install(store)),
-      (error: unknown) => report("recover", `${machine.id} was not recovered: ${String(error)}`),
+      (error: unknown) =>
+        report("recover", `failed to recover node "${machine.id}": ${String(error)}`),
     );
     world.promisesSettled();
     return true;
@@ -157,8 +158,10 @@ export class Operator {
   #yieldsToRetired({ running }: Machine): boolean {
     const conditions = running?.node?.currentStatus().conditions ?? [];
     const suspension = conditions.find(({ rejectsWrites }) => rejectsWrites);
-    const rivals = this.#cluster.machines.filter(({ id }) => suspension?.rivals?.includes(id));
-    return rivals.length > 0 && rivals.every(({ isRetired }) => isRetired);
+    const competingVoters = this.#cluster.machines.filter(({ id }) =>
+      suspension?.competingVoters?.includes(id),
+    );
+    return competingVoters.length > 0 && competingVoters.every(({ isRetired }) => isRetired);
   }
 
   /**

@@ -25,7 +25,7 @@ export function expandOptions(
   const tuningSource = random.fork();
   const snapshotSource = random.fork();
   const { witness = false } = options;
-  if (typeof witness !== "boolean") throw invalidOption("witness is not a boolean");
+  if (typeof witness !== "boolean") throw invalidOption("`witness` must be a boolean");
   const faults = expandFaults(options.faults ?? "swarm", faultSource, witness);
   const leaseReaders = options.leaseReaders ?? drawLeaseReaders(options, faultSource);
   const drawnRaft = drawTuning(tuningSource, { faults, leaseReaders });
@@ -71,7 +71,9 @@ export function expandOptions(
 
 function checkSettings(settings: Settings): void {
   const { seed, snapshots, script } = settings;
-  if (!Number.isSafeInteger(seed)) throw invalidOption(`seed is ${seed}: give a safe integer`);
+  if (!Number.isSafeInteger(seed)) {
+    throw invalidOption(`\`seed\` must be a safe integer, but got ${seed}`);
+  }
   checkOption("nodes", settings.nodes, [1, 9]);
   checkOption("spares", settings.spares, [0, 4]);
   checkOption("durationMs", settings.durationMs, [0, 1e9]);
@@ -111,9 +113,9 @@ function expandVariety(
   const { mixedSettings = drawsMixed } = options;
   const isAdaptive = !mixedSettings && options.raft?.adaptive === true;
   const { lastingDelay = drawsDelay && drawLastingDelay(random, isAdaptive) } = options;
-  if (typeof mixedSettings !== "boolean") throw invalidOption("mixedSettings is not a boolean");
+  if (typeof mixedSettings !== "boolean") throw invalidOption("`mixedSettings` must be a boolean");
   if (lastingDelay !== false) {
-    const hint = "correct this option of simulate";
+    const hint = "fix this option in the call to `simulate()`";
     check(lastingDelaySchema, { name: "lastingDelay", value: lastingDelay, hint });
   }
   return { mixedSettings, lastingDelay };
@@ -136,7 +138,7 @@ function expandBootstrap(
   const { startsAlone = drawsAlone } = options;
   const bootstrap = { startsAlone, bootstrapUntil, changingLists, mayLoseCluster };
   for (const [name, value] of Object.entries(bootstrap)) {
-    if (typeof value !== "boolean") throw invalidOption(`${name} is not a boolean`);
+    if (typeof value !== "boolean") throw invalidOption(`\`${name}\` must be a boolean`);
   }
   return bootstrap;
 }
@@ -148,19 +150,20 @@ function expandForwarding(
   const isSwarm = (options.faults ?? "swarm") === "swarm";
   const { forwardsProposals = random.chance(0.35) && isSwarm } = options;
   if (typeof forwardsProposals === "boolean") return forwardsProposals;
-  throw invalidOption("forwardsProposals is not a boolean");
+  throw invalidOption("`forwardsProposals` must be a boolean");
 }
 
 /** Validates a script at run time, since it may have been loaded from a file. */
 function checkScript(script: unknown): void {
-  if (!Array.isArray(script)) throw invalidOption("script is not a list of actions");
+  if (!Array.isArray(script)) throw invalidOption("`script` must be an array of actions");
   for (const action of script as readonly (Partial<TimedAction> | null)[]) {
     const isAction =
       faultKinds.some((kind) => kind === action?.fault && isRate(kind)) &&
       Number(action?.atMs) >= 0;
     if (!isAction) {
       throw invalidOption(
-        `script has ${JSON.stringify(action)}: give actions with a fault and atMs`,
+        "each action in `script` must have a valid `fault` and `atMs`, but got " +
+          `${JSON.stringify(action)}`,
       );
     }
   }

@@ -13,6 +13,6 @@ export function checkOption(
   [min, max]: readonly [number, number],
 ): void {
   if (!(value >= min && value <= max)) {
-    throw invalidOption(`${name} is ${value}: give a number from ${min} to ${max}`);
+    throw invalidOption(`\`${name}\` must be a number from ${min} to ${max}, but got ${value}`);
   }
 }

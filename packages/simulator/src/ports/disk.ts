@@ -185,11 +185,11 @@ export class Disk {
   /** Fails all pending operations, and keeps failing new ones until the disk is reopened. */
   #fail(isFull: boolean): void {
     this.nextFailure = undefined;
-    const reason = isFull ? "no space left on the disk" : "input/output error";
+    const reason = isFull ? "no space left on device" : "input/output error";
     this.failure = new QuorateError({
       code: "QUORATE_STORAGE_FAILED",
       message: `The simulated disk rejected a write: ${reason}.`,
-      hint: "This is an injected fault. The node must stop, and may restart later.",
+      hint: "This is an injected fault. The node is expected to stop, and can be restarted later.",
       details: { cause: isFull ? "ENOSPC" : "EIO" },
     });
     for (const { report } of this.#pending) report(0, this.failure);

@@ -180,15 +180,15 @@ function rejectUnexpected(
 ): void {
   if (sizeBytes === expected.sizeBytes && checksum === expected.checksum) return;
   throw snapshotCorrupt(
-    `it has ${sizeBytes} bytes with checksum ${checksum}, ` +
-      `but ${expected.sizeBytes} bytes with checksum ${expected.checksum} were expected`,
+    `expected ${expected.sizeBytes} bytes with checksum ${expected.checksum}, but found ` +
+      `${sizeBytes} bytes with checksum ${checksum}`,
   );
 }
 
 function rejectStale({ visible }: Disk, { index }: SnapshotPosition): void {
   const latest = visible.snapshot?.stored.index ?? 0;
   if (index > latest) return;
-  const message = `The snapshot at index ${index} is not newer than the snapshot at ${latest}.`;
+  const message = `The snapshot at index ${index} is not newer than the existing snapshot at index ${latest}.`;
   throw new QuorateError({ code: "QUORATE_SNAPSHOT_STALE", message });
 }
 
@@ -219,7 +219,7 @@ function afterReadDelay<T>(process: Process, work: () => T): Promise<T> {
 }
 
 function rejectIfClosed(isClosed: boolean): void {
-  if (isClosed) throw storeClosed("a simulated disk");
+  if (isClosed) throw storeClosed("simulated disk");
 }
 
 function rejectCorrupted(index: number | undefined): void {
@@ -227,11 +227,11 @@ function rejectCorrupted(index: number | undefined): void {
   throw logCorrupt({
     file: "The simulated log",
     expected: `entry ${index}`,
-    found: "a record with a wrong checksum",
+    found: "a record with a bad checksum",
   });
 }
 
-function snapshotCorrupt(what = "its bytes have changed on the disk"): QuorateError {
+function snapshotCorrupt(what = "its contents have changed on disk"): QuorateError {
   const hint = "This is an injected fault. The node must not use the snapshot.";
   const message = `The simulated snapshot is corrupted: ${what}.`;
   return new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message, hint });

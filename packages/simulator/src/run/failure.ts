@@ -77,16 +77,18 @@ function describeFailure(details: FailureDetails): string {
   const { property, finding, atMs, settings, trace, nodes, builds, shrunk } = details;
   const paragraphs = [
     `${property} does not hold after ${atMs.toFixed(3)} ms (seed ${settings.seed}): ${finding}`,
-    ["The latest events:", ...trace.slice(-25)].join("\n"),
-    ["The nodes:", ...nodes].join("\n"),
+    ["Most recent events:", ...trace.slice(-25)].join("\n"),
+    ["Nodes:", ...nodes].join("\n"),
     details.isApplication
-      ? `The same run again: simulateApplication with the same options and seed: ${settings.seed}`
-      : `The same run again:\n${describeSettings(settings, builds)}`,
+      ? "To reproduce this run, call `simulateApplication()` with the same options and seed: " +
+        `${settings.seed}`
+      : `To reproduce this run:\n${describeSettings(settings, builds)}`,
   ];
   if (shrunk !== undefined) {
     paragraphs.push(
-      `A smaller run with the same failure, as a test:\n${describeSettings(shrunk, builds)}`,
-      `As a file for quorate-simulate --script FILE:\n${scenarioText(shrunk)}`,
+      "A smaller run that fails the same way, for use in a test:\n" +
+        `${describeSettings(shrunk, builds)}`,
+      `Or save this to a file and run \`quorate-simulate --script FILE\`:\n${scenarioText(shrunk)}`,
     );
   }
   return paragraphs.join("\n\n");

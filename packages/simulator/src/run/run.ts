@@ -118,7 +118,7 @@ export async function execute(run: Run): Promise<SimulationResult> {
   await run.endApplication?.(until);
   const isServing = (): boolean =>
     clients.wereServedSince(healedMs) && cluster.leader !== undefined;
-  await recoverUntil(run, isServing, "no client was served");
+  await recoverUntil(run, isServing, "the cluster didn't serve any client");
   const recoveryMs = world.nowMs - healedMs;
   if (run.endApplication === undefined) {
     await serveDuringOutage(cluster, until, () => probeClients(run));
@@ -127,7 +127,7 @@ export async function execute(run: Run): Promise<SimulationResult> {
   await recoverUntil(
     run,
     () => clients.areIdle && isConverged(cluster),
-    "the replicas did not become equal",
+    "the replicas didn't converge",
   );
   const slowElectionMs = await electUnderLastingDelay(run);
   await compareReplicas(cluster);
@@ -166,13 +166,14 @@ export async function serveDuringOutage(
   if (faults.crash + faults.crashMidTurn === 0) return;
   await until(() => isReadyForOutage(cluster), {
     limitMs,
-    finding: () => `the members did not rejoin within ${limitMs} ms after the last fault`,
+    finding: () => `some members didn't rejoin within ${limitMs} ms of the last fault`,
   });
   const victims = beginOutage(cluster);
   const ids = victims.map(({ id }) => id).join(", ");
   await until(probe(victims), {
     limitMs,
-    finding: () => `the cluster did not serve within ${limitMs} ms during an outage of ${ids}`,
+    finding: () =>
+      `the cluster didn't serve requests within ${limitMs} ms during an outage of ${ids}`,
   });
   for (const victim of victims) victim.heal();
 }
@@ -205,17 +206,18 @@ async function electUnderLastingDelay(run: Run): Promise<number | undefined> {
   const limitMs = SLOW_ELECTION_MS * (settings.stretch ?? 1);
   await runUntil(run, () => inspector.committedEntries > committedEntries, {
     limitMs,
-    finding: () => `no leader committed within ${limitMs} ms under a lasting delay`,
+    finding: () =>
+      `no leader committed an entry within ${limitMs} ms while \`lastingDelay\` was in effect`,
   });
   const electionMs = world.nowMs - beganMs;
   endDelay();
-  await recoverUntil(run, () => isConverged(cluster), "the replicas did not become equal");
+  await recoverUntil(run, () => isConverged(cluster), "the replicas didn't converge");
   return electionMs;
 }
 
 function recoverUntil(run: Run, condition: () => boolean, problem: string): Promise<void> {
   const limitMs = run.cluster.settings.recoveryMs;
-  const finding = () => `${problem} within ${limitMs} ms after the last fault`;
+  const finding = () => `${problem} within ${limitMs} ms of the last fault`;
   return runUntil(run, condition, { limitMs, finding });
 }
 
@@ -291,13 +293,16 @@ async function compareReplicas(cluster: Cluster): Promise<void> {
     if (state === undefined || isSameBytes(first.state, state)) continue;
     cluster.report(
       "equal replicas",
-      `${first.id} and ${id} applied the same log and have different states`,
+      `nodes "${first.id}" and "${id}" applied the same log but ended up in different states`,
     );
   }
   const restored = cluster.stateMachine();
   await restored.restore(inOneChunk(first.state), { index: 0, term: 0 });
   if (isSameBytes(first.state, snapshotBytes(restored.snapshot()))) return;
-  cluster.report("snapshots", "a restored state machine writes a different snapshot than it read");
+  cluster.report(
+    "snapshots",
+    "a restored state machine produced a snapshot that differs from the one it was restored from",
+  );
 }
 
 async function* inOneChunk(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
@@ -316,7 +321,7 @@ function failOnViolation({ cluster, nemesis, clients, endApplication }: Run): vo
     isApplication: endApplication !== undefined,
     trace: world.trace.describeLatest(),
     history: clients.histories.at(-1) ?? [],
-    nodes: machines.map(({ id, running }) => running?.node?.explain() ?? `${id} is down.`),
+    nodes: machines.map(({ id, running }) => running?.node?.explain() ?? `Node "${id}" is down.`),
     shrunk: undefined,
   });
 }

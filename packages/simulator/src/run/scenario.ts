@@ -20,11 +20,13 @@ export function scenarioText(settings: Settings): string {
 export function parseScenario(text: string): Settings {
   const { version, settings } = parse(text) ?? {};
   if (version === undefined || settings === undefined) {
-    throw invalidOption('not a scenario: expected {"version":1,"settings":{…}}');
+    throw invalidOption('invalid scenario: expected {"version":1,"settings":{…}}');
   }
-  if (version !== VERSION) throw invalidOption(`a scenario of version ${version}: expected 1`);
+  if (version !== VERSION) {
+    throw invalidOption(`unsupported scenario version ${version}; expected version 1`);
+  }
   if (settings?.seed === undefined) {
-    throw invalidOption("a scenario without settings or without a seed");
+    throw invalidOption("invalid scenario: `settings` or `settings.seed` is missing");
   }
   return settings;
 }
@@ -35,6 +37,6 @@ function parse(
   try {
     return JSON.parse(text);
   } catch (error) {
-    throw invalidOption(`not a scenario: ${String(error)}`, error);
+    throw invalidOption(`invalid scenario: ${String(error)}`, error);
   }
 }

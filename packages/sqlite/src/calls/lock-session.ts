@@ -121,7 +121,9 @@ export class LockSession {
 
 function withoutEffect(cause: QuorateError): QuorateError {
   if (cause.outcome === "none") return cause;
-  const hint = "the transaction has no effect; check that a majority runs, or raise timeoutMs";
+  const hint =
+    "the transaction had no effect; check that a majority of the nodes are running, or " +
+    "increase `timeoutMs`";
   return copyError(cause, { outcome: "none", hint, cause });
 }
 
@@ -142,5 +144,5 @@ function failedStatement(cause: unknown, { step }: Ticket, ending: AbortSignal):
   // The node has already retried the first request for the full timeout while waiting for a leader,
   // a quorum or the lock. If the caller retried too, every attempt would wait that long again.
   if (step === 0 && isQuorateError(cause)) return withoutEffect(cause);
-  return transactionLost(`a request to the leader has failed: ${messageOf(cause)}`, cause);
+  return transactionLost(`a request to the leader failed: ${messageOf(cause)}`, cause);
 }

@@ -57,10 +57,11 @@ function nested(outcome: "none" | "unknown"): QuorateError {
   return new QuorateError({
     code: "QUORATE_ARGUMENT_INVALID",
     message:
-      "a value of the statement is a promise, such as that of db.sql, which runs a statement",
+      "a statement parameter is a promise; note that `db.sql` runs its statement and returns a " +
+      "promise",
     hint:
-      'for a piece of a statement, import { sql } from "@quorate/sqlite", and write sql`…` in ' +
-      "place of the inner db.sql`…`. Await any other promise",
+      'to compose statements, import { sql } from "@quorate/sqlite" and replace the inner ' +
+      "db.sql`…` with sql`…`; await any other promise before passing it",
     outcome,
   });
 }

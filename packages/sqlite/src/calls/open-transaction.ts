@@ -120,7 +120,7 @@ export class OpenTransaction {
     throw new QuorateError({
       code: "QUORATE_CLOSED",
       message: "the transaction has already ended",
-      hint: "await every statement before the transaction ends",
+      hint: "await every statement before ending the transaction",
       outcome: "none",
     });
   }

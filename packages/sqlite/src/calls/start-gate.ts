@@ -69,13 +69,14 @@ export class StartGate {
     const { leaderId, conditions } = this.#link.node.raft.currentStatus();
     const condition = conditions.find(({ rejectsWrites }) => rejectsWrites);
     const hasLeader = leaderId !== undefined;
-    const cause = hasLeader ? "it is still being created or copied" : "no leader is known";
+    const cause = hasLeader ? "it's still being created or copied" : "there is no known leader";
     return new QuorateError({
       code: hasLeader ? "QUORATE_MEMBER_BEHIND" : "QUORATE_NO_LEADER",
-      message: `the database was not ready within ${timeoutMs} ms: ${condition?.detail ?? cause}`,
+      message: `the database wasn't ready within ${timeoutMs} ms: ${condition?.detail ?? cause}`,
       hint:
         condition?.hint ??
-        "check that the peers run; raise timeoutMs, or await db.ready() if you call openDatabase",
+        "check that the peers are running, then increase `timeoutMs`, or await `db.ready()` if " +
+          "you use `openDatabase`",
       details: condition === undefined ? { option: "timeoutMs" } : {},
       retryable: true,
       outcome: "none",

@@ -303,8 +303,9 @@ export class StatementRouter {
   #checkOutsideOfCallback(): void {
     if (!this.isInCallback) return;
     throw rejected(
-      "a write inside the callback of transaction would wait for that transaction forever",
-      "write with the argument of the callback, or write after the transaction",
+      "this write would deadlock, because it's inside a `transaction` callback but isn't part " +
+        "of that transaction",
+      "write through the callback's `tx` argument, or wait until the transaction has finished",
     );
   }
 }
@@ -318,12 +319,12 @@ function tooLargeForKey(
   limitCause: string | undefined,
 ): QuorateError {
   const { sizeBytes, limitBytes } = details;
-  const size = `a write with an idempotencyKey has ${sizeBytes} bytes`;
-  const excess = `${size}, the limit is ${limitBytes}`;
+  const size = `a write with an \`idempotencyKey\` is ${sizeBytes} bytes`;
+  const excess = `${size}, but the limit is ${limitBytes}`;
   return new QuorateError({
     code: "QUORATE_TOO_LARGE",
-    message: limitCause === undefined ? excess : `${excess}, because ${limitCause}`,
-    hint: "split the write, or store the key in a column with a UNIQUE constraint",
+    message: limitCause === undefined ? excess : `${excess} because ${limitCause}`,
+    hint: "split up the write, or store the key in a column with a UNIQUE constraint",
     details,
   });
 }

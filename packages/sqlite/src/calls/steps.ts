@@ -85,11 +85,12 @@ function checksumsOf(steps: readonly string[]): number[] {
 
 function unknownVersion(version: number): QuorateError {
   return rejected(
-    `migrate cannot tell which steps have run: the database has user_version ${version}, ` +
-      "but that number was set by another program, by other steps or by a later release",
-    `if the file has run the first ${version} steps of this or a later release, ` +
-      `pass { trustUserVersion: ${version} } to ` +
-      'migrate. If it has run none, call db.execute("pragma user_version = 0") once; migrate then ' +
-      "keeps its own count there",
+    "`migrate` can't tell which steps have already run: the database's `user_version` is " +
+      `${version}, but it was set by another application, by different steps or by a later ` +
+      "release",
+    `if the file has already run the first ${version} steps of this release or a later one, ` +
+      `pass \`{ trustUserVersion: ${version} }\` to \`migrate\`. If it hasn't run any, call ` +
+      '`db.execute("pragma user_version = 0")` once, and `migrate` will track its steps there ' +
+      "from then on",
   );
 }

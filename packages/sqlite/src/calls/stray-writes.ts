@@ -186,8 +186,11 @@ function busy(): QuorateError {
   return new QuorateError({
     code: "SQLITE_BUSY",
     message:
-      "database is locked by a transaction of the same client, which may wait for this write",
-    hint: "inside a transaction, write only through it (tx, not orm or db); do slow work before it",
+      "database is locked by a transaction from the same client, which may be waiting for this " +
+      "write",
+    hint:
+      "inside a transaction, write through `tx` rather than `orm` or `db`, and do any slow " +
+      "work before the transaction starts",
     outcome: "none",
     details: { errcode: SQLITE_BUSY },
   });

@@ -121,7 +121,7 @@ export class Applier {
 
 export function diskFull(directory: string): QuorateError {
   const message =
-    `the disk of ${directory} is full, or no file descriptor is free, ` +
-    "so this node cannot apply further writes";
+    `this node can't apply any more writes, because the disk containing "${directory}" is full ` +
+    "or there are no free file descriptors";
   return new QuorateError({ code: "QUORATE_STORAGE_FULL", message });
 }

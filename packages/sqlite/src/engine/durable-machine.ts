@@ -25,7 +25,7 @@ export function withDatabase<Query, QueryResult, Result>(
   engine: SqlEngine,
   { store, clock }: SnapshotParts,
 ): DurableStateMachine<Query, QueryResult, Result> {
-  if (store === undefined) throw new Error("a database needs a snapshot store");
+  if (store === undefined) throw new Error("a database requires a snapshot store");
   let checkpoint: Checkpoint | undefined;
   const withPages: typeof machine = {
     apply: (commands) => machine.apply(commands),

@@ -33,8 +33,10 @@ export function checkFence(pages: ReplicatedPages, { fencingToken }: SqlRequest)
   if (fencingToken === undefined || fencingToken >= fence) return;
   throw new QuorateError({
     code: "QUORATE_LOCK_LOST",
-    message: "the program of another node has become active, so this one must not write",
-    hint: "let this process exit, and start it again as a standby",
+    message:
+      "this instance can no longer write, because the application on another node has become " +
+      "active",
+    hint: "let this process exit, then restart it as a standby",
     outcome: "none",
   });
 }

@@ -42,10 +42,12 @@ export function missingParent(violation: readonly unknown[]): QuorateError {
   const [table, rowid, parent] = violation.map(String);
   return new QuorateError({
     code: "SQLITE_CONSTRAINT_FOREIGNKEY",
-    message: `after the migration, row ${rowid} of ${table} would have no parent in ${parent}`,
+    message:
+      `the migration would leave row ${rowid} of table "${table}" without a parent row in ` +
+      `"${parent}"`,
     hint:
-      "update or delete such rows in the same step. They may be older than this migration: " +
-      "PRAGMA foreign_key_check lists them",
+      "update or delete the orphaned rows in the same step. They may predate this migration; " +
+      "run `PRAGMA foreign_key_check` to list them",
     details: { errcode: SQLITE_CONSTRAINT_FOREIGNKEY },
     outcome: "none",
   });

@@ -17,8 +17,8 @@ import type { Work } from "./requests.ts";
 type Migrated = { readonly results: readonly Result[]; readonly catalog: Catalog };
 
 const EXISTS_HINT =
-  "if the database began with the file of the option from, leave what that file already has out " +
-  'of the steps, or write "if not exists"; otherwise correct the step';
+  "if the database was imported with the `from` option, remove anything that the imported file " +
+  "already contains from the steps, or use `if not exists`; otherwise fix the step";
 
 /**
  * Runs a migration's statements and commits them. Does nothing for a numbered step that has already
@@ -51,8 +51,8 @@ export function checkUnchanged(catalog: Catalog, steps: readonly number[]): void
     1 + steps.findIndex((checksum, at) => checksum !== (catalog.steps[at] ?? checksum));
   if (number === 0) return;
   const error = rejected(
-    `step ${number} of migrate differs from the step that this database has run under that number`,
-    "restore the step, and add your change as a new step at the end of the list",
+    `migration step ${number} has changed since it was applied to this database`,
+    "restore the original step, and add your change as a new step at the end of the list",
   );
   throw copyError(error, { details: { step: number } });
 }
@@ -60,7 +60,7 @@ export function checkUnchanged(catalog: Catalog, steps: readonly number[]): void
 /** Adds the number of the failed step to a `migrate` error. */
 export function inStep(error: QuorateError, step: number): QuorateError {
   if ("step" in error.details) return error;
-  const message = `step ${step} of migrate: ${error.message}`;
+  const message = `migration step ${step}: ${error.message}`;
   const isDuplicate = error.code === "SQLITE_ERROR" && message.endsWith("already exists");
   const hint = isDuplicate ? EXISTS_HINT : error.hint;
   const details = { ...error.details, step };

@@ -76,7 +76,7 @@ export class OpenReplica {
   /** Closes all connections, because their page caches may contain corrupted data. */
   #suspend(): void {
     this.isTainted ||= this.hasUnsealedCalls || this.pages.writes.isSpreading;
-    this.runner.reset("the leader has found a corrupted page");
+    this.runner.reset("the leader found a corrupted page");
     this.reader.close();
     this.views.closeAll();
   }

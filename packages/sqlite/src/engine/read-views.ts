@@ -137,7 +137,7 @@ export class ReadViews {
     if (!this.#connections.has(connection)) throw fileChanged();
     // Some errors make SQLite end the transaction, after which a read could see a different
     // version.
-    if (!connection.isInTransaction) throw transactionLost("an earlier statement has failed");
+    if (!connection.isInTransaction) throw transactionLost("an earlier statement failed");
     return connection.runAll(statements, "read");
   }
 
@@ -147,5 +147,5 @@ export class ReadViews {
 }
 
 function fileChanged(): Error {
-  return transactionLost("a checkpoint or a repair has changed the file that it was reading");
+  return transactionLost("a checkpoint or repair modified the file it was reading");
 }

@@ -33,8 +33,8 @@ export type RunnerSettings = Hooks & {
 
 // These callbacks are shared because the lock remembers why thousands of past transactions ended.
 // Allocating a closure for each would double the memory used.
-const endedByCaller: Loss = () => transactionLost("its caller has ended it");
-const undone: Loss = () => transactionLost("the leader has discarded its uncommitted writes");
+const endedByCaller: Loss = () => transactionLost("the caller ended it");
+const undone: Loss = () => transactionLost("the leader discarded its uncommitted writes");
 
 export class RequestRunner {
   readonly lock: WriteLock;
@@ -81,7 +81,7 @@ export class RequestRunner {
     // The deadline was set when the last statement started. That statement may have been slow, so
     // measure the idle time from when it finished.
     const leftMs = (holder.idleSinceMs ?? -Infinity) + holder.idleLimitMs - this.#clock.now();
-    const reason = `it ran no statement for ${holder.idleLimitMs} ms`;
+    const reason = `it didn't run any statements for ${holder.idleLimitMs} ms`;
     if (leftMs >= 1) holder.deadlineMs = elapsedMs + Math.floor(leftMs);
     else this.#release(holder.id, () => lostByOwnFault(reason));
   }
@@ -96,7 +96,7 @@ export class RequestRunner {
    * Stops using the pending version and closes the write connection. The next request opens a new
    * one.
    */
-  reset(reason = "the leader has changed"): void {
+  reset(reason = "the leader changed"): void {
     this.#writer.close();
     this.#sequences.clear();
     this.abort(reason);
@@ -199,8 +199,8 @@ export class RequestRunner {
     if (completion.length <= limitBytes) return completion;
     throw new QuorateError({
       code: "QUORATE_TOO_LARGE",
-      message: `the rows of a write have ${completion.length} bytes, the limit is ${limitBytes}`,
-      hint: "return fewer rows, or use transaction, whose rows do not pass through the log",
+      message: `a write returned ${completion.length} bytes of rows, but the limit is ${limitBytes}`,
+      hint: "return fewer rows, or use `transaction`, which doesn't send rows through the log",
       details: { sizeBytes: completion.length, limitBytes },
     });
   }

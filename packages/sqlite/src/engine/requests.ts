@@ -138,7 +138,7 @@ export function encodeRequest(request: SqlRequest, fencingToken?: number): Uint8
  */
 export function decodeRequest(bytes: Uint8Array): SqlRequest {
   const reader: Decoder = new Decoder(bytes);
-  const type = types[reader.byte()] ?? reader.fail("an unknown request for the database");
+  const type = types[reader.byte()] ?? reader.fail("an unknown database request type");
   const token = reader.value();
   const fencingToken = typeof token === "number" ? token : undefined;
   const id = reader.value();

@@ -80,7 +80,7 @@ export class WriteLock {
     }
     const holder = this.#holder;
     if (holder?.id !== ticket.id || (ticket.token !== 0 && ticket.token !== holder.token)) {
-      throw this.#ended.get(ticket.id)?.() ?? transactionLost("the leader has changed");
+      throw this.#ended.get(ticket.id)?.() ?? transactionLost("the leader changed");
     }
     holder.deadlineMs = elapsedMs + holder.idleLimitMs;
     return holder;

@@ -188,8 +188,9 @@ export class Writer {
       return;
     }
     throw rejected(
-      `the temporary object ${String(name)} would outlive its transaction, on only one node`,
-      "create, use and drop it in one batch or transaction",
+      `temporary object "${String(name)}" can't outlive its transaction, because it only ` +
+        "exists on one node",
+      "create, use and drop it within a single batch or transaction",
     );
   }
 }

@@ -70,18 +70,20 @@ export class Batons {
   #foreignBaton(issuer: string | undefined): QuorateError {
     const code = "BATON_INVALID";
     if (issuer === undefined) {
-      const hint = "send the baton of the previous response, or null for a new stream";
+      const hint = "send the baton from the previous response, or null to start a new stream";
       return new QuorateError({
         code,
-        message: "no node has issued this baton",
+        message: "this baton wasn't issued by any node",
         hint,
         outcome: "none",
       });
     }
     return new QuorateError({
       code,
-      message: `the stream is at the node ${issuer}, but the request reached ${this.#nodeId}`,
-      hint: "send all requests of a transaction to one node: make the load balancer sticky",
+      message: `the stream is on node "${issuer}", but the request was sent to node "${this.#nodeId}"`,
+      hint:
+        "enable sticky sessions on the load balancer, so that all requests in a transaction go " +
+        "to the same node",
       outcome: "none",
     });
   }
@@ -100,7 +102,7 @@ function streamExpired(): QuorateError {
   return new QuorateError({
     code: "STREAM_EXPIRED",
     message: "the stream has expired, or its baton was already used or belongs to another caller",
-    hint: `begin a new stream, and pause for less than ${IDLE_LIMIT_MS} ms in a transaction`,
+    hint: `start a new stream, and don't leave a transaction idle for ${IDLE_LIMIT_MS} ms or more`,
     outcome: "none",
   });
 }

@@ -42,7 +42,7 @@ export function hrana<S extends State>(db: Database<S>, options: HranaOptions = 
   for (const version of [2, 3]) {
     app.get(
       `/v${version}`,
-      operation({ summary: `Check for Hrana ${version}`, responses: { 200: null } }),
+      operation({ summary: `Check for Hrana ${version} support`, responses: { 200: null } }),
       (c) => c.body(null, 200),
     );
     app.post(
@@ -60,7 +60,7 @@ export function hrana<S extends State>(db: Database<S>, options: HranaOptions = 
     "/v3/cursor",
     requireRole("read"),
     operation({
-      summary: "Run a batch with Hrana 3, and get a line for each row",
+      summary: "Run a Hrana 3 batch and return one line per row",
       body,
       responses: { 200: cursor.contentType },
     }),

@@ -30,15 +30,17 @@ export async function checkReach(
 ): Promise<void> {
   if (endsWithOpening(statements)) {
     throw rejected(
-      "the transaction would end with this call, so later statements would commit by themselves",
-      "use transaction() or batch() of the client, or keep the stream open",
+      "the transaction would end as soon as this call returns, so later statements would " +
+        "autocommit",
+      "use the client's `transaction()` or `batch()` method, or keep the stream open",
     );
   }
   const lastValue = statements.map(foreignKeysIn).findLast((isOn) => isOn !== undefined);
   if (staysOff && lastValue !== true) {
     throw rejected(
-      "the stream would close with foreign keys off, so a later call could delete child rows",
-      "send PRAGMA foreign_keys = OFF and the whole rebuild as one script, or switch them on first",
+      "closing the stream would re-enable foreign keys, so a later call could delete child rows",
+      "send `PRAGMA foreign_keys = OFF` and the entire table rebuild as one script, or " +
+        "re-enable foreign keys before closing the stream",
     );
   }
   if (!statements.every((sql) => keywordOf(sql) === "pragma")) return;

@@ -60,9 +60,9 @@ const text = v.pipe(
 );
 const integer = v.pipe(
   v.string(),
-  v.regex(/^-?\d{1,19}$/, "expected a decimal integer in a string"),
+  v.regex(/^-?\d{1,19}$/, "expected a string containing a decimal integer"),
   v.transform((digits) => BigInt(digits)),
-  v.check((number) => BigInt.asIntN(64, number) === number, "the integer exceeds 64 bits"),
+  v.check((number) => BigInt.asIntN(64, number) === number, "the integer doesn't fit in 64 bits"),
 );
 const bytes = v.pipe(
   v.string(),
@@ -132,7 +132,7 @@ function parse<Body>(schema: v.GenericSchema<unknown, Body>, body: Uint8Array): 
   const parsed = v.safeParse(schema, parseJson(body), { abortEarly: true });
   if (parsed.success) return parsed.output;
   const [issue] = parsed.issues;
-  throw invalidRequest(`${v.getDotPath(issue) ?? "the body"}: ${issue.message.slice(0, 256)}`);
+  throw invalidRequest(`${v.getDotPath(issue) ?? "request body"}: ${issue.message.slice(0, 256)}`);
 }
 
 function parseJson(body: Uint8Array): unknown {
@@ -140,9 +140,13 @@ function parseJson(body: Uint8Array): unknown {
     const json = decoder.decode(body);
     if (!isDeeperThan(MAX_NESTING, json)) return JSON.parse(json);
   } catch (error) {
-    throw requestError("QUORATE_REQUEST_INVALID", `the body is not JSON: ${messageOf(error)}`, {
-      reason: "json",
-    });
+    throw requestError(
+      "QUORATE_REQUEST_INVALID",
+      `the request body isn't valid JSON: ${messageOf(error)}`,
+      {
+        reason: "json",
+      },
+    );
   }
-  throw invalidRequest(`the body has more than ${MAX_NESTING} levels of arrays and objects`);
+  throw invalidRequest(`the request body is nested more than ${MAX_NESTING} levels deep`);
 }

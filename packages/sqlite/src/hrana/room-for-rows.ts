@@ -42,8 +42,8 @@ function lengthOf(value: Value): number {
 function tooLarge(sizeBytes: number, outcome: Outcome): QuorateError {
   return new QuorateError({
     code: "QUORATE_TOO_LARGE",
-    message: `the rows of the response have about ${sizeBytes} bytes, the limit is ${LIMIT_BYTES}`,
-    hint: "read the rows in several requests, with LIMIT or substr",
+    message: `the response contains about ${sizeBytes} bytes of rows, but the limit is ${LIMIT_BYTES}`,
+    hint: "use `LIMIT` or `substr` to fetch the data in several requests",
     outcome,
   });
 }

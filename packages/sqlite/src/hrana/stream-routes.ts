@@ -124,7 +124,9 @@ export class StreamRoutes {
     const limitBytes = this.#maxBodyBytes;
     const body = await readBytes(c, limitBytes);
     if (body !== undefined) return body;
-    const message = `the body exceeds maxBodyBytes of hrana, which is ${limitBytes}`;
+    const message =
+      `the request body exceeds the limit of ${limitBytes} bytes set by the \`maxBodyBytes\` ` +
+      "option of `hrana`";
     throw requestError("QUORATE_TOO_LARGE", message, { limitBytes });
   }
 }

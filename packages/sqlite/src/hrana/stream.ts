@@ -182,38 +182,46 @@ export class Stream {
     const { args, named_args: named } = statement;
     const sql = this.#sqlOf(statement);
     if (named.length === 0) return bind(sql, args);
-    if (args.length > 0) throw invalidRequest("a statement has both args and named_args");
+    if (args.length > 0) {
+      throw invalidRequest("a statement can't have both `args` and `named_args`");
+    }
     return bind(sql, Object.fromEntries(named.map(({ name, value }) => [name, value])));
   }
 
   #sqlOf({ sql, sql_id: id }: SqlSource): string {
     if (typeof sql === "string" && typeof id !== "number") return sql;
     if (typeof sql === "string" || typeof id !== "number") {
-      throw invalidRequest("a statement must have exactly one of sql and sql_id");
+      throw invalidRequest("a statement must have exactly one of `sql` and `sql_id`");
     }
     const stored = this.#stored.get(id);
-    if (stored === undefined) throw invalidRequest(`the stream has no SQL with the id ${id}`);
+    if (stored === undefined) throw invalidRequest(`no SQL is stored with ID ${id} on this stream`);
     return stored;
   }
 
   #store(id: number, sql: string): void {
-    if (this.#stored.has(id)) throw invalidRequest(`the stream already has SQL with the id ${id}`);
+    if (this.#stored.has(id)) {
+      throw invalidRequest(`SQL is already stored with ID ${id} on this stream`);
+    }
     const length = [...this.#stored.values()].reduce(
       (sum, other) => sum + other.length,
       sql.length,
     );
     if (this.#stored.size >= MAX_STORED_STRINGS || length > MAX_STORED_LENGTH) {
-      const limits = `${MAX_STORED_STRINGS} strings of SQL with ${MAX_STORED_LENGTH} characters`;
-      const message = `a stream stores at most ${limits}`;
-      throw new QuorateError({ code: "QUORATE_TOO_LARGE", message, hint: "use close_sql" });
+      const limits = `${MAX_STORED_STRINGS} SQL strings totalling ${MAX_STORED_LENGTH} characters`;
+      const message = `a stream can store at most ${limits}`;
+      throw new QuorateError({
+        code: "QUORATE_TOO_LARGE",
+        message,
+        hint: "use `close_sql` to release SQL that you no longer need",
+      });
     }
     this.#stored.set(id, sql);
   }
 
   #encodeError(error: unknown): HranaError {
     if (this.#mayWrite || codeOf(error) !== "SQLITE_READONLY") return encodeError(error);
-    const message = "this caller may only read, but the statement writes";
-    const hint = "use a token with the role write, and check the option authorize of the server";
+    const message = "this caller has read-only access, but the statement is a write";
+    const hint = "use a token with the `write` role, and check the server's `authorize` option";
     return encodeError(new QuorateError({ code: "QUORATE_FORBIDDEN", message, hint }));
   }
 }

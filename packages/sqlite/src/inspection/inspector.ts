@@ -28,7 +28,7 @@ export class Inspector {
    * Runs a dashboard query. Rejects with `QUORATE_BUSY`, `QUORATE_SQL_REJECTED` or a SQLite error.
    */
   async inspect(sql: string, signal: AbortSignal): Promise<Inspection> {
-    if (this.#running) throw busy("another query of the cluster page is running on this node");
+    if (this.#running) throw busy("another dashboard query is already running on this node");
     this.#running = this.#inspect(sql, signal);
     try {
       return await this.#running;
@@ -50,16 +50,16 @@ export class Inspector {
         if (codeOf(error) !== "QUORATE_TRANSACTION_LOST") throw error;
       }
     }
-    throw busy(`a checkpoint has changed the database in each of ${MAX_ATTEMPTS} attempts`);
+    throw busy(`a checkpoint interrupted the query on all ${MAX_ATTEMPTS} attempts`);
   }
 
   async #attempt(sql: string, signal: AbortSignal): Promise<Inspection> {
-    if (this.#engine.isSuspended) throw busy("this node repairs corrupted pages of its database");
+    if (this.#engine.isSuspended) throw busy("this node is repairing corrupted database pages");
     const pin = this.#engine.pin();
     using _ = { [Symbol.dispose]: pin.release };
     const process = new ReadProcess(pin.files.name.directory, undefined);
     const deadlineMs = systemClock.now() + TIMEOUT_MS;
-    const timeoutError = () => busy(`the process of the query has not ended in ${TIMEOUT_MS} ms`);
+    const timeoutError = () => busy(`the query process didn't finish within ${TIMEOUT_MS} ms`);
     try {
       return await process.run({ type: "inspect", sql }, pin, { deadlineMs, timeoutError, signal });
     } finally {

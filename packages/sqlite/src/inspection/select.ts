@@ -108,11 +108,11 @@ function formatText(text: string): string {
 
 function notReading(): Error {
   return rejected(
-    "the cluster page runs only statements that read",
-    "use SELECT, EXPLAIN, or a pragma that describes the schema, such as table_info",
+    "the dashboard can only run read-only statements",
+    "use `SELECT`, `EXPLAIN` or a pragma that describes the schema, such as `table_info`",
   );
 }
 
 function notOneStatement(): Error {
-  return rejected("the text is not exactly one statement", "send one statement at a time");
+  return rejected("the query must contain exactly one statement", "send one statement at a time");
 }

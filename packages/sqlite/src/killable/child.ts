@@ -53,7 +53,7 @@ export class Child {
     this.ended = new Promise((resolve) => {
       child.once("close", (code, signal) => {
         removeLeftovers(join(directory, LINK_PREFIX + child.pid));
-        resolve(processEnded(failure ?? signal ?? `the exit code ${code}`, output));
+        resolve(processEnded(failure ?? signal ?? `exit code ${code}`, output));
       });
     });
     for (const handle of [child, ...this.#sockets]) handle.unref();

@@ -12,20 +12,20 @@ export function noProcess(reason: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_WORKER_FAILED",
     reason: "notStarted",
-    message: `a read cannot run in a process that can be killed, because ${reason}`,
+    message: `can't run the read in a killable child process, because ${reason}`,
     hint:
-      "let the node start processes and create files, and call only function, aggregate, exec " +
-      "and loadExtension in setup",
+      "allow the node to spawn processes and create files, and only call `function`, " +
+      "`aggregate`, `exec` and `loadExtension` in `setup`",
   });
 }
 
 export function timedOut(timeoutMs: number, restarts: number): QuorateError {
-  const cause =
-    restarts === 0 ? "" : `; checkpoints or repairs have restarted it ${restarts} times`;
+  const times = restarts === 1 ? "once" : `${restarts} times`;
+  const cause = restarts === 0 ? "" : `; checkpoints or repairs restarted it ${times}`;
   return new QuorateError({
     code: "QUORATE_READ_TIMEOUT",
-    message: `the read was stopped, because it has run for more than ${timeoutMs} ms${cause}`,
-    hint: "look for an endless recursion or a missing index, or raise timeoutMs",
+    message: `the read was stopped because it ran for more than ${timeoutMs} ms${cause}`,
+    hint: "check for infinite recursion or a missing index, or increase `timeoutMs`",
     retryable: restarts > 0,
     details: { timeoutMs },
   });
@@ -34,8 +34,8 @@ export function timedOut(timeoutMs: number, restarts: number): QuorateError {
 export function allBusy(processCount: number, timeoutMs: number): QuorateError {
   return new QuorateError({
     code: "QUORATE_BUSY",
-    message: `other reads have occupied all ${processCount} read processes for ${timeoutMs} ms`,
-    hint: "retry the read, and give slow reads a lower timeoutMs",
+    message: `all ${processCount} read processes were busy with other reads for ${timeoutMs} ms`,
+    hint: "retry the read, and set a lower `timeoutMs` on slow reads",
   });
 }
 
@@ -46,14 +46,16 @@ export function processEnded(status: string, output: string): QuorateError {
   const line = output.split("\n").find((each) => each.startsWith(EXCEEDED_PREFIX));
   if (line !== undefined) {
     return rejected(
-      `the query was stopped, because it needs more than ${line.slice(EXCEEDED_PREFIX.length)}`,
+      `the query was stopped because it needed more than ${line.slice(EXCEEDED_PREFIX.length)}`,
       "read fewer rows, use an index, or run the query on a backup",
     );
   }
   return new QuorateError({
     code: "QUORATE_BUSY",
-    message: `the process of the read has ended with ${status}`,
-    hint: "check that this node has free memory and may start processes, and retry the read",
+    message: `the read process exited with ${status}`,
+    hint:
+      "check that this node has enough free memory and is allowed to spawn processes, then " +
+      "retry the read",
     cause: output === "" ? undefined : new Error(output),
   });
 }

@@ -72,7 +72,7 @@ function run(job: Job): Report {
     watchdog.postMessage("limit", []);
     return { type: "done", output: select(database, job.sql) };
   }
-  return { type: "notOpened", reason: "no task has named the files" };
+  return { type: "notOpened", reason: "no task has specified which files to open" };
 }
 
 /** Calls a function that `setup` registered in the node, and blocks until it returns. */
@@ -80,6 +80,8 @@ function callNode(id: number, args: unknown[]): unknown {
   channel.send({ type: "call", id, args });
   // The cast is safe because the node runs the same release as we do.
   const completion = channel.receive() as Completion;
-  if (completion.type === "threw") throw new Error("a function of setup has thrown");
+  if (completion.type === "threw") {
+    throw new Error("a function registered in `setup` threw an error");
+  }
   return completion.type === "promised" ? Promise.resolve() : completion.value;
 }

@@ -40,7 +40,7 @@ export class RecordedSetup {
     try {
       inEmptyContext(() => setup(this.#recorder(), "reader"));
     } catch (error) {
-      this.#misuse ??= noProcess(`the option setup has failed: ${messageOf(error)}`);
+      this.#misuse ??= noProcess(`the \`setup\` callback failed: ${messageOf(error)}`);
     }
     this.#isRecording = false;
     if (this.#misuse !== undefined) throw this.#misuse;
@@ -88,7 +88,7 @@ export class RecordedSetup {
       },
     };
     const reject = (_target: object, key: string | symbol): never =>
-      this.#reject(`the option setup uses connection.${String(key)}`);
+      this.#reject(`the \`setup\` callback uses \`connection.${String(key)}\``);
     const recorder: unknown = new Proxy(methods, {
       get: (target, key) => Reflect.get(target, key) ?? reject(target, key),
       set: reject,
@@ -98,7 +98,7 @@ export class RecordedSetup {
   }
 
   #record(step: SetupStep): void {
-    if (!this.#isRecording) this.#reject("a function of the option setup uses its connection");
+    if (!this.#isRecording) this.#reject("a function registered by `setup` uses its connection");
     this.steps.push(step);
   }
 

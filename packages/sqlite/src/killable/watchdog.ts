@@ -33,7 +33,7 @@ function enforceLimits(): void {
     const { user, system } = process.cpuUsage(usageAtStart);
     const grownBytes = process.memoryUsage.rss() - bytesAtStart;
     if (grownBytes > MAX_MEMORY_MIB * 2 ** 20) stop(`${MAX_MEMORY_MIB} MiB of memory`);
-    if (user + system > MAX_TIME_MS * 1000) stop(`${MAX_TIME_MS} ms of computing`);
+    if (user + system > MAX_TIME_MS * 1000) stop(`${MAX_TIME_MS} ms of CPU time`);
   }, CHECK_LIMITS_EVERY_MS);
 }
 

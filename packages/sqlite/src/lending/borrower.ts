@@ -133,7 +133,7 @@ export class Borrower {
     const lease = opening.lease && new LeaseBorrower(opening.lease);
     const setup = replaySetup(opening.setup, () => {
       this.functionCalls += 1;
-      throw new Error("only the node calls the functions of the user");
+      throw new Error("user-defined functions can only run in the node's thread");
     });
     const files = { connect: (options: DatabaseSyncOptions) => connect(opening, options) };
     // Opening a connection also reads the WAL index header, so it has to happen while the node is

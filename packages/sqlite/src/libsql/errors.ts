@@ -59,7 +59,7 @@ export function unusableValue(cause: unknown, value: unknown): unknown {
 }
 
 export function clientClosed(): LibsqlError {
-  const hint = "call reconnect, or create another client";
+  const hint = "call `reconnect()` or create a new client";
   const message = "The client is closed";
   return new LibsqlError(
     new QuorateError({ code: "CLIENT_CLOSED", message, hint, outcome: "none" }),
@@ -77,7 +77,7 @@ export function rethrowOfTransaction(error: unknown, otherwise: typeof rethrow =
 }
 
 export function transactionClosed(): LibsqlError {
-  const hint = "await every statement before the transaction ends";
+  const hint = "await every statement before committing or rolling back the transaction";
   const message = "The transaction is closed";
   return new LibsqlError(
     new QuorateError({ code: "TRANSACTION_CLOSED", message, hint, outcome: "none" }),

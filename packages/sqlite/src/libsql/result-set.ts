@@ -59,7 +59,8 @@ function valueOf(value: ExactValue, intMode: IntMode): Value {
   const number = fromValue(value);
   if (typeof number === "number") return number;
   throw new RangeError(
-    `the integer ${value} is too large for a number: set intMode to "bigint" or "string"`,
+    `integer ${value} is too large to represent as a number; set \`intMode\` to "bigint" or ` +
+      '"string"',
   );
 }
 

@@ -11,7 +11,7 @@ import type { InArgs, InStatement } from "./types.ts";
 type Listed = InStatement | readonly [string, InArgs?];
 
 const inStatement = schema.is(
-  "a string, or an object with the string sql",
+  "a string or an object with a string `sql` property",
   (value) => typeof value === "string" || typeof Object(value).sql === "string",
 );
 const inArgs = schema.is("an array or a plain object", (value) => {

@@ -38,7 +38,7 @@ export async function inspectDatabase(
   }
   const manifest = decodeManifest(snapshot.start);
   if (manifest === undefined) {
-    const message = `the database in ${data} has a format that this version cannot read`;
+    const message = `the database in "${data}" uses a format that this version of Quorate can't read`;
     throw new QuorateError({ code: "QUORATE_VERSION_MISMATCH", reason: "files", message });
   }
   const { generation, pageCount } = manifest;
@@ -54,7 +54,7 @@ export async function inspectDatabase(
           file: path,
           offset: 0,
           expected: "a complete journal",
-          found: "other bytes",
+          found: "different data",
         })
       : await verifyPages(paths, { pageCount, skipped: journal.pageNumbers });
   const files = [paths.pages, paths.checksums, ...(recordCount > 0 ? [path] : [])];
@@ -89,7 +89,7 @@ async function verifyPages(
       file: paths.checksums,
       offset: checksums.length,
       expected,
-      found: "its end",
+      found: "the end of the file",
     });
   }
   let count = 0;
@@ -101,11 +101,11 @@ async function verifyPages(
   }
   const details = { file: paths.pages, expected: `${pageCount} intact pages` };
   if (count < pageCount) {
-    return corruptionOf({ ...details, offset: count * PAGE_BYTES, found: "its end" });
+    return corruptionOf({ ...details, offset: count * PAGE_BYTES, found: "the end of the file" });
   }
   const [first] = corrupted;
   if (first === undefined) return undefined;
-  const found = `a wrong checksum in ${corrupted.length} of them, first in page ${first}`;
+  const found = `a checksum mismatch in ${corrupted.length} of them, starting at page ${first}`;
   return corruptionOf({ ...details, offset: (first - 1) * PAGE_BYTES, found });
 }
 
@@ -134,10 +134,9 @@ function corruptionOf(
   return {
     code: "QUORATE_SNAPSHOT_CORRUPT",
     ...details,
-    means: "The database cannot be rebuilt from this directory alone.",
+    means: "The database can't be rebuilt from this directory alone.",
     remedy:
-      "If a majority of the nodes is intact, or another node leads, " +
-      "move this directory aside and start the node " +
-      `again. Otherwise use the directory of another node, ${exportStep()}.`,
+      "If a majority of nodes are intact, or another node is the leader, move this directory " +
+      `aside and restart the node. Otherwise, use another node's directory, ${exportStep()}.`,
   };
 }

@@ -90,8 +90,8 @@ export class PageFile implements Disposable {
 
   #write({ pageNumber, checksum, page }: PageRecord): void {
     if (checksumOf(page) !== checksum) {
-      const expected = `page ${pageNumber} with the leader's checksum`;
-      throw snapshotCorrupt({ file: "The restored database", expected, found: "other bytes" });
+      const expected = `page ${pageNumber} to match the leader's checksum`;
+      throw snapshotCorrupt({ file: "The restored database", expected, found: "different data" });
     }
     const position = (pageNumber - 1) * PAGE_BYTES;
     // Loop to handle short writes, which can happen when the disk is nearly full.

@@ -65,7 +65,9 @@ function insideImport(): QuorateError {
   return new QuorateError({
     code: "QUORATE_NOT_RESTORABLE",
     reason: "outside",
-    message: "at this point, the cluster had imported only a part of its SQLite file",
-    hint: "Choose a point before or after the import with --at or --index, or use that file.",
+    message: "the cluster was still importing its SQLite file at this restore point",
+    hint:
+      "Use `--at` or `--index` to choose a point before or after the import, or use the " +
+      "original SQLite file.",
   });
 }

@@ -60,7 +60,7 @@ export function decodeHeader(start: Uint8Array): StreamHeader | undefined {
   const generation = bytes.readDoubleLE(20);
   const hasRightCount = kind === "whole" ? recordCount === pageCount : recordCount <= pageCount;
   if (kind === undefined || pageCount === 0 || !hasRightCount) {
-    const message = "the header of the database in a snapshot is corrupted";
+    const message = "the snapshot's database header is corrupted";
     throw new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message });
   }
   return { kind, pageCount, recordCount, generation };

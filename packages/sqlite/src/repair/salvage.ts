@@ -32,7 +32,7 @@ export function salvage({ versions, checkpoints }: ReplicatedPages): string {
     return path;
   } catch (error) {
     rmSync(path, { force: true });
-    return `${databasePath(name)} (which lacks the latest writes: ${messageOf(error)})`;
+    return `${databasePath(name)} (which is missing the most recent writes: ${messageOf(error)})`;
   }
 }
 

@@ -17,8 +17,8 @@ export function* committedRecords(versions: Versions): Generator<Uint8Array> {
   const { pageCount, hash } = versions.committed.summary;
   for (let done = 0; done < pageCount; done += PAGES_PER_BATCH) {
     if (versions.committed.summary.hash !== hash) {
-      const message = "this node is still applying its last entries";
-      throw new QuorateError({ code: "QUORATE_BUSY", message, hint: "retry after a moment" });
+      const message = "this node is still applying its most recent log entries";
+      throw new QuorateError({ code: "QUORATE_BUSY", message, hint: "try again in a moment" });
     }
     const length = Math.min(PAGES_PER_BATCH, pageCount - done);
     yield Buffer.concat(Array.from({ length }, (_, at) => readRecord(versions, done + at + 1)));
@@ -32,7 +32,7 @@ function readRecord(versions: Versions, pageNumber: number): Uint8Array {
   if (version?.checksum === checksumOf(page)) return encodeRecord({ ...version, page });
   throw new QuorateError({
     code: "QUORATE_SNAPSHOT_CORRUPT",
-    message: `page ${pageNumber} of the database does not match its checksum`,
-    hint: "save the data of another node, or restore a backup, which loses all later writes",
+    message: `database page ${pageNumber} doesn't match its checksum`,
+    hint: "save the data from another node instead, or restore a backup (which loses all later writes)",
   });
 }

@@ -65,6 +65,6 @@ export function writeFormat(writer: Encoder): void {
 export function checkFormat(reader: Decoder): void {
   const format = reader.wholeNumber(0);
   if (format === FORMAT) return;
-  const message = `the database has the format ${format}, which this version cannot read`;
+  const message = `the database uses format ${format}, which this version of Quorate can't read`;
   throw new QuorateError({ code: "QUORATE_VERSION_MISMATCH", reason: "log", message });
 }

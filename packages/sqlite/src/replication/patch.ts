@@ -67,9 +67,9 @@ export class Patch {
 function checksumsCorrupted({ files }: Versions): QuorateError {
   return new QuorateError({
     code: "QUORATE_STATE_CORRUPT",
-    message: `the checksums of the database in ${files.name.directory} differ from the leader's`,
+    message: `the checksums for the database in "${files.name.directory}" don't match the leader's`,
     hint:
-      "check the disk, and move this node's directory aside: it then copies the database. " +
-      "That loses the writes that no other node has",
+      "check the disk, then move this node's data directory aside so that it copies the " +
+      "database again. Any writes that exist only on this node will be lost",
   });
 }

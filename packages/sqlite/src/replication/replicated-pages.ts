@@ -102,7 +102,9 @@ export class ReplicatedPages {
    */
   *apply(last: Part): Generator<undefined, void> {
     const patch = new Patch(this.versions);
-    if (last.position > this.#spool.count) throw new Error("a part of a transaction is missing");
+    if (last.position > this.#spool.count) {
+      throw new Error("part of a large transaction is missing");
+    }
     for (const effects of this.#spool.read(last.position)) {
       patch.add(decodePart(effects));
       yield;

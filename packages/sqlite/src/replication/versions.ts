@@ -91,7 +91,9 @@ export class Versions {
   /** Commits the oldest sealed version. */
   confirm(): void {
     const [oldest, ...later] = this.#sealed;
-    if (oldest === undefined) throw new Error("confirm was called without a sealed version");
+    if (oldest === undefined) {
+      throw new Error("`confirm()` was called, but there's no sealed version to commit");
+    }
     this.#sealed = later;
     const { pages, summary } = this.committed;
     for (const [pageNumber, page] of oldest.pages) pages.set(pageNumber, page);

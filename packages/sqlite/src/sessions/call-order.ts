@@ -82,8 +82,10 @@ export class CallOrder {
 function stalled(timeoutMs: number): QuorateError {
   return new QuorateError({
     code: "QUORATE_BUSY",
-    message: `the earlier statements of this connection made no progress for ${timeoutMs} ms`,
-    hint: "their errors name the cause; check that a majority of the nodes runs",
+    message: `earlier statements on this connection made no progress for ${timeoutMs} ms`,
+    hint:
+      "see the errors from those statements for the cause, and check that a majority of nodes " +
+      "are running",
     outcome: "none",
   });
 }

@@ -183,8 +183,8 @@ function outdated(): QuorateError {
     code: "SQLITE_BUSY_SNAPSHOT",
     message: "database is locked",
     hint:
-      "another connection has changed what this transaction has read: " +
-      "run it again, or begin it with BEGIN IMMEDIATE",
+      "another connection changed data that this transaction had read; retry the transaction, " +
+      "or start it with `BEGIN IMMEDIATE`",
     outcome: "none",
     details: { errcode: SQLITE_BUSY_SNAPSHOT },
   });

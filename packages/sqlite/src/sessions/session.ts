@@ -420,8 +420,8 @@ function checkNoRollback(statements: readonly Statement[]): void {
   if (rollback < 0) return;
   throw new QuorateError({
     code: "TRANSACTION_CLOSED",
-    message: "a ROLLBACK has ended the transaction of the batch",
-    hint: "remove it, and the statements that it would undo",
+    message: "the batch's transaction was ended by a `ROLLBACK` statement",
+    hint: "remove the `ROLLBACK` and the statements that it would undo",
     details: { statementIndex: Math.min(rollback + 1, statements.length - 1) },
     outcome: "none",
   });
@@ -448,14 +448,14 @@ function only(results: readonly Result[]): Result {
 function closed(): QuorateError {
   return new QuorateError({
     code: "QUORATE_CLOSED",
-    message: "the session was closed",
+    message: "the session is closed",
     details: { isSessionClosed: true },
     outcome: "none",
   });
 }
 
 function misplaced(message: string): QuorateError {
-  const hint = "pair each BEGIN with one COMMIT or ROLLBACK";
+  const hint = "match each `BEGIN` with exactly one `COMMIT` or `ROLLBACK`";
   return new QuorateError({
     code: "SQLITE_ERROR",
     message,

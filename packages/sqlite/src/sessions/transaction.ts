@@ -144,10 +144,10 @@ export class SessionTransaction {
 }
 
 function rejectAsLost(): Promise<never> {
-  return Promise.reject(transactionLost("the node of this connection has ended"));
+  return Promise.reject(transactionLost("this connection's node stopped"));
 }
 
 function lostByCommit(): QuorateError {
-  const hint = "run ROLLBACK, then the whole transaction";
-  return copyError(lostByOwnFault("its commit has failed"), { hint });
+  const hint = "run `ROLLBACK`, then retry the whole transaction";
+  return copyError(lostByOwnFault("its commit failed"), { hint });
 }

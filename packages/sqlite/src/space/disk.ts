@@ -54,7 +54,7 @@ export function noSpace(shortage: Shortage): QuorateError {
   return new QuorateError({
     code: "QUORATE_STORAGE_FULL",
     message: describeShortage(shortage),
-    hint: "enlarge that disk or free space on it, and try again",
+    hint: "free up space on that disk or increase its size, then try again",
     retryable: false,
     outcome: "none",
   });
@@ -63,5 +63,5 @@ export function noSpace(shortage: Shortage): QuorateError {
 export function describeShortage({ work, place, sizeBytes, freeBytes }: Shortage): string {
   const needed = Math.ceil(sizeBytes / MiB);
   const free = Math.max(0, Math.floor(freeBytes / MiB));
-  return `${work} needs ${needed} MiB of free space, but the disk of ${place} has ${free} MiB`;
+  return `${work} needs ${needed} MiB of free space, but the disk for "${place}" only has ${free} MiB`;
 }

@@ -15,7 +15,7 @@ type Parts = Sender & { readonly directory: string };
 export async function checkImportFits(from: string, parts: Parts): Promise<void> {
   const { directory, router, engine } = parts;
   const { node } = router.link;
-  const work = `the import of ${from}`;
+  const work = `importing "${from}"`;
   const fileBytes = sizeOf(from) + sizeOf(`${from}-wal`);
   // An interrupted import resumes where it left off, so only count the remaining pages.
   const missingBytes = Math.max(0, fileBytes - engine.summary.pageCount * PAGE_BYTES);

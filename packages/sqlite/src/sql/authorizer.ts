@@ -121,8 +121,9 @@ export class Authorizer {
     // `VACUUM INTO`, which could write to an arbitrary path.
     if (code !== SQLITE_ATTACH || first === "") return SQLITE_OK;
     this.#rejectionWhileRunning = rejected(
-      "VACUUM INTO is not supported, because it would write a file on whichever node leads",
-      "use backup",
+      "`VACUUM INTO` isn't supported because it would write the file on whichever node is the " +
+        "leader",
+      "use `backup()` instead",
     );
     return SQLITE_DENY;
   };
@@ -169,8 +170,9 @@ export class Authorizer {
     const usesResetTable = first === RESET_TABLE || second === RESET_TABLE;
     if (usesResetTable || (setsHeader && database === "temp")) {
       traits.rejection = rejected(
-        "the statement would leave a value in a connection that all callers share",
-        "store the value in a table of your own",
+        "this statement isn't allowed because it would store a value on a connection that's " +
+          "shared by all callers",
+        "store the value in one of your own tables",
       );
       return SQLITE_DENY;
     }
@@ -178,8 +180,8 @@ export class Authorizer {
       case SQLITE_ATTACH:
       case SQLITE_DETACH:
         traits.rejection = rejected(
-          "ATTACH and DETACH are not supported, because only one file is replicated",
-          "keep all tables in one database",
+          "`ATTACH` and `DETACH` aren't supported because only one database file is replicated",
+          "keep all of your tables in a single database",
         );
         return SQLITE_DENY;
       case SQLITE_PRAGMA:
@@ -250,8 +252,8 @@ function changedTableOf(action: Pick<Action, "code" | "first" | "second">): stri
 
 function pointerRejected(): QuorateError {
   return rejected(
-    `${POINTER_FUNCTION}() is not supported, because it gives access to the memory of the process`,
-    "register tokenizers in the option setup",
+    `\`${POINTER_FUNCTION}()\` isn't supported because it gives access to the process's memory`,
+    "register tokenizers in the `setup` callback",
     "setup",
   );
 }
@@ -259,20 +261,21 @@ function pointerRejected(): QuorateError {
 function pragmaRejected(name: string): QuorateError {
   if (!isKnown(name)) {
     return rejected(
-      `PRAGMA ${name} is unknown`,
-      "correct the name; PRAGMA pragma_list has all names",
+      `\`PRAGMA ${name}\` isn't a known pragma`,
+      "check the spelling; `PRAGMA pragma_list` lists the valid names",
     );
   }
   if (reservedPragmas.has(name)) {
-    const message = `PRAGMA ${name} cannot be set, because replication depends on its value`;
+    const message = `\`PRAGMA ${name}\` can't be set because replication depends on its value`;
     const hint =
-      "remove the statement; change the schema with ALTER TABLE or migrate. Load a dump with " +
-      "FTS5 into a file, and begin a new cluster with that file (in openDatabase: the option from)";
+      "remove the statement, and use `ALTER TABLE` or `migrate()` to change the schema. If " +
+      "you're loading a dump that uses FTS5, load it into a SQLite file and start a new " +
+      "cluster from that file (with the `from` option in `openDatabase`)";
     return rejected(message, hint);
   }
   return rejected(
-    `PRAGMA ${name} cannot be set, because it would change only one connection of one node`,
-    "set it in the option setup, which runs for every connection",
+    `\`PRAGMA ${name}\` can't be set because it would only affect one connection on one node`,
+    "set it in the `setup` callback, which runs for every connection",
     "setup",
   );
 }

@@ -274,7 +274,7 @@ export class Connection {
   #runSetup(setup: Setup): void {
     try {
       this.#authorizer.duringSetup(() => callSetup(setup, this.#database));
-      if (this.isInTransaction) throw new Error("it has left a savepoint open");
+      if (this.isInTransaction) throw new Error("it left a savepoint open");
     } catch (cause) {
       throw setupFailed(cause);
     }
@@ -347,8 +347,8 @@ export class Connection {
     // Reject multiple statements, because `node:sqlite` would silently ignore all but the first.
     if (!isBlank(sql.slice(compiled.statement.sourceSQL.length))) {
       throw rejected(
-        "the string has more than one statement",
-        "use batch, or migrate for a script",
+        "the SQL string contains more than one statement",
+        "use `batch()` to run several statements, or `migrate()` to run a script",
       );
     }
     const mayChange = this.#hasUncommittedSchema || compiled.traits.isPragma === true;
@@ -361,7 +361,10 @@ export class Connection {
   #compile(sql: string): Compiled {
     // SQLite treats NUL as the end of the statement, which could silently drop a `where` clause.
     if (sql.includes("\0")) {
-      throw rejected("the statement contains a NUL character", "pass such a string as a value");
+      throw rejected(
+        "the statement contains a NUL character",
+        "pass strings that contain NUL as bound parameters",
+      );
     }
     const { compiled: statement, traits } = this.#authorizer.inspect(() => this.#prepare(sql));
     // SQLite sets `defer_foreign_keys` at compile time and only clears it when a transaction ends,
@@ -454,7 +457,7 @@ function callSetup(setup: Setup, database: DatabaseSync): void {
   // The rest of the async function will fail once the connection is closed, and an unhandled
   // rejection would crash the process.
   returned.catch(() => {});
-  throw new Error("it has returned a promise, but statements cannot wait for it");
+  throw new Error("it returned a promise, but statements can't wait for asynchronous setup");
 }
 
 /**

@@ -10,16 +10,18 @@ import { nameOfResultCode } from "./result-codes.ts";
 const INDEX_CANNOT_GROW = 4874;
 
 const fullHint =
-  "free space on the leader's disk, or on this node's disk if a read has failed; " +
-  "a restart is not necessary. Sorts and VACUUM also need space in SQLITE_TMPDIR or /var/tmp";
+  "free up space on the leader's disk, or on this node's disk if a read failed; you don't need " +
+  "to restart. Sorts and `VACUUM` also need space in `SQLITE_TMPDIR` or /var/tmp";
 const corruptionHint =
-  "try again: the node that ran the statement checks its pages, and repairs corrupted ones. " +
-  "If the error stays, run PRAGMA integrity_check";
+  "try again, since the node that ran the statement checks its pages and repairs any that are " +
+  "corrupted. If the error persists, run `PRAGMA integrity_check`";
 const misplacedParameterHint =
-  "a parameter can stand only for a value. The name of a table or a column must be a part of " +
-  "the SQL: in a template, use sql.identifier(name)";
+  "parameters can only be used for values. Table and column names must be part of the SQL " +
+  "itself; in a template, use `sql.identifier(name)`";
 const hints: Readonly<Record<string, string>> = {
-  SQLITE_READONLY: "stale and other read-only calls cannot write: use sql, batch or transaction",
+  SQLITE_READONLY:
+    "`stale` and other read-only calls can't write; use `sql`, `batch()` or `transaction()` " +
+    "instead",
   SQLITE_FULL: fullHint,
   SQLITE_IOERR: "check the disk of the node that ran the statement",
   SQLITE_CORRUPT: corruptionHint,
@@ -37,7 +39,7 @@ export function rejected(message: string, hint: string, option?: string): Quorat
 
 /** Returns the error for a transaction that was rolled back without the caller asking for it. */
 export function transactionLost(reason: string, cause?: unknown): QuorateError {
-  const message = `the transaction was rolled back, because ${reason}`;
+  const message = `the transaction was rolled back because ${reason}`;
   return new QuorateError({ code: "QUORATE_TRANSACTION_LOST", message, cause });
 }
 
@@ -46,7 +48,8 @@ export function transactionLost(reason: string, cause?: unknown): QuorateError {
  * isn't retryable, because a retry would fail the same way.
  */
 export function lostByOwnFault(reason: string): QuorateError {
-  const hint = "correct the transaction: do slow work before it, and end it after a rollback";
+  const hint =
+    "do any slow work before starting the transaction, and stop using it after a rollback";
   return copyError(transactionLost(reason), { retryable: false, hint });
 }
 
@@ -55,7 +58,7 @@ export function lostByOwnFault(reason: string): QuorateError {
  * already rolled back the transaction.
  */
 export function alreadyRolledBack(): QuorateError {
-  const lost = lostByOwnFault("an earlier statement has failed with a rollback");
+  const lost = lostByOwnFault("an earlier statement failed and triggered a rollback");
   return copyError(lost, { details: { wasRolledBack: true } });
 }
 
@@ -63,8 +66,8 @@ export function alreadyRolledBack(): QuorateError {
 export function setupFailed(cause: unknown): QuorateError {
   return new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
-    message: `the option setup has failed: ${messageOf(cause)}`,
-    hint: "setup must be synchronous, must work on an empty database, and must not write",
+    message: `the \`setup\` function failed: ${messageOf(cause)}`,
+    hint: "`setup` must be synchronous, must work on an empty database, and must not write",
     details: { option: "setup" },
     cause,
   });
@@ -117,7 +120,7 @@ export function mayBeForLackOfSpace(code: string): boolean {
 
 function hintOf(code: string, message: string): string {
   if (message === 'near "?": syntax error') return misplacedParameterHint;
-  return hints[primaryCodeOf(code)] ?? "correct the statement or its values";
+  return hints[primaryCodeOf(code)] ?? "check the statement and its parameter values";
 }
 
 /**
@@ -127,7 +130,7 @@ function hintOf(code: string, message: string): string {
 function diskFull(cause: unknown): QuorateError {
   const code = "SQLITE_FULL";
   const { message, hint } = lacksDescriptor(cause)
-    ? { message: `no file descriptor is free: ${codeOf(cause)}`, hint: descriptorRemedy }
+    ? { message: `out of file descriptors: ${codeOf(cause)}`, hint: descriptorRemedy }
     : { message: "database or disk is full", hint: fullHint };
   return new QuorateError({
     code,

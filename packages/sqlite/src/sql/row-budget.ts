@@ -73,8 +73,8 @@ function sizeOf(row: readonly Value[]): number {
 function tooLarge(limitBytes: number): QuorateError {
   return new QuorateError({
     code: "QUORATE_TOO_LARGE",
-    message: `the rows of the call need more than ${limitBytes} bytes of memory`,
-    hint: "read the rows in portions, with LIMIT, or give the process more memory",
+    message: `the rows returned by this call need more than ${limitBytes} bytes of memory`,
+    hint: "use `LIMIT` to read fewer rows at a time, or give the process more memory",
     details: { limitBytes },
   });
 }

@@ -63,22 +63,22 @@ export class DatabaseMonitor {
   *conditions(): Generator<Condition> {
     if (this.#engine.isSuspended) {
       const detail =
-        "the database has corrupted pages, so this node runs no SQL until their repair";
+        "the database has corrupted pages; this node can't run SQL until they are repaired";
       yield { code: "QUORATE_PAGE_CORRUPT", detail, rejectsWrites: true };
     }
     const code = "QUORATE_STORAGE_FULL";
     if (this.#engine.isWaitingForSpace) {
       const detail =
-        "the disk of the database is full, or no file descriptor is free, " +
-        "so this node applies no further writes";
+        "this node can't apply any more writes because the database disk is full or the " +
+        "process is out of file descriptors";
       yield { code, detail, rejectsWrites: true };
     }
     // Only report the failure while a checkpoint is still due. Otherwise it won't be retried, and
     // the condition would never clear.
     if (this.#isCheckpointPostponed && this.#engine.isCheckpointDue) {
       const detail =
-        "the disk has no space for a checkpoint, or no file descriptor is free, " +
-        "so the log and the WAL grow";
+        "the Raft log and the WAL keep growing because there isn't enough disk space for a " +
+        "checkpoint or the process is out of file descriptors";
       yield { code, detail };
     }
     if (this.notCreated !== undefined && !this.#engine.summary.catalog.isCreated) {

@@ -67,7 +67,10 @@ export class HolderWatch {
     if (peer === undefined) {
       engine.abortTransaction(holder, "its node was removed from the cluster");
     } else if (peer.lastContactMs >= NO_CONTACT_MS && peer.silentMs >= OVERDUE_MS) {
-      engine.abortTransaction(holder, "its node did not respond while other writes waited");
+      engine.abortTransaction(
+        holder,
+        "its node stopped responding while other writes were waiting",
+      );
     } else {
       void this.#abortIfRestarted(holder);
     }
@@ -84,6 +87,6 @@ export class HolderWatch {
     const asking = node.raft.peerCalls.call(nodeId, request, { timeoutMs: NO_CONTACT_MS });
     const response = await asking.catch(() => undefined);
     if (response === undefined || new TextDecoder().decode(response) === runId) return;
-    engine.abortTransaction(holder, "its node has restarted");
+    engine.abortTransaction(holder, "its node restarted");
   }
 }

@@ -23,7 +23,7 @@ export async function checkWasImported(
   // with its marker in the meantime.
   if (isEnded() || !isSqliteFile(from)) return;
   if ((await hashing) === importedHash) return;
-  throw notImported(from, "with another file, or with an earlier version of it");
+  throw notImported(from, "from a different file, or from an earlier version of this one");
 }
 
 function isSqliteFile(path: string): boolean {
@@ -42,10 +42,11 @@ function notImported(from: string, how: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
     reason: "notImported",
-    message: `${from} was not imported, because the cluster has begun ${how}`,
+    message: `"${from}" wasn't imported because the cluster was created ${how}`,
     hint:
-      "remove the option from to keep the cluster's database. To import the file instead, begin " +
-      "a new cluster with only that file, in new data directories, and with a new archive if any",
+      "remove the `from` option to keep the cluster's current database. To import the file " +
+      "instead, start a new cluster from that file alone, using new data directories and a new " +
+      "archive (if you use one)",
     details: { option: "from" },
   });
 }

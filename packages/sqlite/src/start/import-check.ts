@@ -21,7 +21,10 @@ export function checkImport(path: string, source: DatabaseSync): void {
   // SQLite pads a truncated page with zeros, and its integrity checks won't notice if the missing
   // bytes were part of a value.
   if (size % pageBytes !== 0) {
-    throw new Error(`it is cut short: it has ${size} bytes, and a page has ${pageBytes}`);
+    throw new Error(
+      `it is truncated: its size (${size} bytes) isn't a multiple of the page size ` +
+        `(${pageBytes} bytes)`,
+    );
   }
   const walPath = `${realpathSync(path)}-wal`;
   if (existsSync(walPath)) checkWal(walPath, pageBytes);
@@ -49,7 +52,7 @@ function checkWal(path: string, pageBytes: number): void {
   const descriptor = openSync(path, "r");
   try {
     const problem = problemOfWal((into) => readSync(descriptor, into), pageBytes);
-    if (problem !== undefined) throw new Error(`${path} ${problem}, so commits may be missing`);
+    if (problem !== undefined) throw new Error(`"${path}" ${problem}, so commits may be missing`);
   } finally {
     closeSync(descriptor);
   }
@@ -67,7 +70,7 @@ function problemOfWal(readNext: (into: Buffer) => number, pageBytes: number): st
   for (let length = readNext(frame); length > 0; length = readNext(frame)) {
     // A frame with a different salt is left over from before the last checkpoint.
     const isCurrent = frame.subarray(8, 16).equals(header.subarray(16, 24));
-    if (length < frame.length) return isValid && isCurrent ? "is cut short" : undefined;
+    if (length < frame.length) return isValid && isCurrent ? "is truncated" : undefined;
     sums = addUp(frame.subarray(0, 8), sums, isBigEndian);
     sums = addUp(frame.subarray(FRAME_HEADER_BYTES), sums, isBigEndian);
     isValid &&= isCurrent && areStored(sums, frame.subarray(16));

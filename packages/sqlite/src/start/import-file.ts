@@ -68,7 +68,7 @@ export function removeCopy(directory: string): void {
 async function copyDatabase(from: string, copying: Copying): Promise<string | undefined> {
   try {
     // SQLite would treat an empty file as a new database and delete its WAL.
-    if (statSync(from).size === 0) throw new Error("it has 0 bytes");
+    if (statSync(from).size === 0) throw new Error("the file is empty (0 bytes)");
     checkNoWalIsMissing(from);
     // Hash the file before copying it. Otherwise the hash could cover a write that isn't in the
     // copy.
@@ -91,7 +91,7 @@ async function copyDatabase(from: string, copying: Copying): Promise<string | un
     if (copying.isEnded()) return undefined;
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
-      message: `the file ${from} cannot be imported: ${messageOf(cause)}`,
+      message: `failed to import "${from}": ${messageOf(cause)}`,
       hint: hintFor(cause, from),
       details: { option: "from" },
       cause,
@@ -106,14 +106,14 @@ async function copyDatabase(from: string, copying: Copying): Promise<string | un
 function hintFor(cause: unknown, from: string): string {
   if (Object(cause).errcode !== SQLITE_READONLY_ROLLBACK) {
     return (
-      "copy the file again, together with any -wal file, and check that the data directory has " +
-      "space for it. If the original is corrupted, see " +
-      '"Export the intact data" in the guides'
+      "copy the file again, along with its -wal file if there is one, and check that the data " +
+      'directory has enough space for it. If the original is corrupted, see "Export the intact ' +
+      'data" in the guides'
     );
   }
   return (
-    `${from}-journal has an unfinished transaction. Do not delete it: ` +
-    "run any query on the file with sqlite3 or its own program, which will roll it back"
+    `"${from}-journal" contains an unfinished transaction, so don't delete it. To roll it ` +
+    "back, run any query on the database using `sqlite3` or the application that created it"
   );
 }
 
@@ -137,7 +137,7 @@ async function writeCopy(source: DatabaseSync, { to, isEnded }: Copying) {
   const { page_size: pageBytes } = source.prepare("pragma page_size").get() ?? {};
   if (pageBytes === PAGE_BYTES) {
     const progress = (): void => {
-      if (isEnded()) throw new Error("the start has ended");
+      if (isEnded()) throw new Error("startup was aborted");
     };
     await nodeSqlite().backup(source, to, { rate: PAGES_PER_STEP_OF_COPY, progress });
     return;

@@ -43,7 +43,7 @@ async function checkpoint(node: DatabaseNode, engine: SqlEngine): Promise<boolea
   try {
     if (engine.isWaitingForSpace) throw new Error("the disk is full");
     engine.noticeOutsideWrites();
-    if (engine.isSuspended) throw new Error("it may be corrupted");
+    if (engine.isSuspended) throw new Error("the database may be corrupted");
     return (await node.raft.takeSnapshot()) !== undefined;
   } catch (cause) {
     // Don't report this one, because the advice to keep the data directory would contradict the
@@ -57,7 +57,11 @@ async function checkpoint(node: DatabaseNode, engine: SqlEngine): Promise<boolea
 function incomplete(cause: unknown): QuorateError {
   return new QuorateError({
     code: "QUORATE_SNAPSHOT_FAILED",
-    message: `the database file of this closing node lacks the last writes: ${messageOf(cause)}`,
-    hint: "keep the whole data directory: the next start takes those writes from the log",
+    message:
+      "this node is shutting down, but its database file is missing the latest writes: " +
+      `${messageOf(cause)}`,
+    hint:
+      "keep the whole data directory, and the node will recover those writes from the Raft log " +
+      "when it next starts",
   });
 }

@@ -31,8 +31,9 @@ export type Runtime = {
 const NODE_RANGE = "^24.16 or >=26.1";
 /** Earlier SQLite versions have a race condition in WAL mode that can corrupt the database. */
 const MIN_SQLITE = "3.51.3";
-const UPDATE_NODE = "use the latest release of Node 24, or of Node 26 or later";
-const USE_LOCAL_DISK = "set data to a directory on a local disk, such as ext4, XFS, ZFS or APFS";
+const UPDATE_NODE = "use the latest release of Node.js 24, or of Node.js 26 or later";
+const USE_LOCAL_DISK =
+  "set the `data` option to a directory on a local file system, such as ext4, XFS, ZFS or APFS";
 
 /**
  * Network file systems, keyed by the type that `statfs` returns on Linux. They're unsupported
@@ -80,28 +81,37 @@ export async function checkPlatform(directory: string, setup: Setup | undefined)
 export function checkRuntime({ platform, nodeVersion, otherRuntime, sqlite }: Runtime): void {
   // Check for Windows first, since telling those users to upgrade Node.js wouldn't help.
   if (platform === "win32") {
-    const hint = "use a Linux container, or WSL 2 with data in its own file system";
-    throw unsupported("Windows cannot remove the name of a file that SQLite has open", hint);
+    const hint = "use a Linux container, or use WSL 2 and keep the data on its Linux file system";
+    throw unsupported("Windows doesn't allow unlinking a file while SQLite has it open", hint);
   }
   // Bun and Deno have their own SQLite and worker thread implementations, which our fault injection
   // tests don't cover.
   if (otherRuntime !== undefined) {
-    throw unsupported(`it needs Node ${NODE_RANGE}, and this is ${otherRuntime}`, UPDATE_NODE);
+    throw unsupported(
+      `Node.js ${NODE_RANGE} is required, but this is ${otherRuntime}`,
+      UPDATE_NODE,
+    );
   }
   const minNode = nodeVersion.startsWith("24.") ? "24.16" : "26.1";
   if (isOlder(nodeVersion, { than: minNode })) {
-    throw unsupported(`it needs Node ${NODE_RANGE}, and this is Node ${nodeVersion}`, UPDATE_NODE);
+    throw unsupported(
+      `Node.js ${NODE_RANGE} is required, but this is Node.js ${nodeVersion}`,
+      UPDATE_NODE,
+    );
   }
   if (sqlite === undefined) {
-    const hint = "use an official build of Node, without the flag --no-experimental-sqlite";
-    throw unsupported("this runtime has no module node:sqlite", hint);
+    const hint =
+      "use an official Node.js build, and don't pass the `--no-experimental-sqlite` flag";
+    throw unsupported("the `node:sqlite` module isn't available in this runtime", hint);
   }
   if (sqlite.lacks.length > 0) {
-    const reason = `node:sqlite of Node ${nodeVersion} lacks ${sqlite.lacks.join(", ")}`;
+    const reason = `\`node:sqlite\` in Node.js ${nodeVersion} doesn't support ${sqlite.lacks.join(", ")}`;
     throw unsupported(reason, UPDATE_NODE);
   }
   if (isOlder(sqlite.version, { than: MIN_SQLITE })) {
-    const reason = `it needs SQLite ${MIN_SQLITE}, and Node ${nodeVersion} has ${sqlite.version}`;
+    const reason =
+      `SQLite ${MIN_SQLITE} or later is required, but Node.js ${nodeVersion} includes ` +
+      `${sqlite.version}`;
     throw unsupported(reason, UPDATE_NODE);
   }
 }
@@ -144,7 +154,7 @@ function checkIsLocal(directory: string): void {
   const type = BigInt.asUintN(32, statfsSync(directory, { bigint: true }).type);
   const name = networkFileSystems.get(Number(type));
   if (name === undefined) return;
-  throw unsupported(`${directory} is on the network file system ${name}`, USE_LOCAL_DISK);
+  throw unsupported(`"${directory}" is on a network file system (${name})`, USE_LOCAL_DISK);
 }
 
 function checkFileSystem(scratch: string, setup: Setup | undefined): void {
@@ -153,9 +163,9 @@ function checkFileSystem(scratch: string, setup: Setup | undefined): void {
   } catch (cause) {
     const code = codeOf(cause) ?? "";
     const { syscall }: { readonly syscall?: string } = Object(cause);
-    const place = `the file system of ${dirname(scratch)}`;
+    const place = `the file system containing "${dirname(scratch)}"`;
     if (syscall === "link" && noHardLinks.has(code)) {
-      throw unsupported(`${place} has no hard links`, USE_LOCAL_DISK, cause);
+      throw unsupported(`${place} doesn't support hard links`, USE_LOCAL_DISK, cause);
     }
     // Rethrow errors such as a full disk or a failing `setup`, since they don't mean that the file
     // system is unsupported.
@@ -163,13 +173,13 @@ function checkFileSystem(scratch: string, setup: Setup | undefined): void {
       throw cause;
     }
     const reason =
-      `a test of replication has failed: ${messageOf(cause)}. ` +
-      `Probably ${place} does not keep mapped memory equal to its files`;
+      `the replication self-test failed: ${messageOf(cause)}. The most likely cause is that ` +
+      `${place} doesn't keep memory-mapped files consistent with ordinary writes`;
     throw unsupported(reason, USE_LOCAL_DISK, cause);
   }
 }
 
 function unsupported(reason: string, hint: string, cause?: unknown): QuorateError {
-  const message = `a replicated database cannot run here: ${reason}`;
+  const message = `can't run a replicated database here: ${reason}`;
   return new QuorateError({ code: "QUORATE_RUNTIME_UNSUPPORTED", message, hint, cause });
 }

@@ -14,7 +14,7 @@ const REPORT_EVERY_MS = 3000;
  */
 const MANY_ENTRIES = 1000;
 const MANY_PAGES = (16 * 2 ** 20) / PAGE_BYTES;
-const HINT = "wait: the database is ready when this node has caught up";
+const HINT = "wait for this node to catch up; the database will be ready once it has";
 
 /**
  * Periodically reports the `QUORATE_MEMBER_BEHIND` condition while the node is catching up. Dispose
@@ -41,10 +41,12 @@ export function reportProgress(node: DatabaseNode, engine: SqlEngine, clock: Clo
     // Stay quiet if the node isn't making progress. It may be waiting for a leader, which is
     // reported by other conditions.
     if (incomingSnapshot !== undefined) {
-      behind(`${node.id} receives the database: ${describeProgress(incomingSnapshot)}`);
+      behind(`node "${node.id}" is receiving the database: ${describeProgress(incomingSnapshot)}`);
     } else if (isFarBehind) {
       const size = `${((pageCount * PAGE_BYTES) / 2 ** 20).toFixed(1)} MiB`;
-      behind(`${node.id} applies the log: entry ${lastApplied}, database of ${size}`);
+      behind(
+        `node "${node.id}" is replaying the log: at entry ${lastApplied}, database size ${size}`,
+      );
     } else {
       keptConditions.end(engine);
     }

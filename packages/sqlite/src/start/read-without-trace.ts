@@ -44,7 +44,7 @@ export async function readWithoutTrace(
   // Neither approach takes SQLite's file locks, so check that nothing wrote to the file while we
   // were reading it.
   if (versionOfFile(file) !== before) {
-    throw new Error("another program has changed it during the copy");
+    throw new Error("another process modified it while it was being copied");
   }
 }
 
@@ -79,7 +79,7 @@ async function* chunksOf(path: string, isEnded: () => boolean): AsyncGenerator<B
   const descriptor = openSync(path, "r");
   try {
     for (;;) {
-      if (isEnded()) throw new Error("the start has ended");
+      if (isEnded()) throw new Error("startup was aborted");
       const chunk = Buffer.alloc(COPY_CHUNK_BYTES);
       const length = readSync(descriptor, chunk);
       if (length === 0) return;

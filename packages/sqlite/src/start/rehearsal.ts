@@ -34,7 +34,7 @@ export function rehearse(directory: string, setup: Setup | undefined): void {
     files.close();
   }
   if (!readFileSync(databasePath(name)).equals(emptyDatabase())) {
-    throw new Error("SQLite has made a checkpoint of its own");
+    throw new Error("SQLite unexpectedly ran its own checkpoint");
   }
 }
 
@@ -47,21 +47,21 @@ function replicate(pages: ReplicatedPages): void {
   };
   const expectText = (expected: string, step: string): void => {
     const text = reader.read([{ sql: "select text from steps" }])[0]?.rows[0]?.[0];
-    if (text !== expected) throw new Error(`after ${step}, a read has returned ${String(text)}`);
+    if (text !== expected) throw new Error(`a read returned ${String(text)} after ${step}`);
   };
   try {
     write("create table steps as select 'a' as text");
     pages.confirm();
     const effects = write("update steps set text = text || 'b'");
     write("update steps set text = text || 'x'");
-    expectText("a", "the capture of a write");
+    expectText("a", "capturing a write");
     writer.close();
     pages.undo();
     pages.apply(decodePart(effects)).next();
-    expectText("ab", "an undo and an apply");
+    expectText("ab", "undoing and reapplying a write");
     write("update steps set text = text || 'c'");
     pages.confirm();
-    expectText("abc", "a write on top of an applied write");
+    expectText("abc", "writing on top of an applied write");
   } finally {
     writer.close();
     reader.close();
@@ -69,5 +69,5 @@ function replicate(pages: ReplicatedPages): void {
 }
 
 function onCorruption(pageNumber: number): never {
-  throw new Error(`page ${pageNumber} does not match its checksum`);
+  throw new Error(`page ${pageNumber} doesn't match its checksum`);
 }

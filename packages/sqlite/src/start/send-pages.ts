@@ -85,7 +85,7 @@ function areCommitted({ firstPage, bytes }: ImportedPages, engine: SqlEngine): b
 function readFirstPage(file: OpenFile): Buffer {
   const page = Buffer.alloc(PAGE_BYTES);
   file.read(page, 0);
-  if (page.readUInt16BE(16) !== PAGE_BYTES) throw new Error("the copy has another page size");
+  if (page.readUInt16BE(16) !== PAGE_BYTES) throw new Error("the copy has an unexpected page size");
   setJournalMode(page, "wal");
   return page;
 }

@@ -30,8 +30,8 @@ export function storesWithDatabase({ directory, stores, ...given }: Options): St
   }
   throw new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
-    message: "a database needs a snapshot store, but the option storage has only a log",
-    hint: "set snapshots.store too, or remove storage",
+    message: "a database requires a snapshot store, but the `storage` option only provides a log",
+    hint: "set `snapshots.store` as well, or remove the `storage` option",
     details: { option: "snapshots.store" },
   });
 }

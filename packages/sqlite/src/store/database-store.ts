@@ -265,7 +265,7 @@ class DatabaseStore implements SnapshotStore {
       this.#lifecycle.use();
       if (closing !== undefined) throw storeClosed(path);
       if ([offsetBytes, lengthBytes].some((each) => !Number.isSafeInteger(each) || each < 0)) {
-        throw outOfRange(`${lengthBytes} bytes from ${offsetBytes} on of a snapshot`);
+        throw outOfRange(`${lengthBytes} bytes at snapshot offset ${offsetBytes}`);
       }
       const insideBytes = Math.min(lengthBytes, snapshot.sizeBytes - offsetBytes);
       if (insideBytes <= 0) return new Uint8Array(0);

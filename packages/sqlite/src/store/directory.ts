@@ -96,7 +96,7 @@ export function unusableFile(details: {
 }): QuorateError {
   return new QuorateError({
     code: "QUORATE_SNAPSHOT_CORRUPT",
-    message: `${details.file} belongs to the latest snapshot, but ${details.problem}.`,
+    message: `${details.file} is part of the latest snapshot, but ${details.problem}.`,
     hint: rebuildOrExport(),
     details,
   });

@@ -110,6 +110,6 @@ export class Generations {
 }
 
 function replaced(file: string): QuorateError {
-  const message = `A later snapshot has replaced ${file}.`;
+  const message = `"${file}" has been replaced by a newer snapshot.`;
   return new QuorateError({ code: "QUORATE_SNAPSHOT_STALE", message, details: { file } });
 }

@@ -73,7 +73,7 @@ export async function redoJournal({ fileSystem }: StoreDirectory, redo: Redo): P
     let checksum = 0;
     for await (const batch of batchesIn(file, summary)) checksum = crc32(batch, checksum);
     if (checksum !== summary.checksum) {
-      throw unusableFile({ file: path, problem: "it fails its checksum" });
+      throw unusableFile({ file: path, problem: "its checksum doesn't match" });
     }
     for await (const batch of batchesIn(file, summary)) {
       for (const runs of inGroups(runsIn(batch))) {

@@ -45,7 +45,7 @@ export function decodeManifest(start: Uint8Array): Manifest | undefined {
   const bytes = Buffer.from(start);
   const version = Number.parseInt(bytes.toString("latin1", 7, 8), 36);
   if (version !== VERSION) {
-    throw formatUnsupported({ file: "The snapshot of the database", version, supported: VERSION });
+    throw formatUnsupported({ file: "The database snapshot", version, supported: VERSION });
   }
   return {
     generation: bytes.readDoubleLE(8),

@@ -53,13 +53,13 @@ export function beginWithoutDatabase({ place, generations }: DraftContext): Draf
 function databaseWithoutSnapshot(file: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_STORAGE_MISMATCH",
-    message: `${file} contains a database, but this node has no snapshot that includes it.`,
+    message: `"${file}" contains a database, but this node doesn't have a snapshot that includes it.`,
     hint:
-      "If another program has written this file, move only the file aside. Otherwise " +
-      "put back the log and the snapshots that belong to this file. Or move the whole data " +
-      "directory aside and start again: the node copies the database from the " +
-      "leader, and loses the writes that no other node has. " +
-      "To begin a new cluster with this data, pass a copy of the file as `from`.",
+      "If another application wrote this file, move just the file aside. Otherwise, restore " +
+      "the log and snapshots that belong with it. You can also move the whole data directory " +
+      "aside and restart; the node will copy the database from the leader, but any writes that " +
+      "no other node has will be lost. To start a new cluster from this data, pass a copy of " +
+      "the file as the `from` option.",
     details: { file },
   });
 }

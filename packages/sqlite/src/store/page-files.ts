@@ -52,7 +52,7 @@ export class PageFiles {
     };
     for (const part of ["pages", "checksums"] as const) {
       if (counts[part] >= pageCount) continue;
-      const problem = `it ends after ${Math.floor(counts[part])} of ${pageCount} ${part}`;
+      const problem = `it is truncated after ${Math.floor(counts[part])} of ${pageCount} ${part}`;
       throw unusableFile({ file: this.paths[part], problem });
     }
     if (counts.pages === pageCount && counts.checksums === pageCount) return;

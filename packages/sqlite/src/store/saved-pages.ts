@@ -126,9 +126,9 @@ function pagesLost(file: string, cause: unknown): QuorateError {
   return new QuorateError({
     code: "QUORATE_SNAPSHOT_STALE",
     message:
-      "A checkpoint has overwritten the snapshot that was being read, " +
-      `because its pages could not be saved in ${file}: ${messageOf(cause)}.`,
-    hint: "Free space on that disk, and read the latest snapshot again.",
+      "The snapshot being read was overwritten by a checkpoint because its pages couldn't be " +
+      `saved to "${file}": ${messageOf(cause)}.`,
+    hint: "Free up space on that disk, then read the latest snapshot again.",
     details: { file },
     cause,
   });

@@ -71,8 +71,8 @@ export class StreamSplitter {
     }
     if (this.#missingBytes > 0) {
       throw this.#corrupt({
-        expected: `${this.#missingBytes} more bytes of pages`,
-        found: "its end",
+        expected: `${this.#missingBytes} more bytes of page data`,
+        found: "the end of the stream",
       });
     }
     // The draft may not exist yet, because a stream without a database can be shorter than a
@@ -104,7 +104,7 @@ export class StreamSplitter {
     // Reject a stream that starts with a manifest. If we stored it as is, the next startup would
     // treat it as a reference to this node's own files.
     if (isManifest(start)) {
-      throw this.#corrupt({ expected: "the pages of a database", found: "only their manifest" });
+      throw this.#corrupt({ expected: "database pages", found: "only a manifest" });
     }
     this.#header = decodeHeader(start);
     this.draft = await this.#parts.begin(this.#header);
@@ -120,7 +120,7 @@ export class StreamSplitter {
     const pageCount = this.#header?.pageCount ?? 0;
     for (const { pageNumber } of recordsIn(batch)) {
       if (pageNumber <= this.#lastPage || pageNumber > pageCount) {
-        const expected = `one of ${pageCount} pages after page ${this.#lastPage}`;
+        const expected = `a page number greater than ${this.#lastPage} and at most ${pageCount}`;
         throw this.#corrupt({ expected, found: `page ${pageNumber}` });
       }
       this.#lastPage = pageNumber;

@@ -23,7 +23,9 @@ export async function unpack(
   const { index } = reader.snapshot;
   const { pageCount } = header;
   const name = `The snapshot at index ${index}`;
-  if (header.kind !== "whole") throw unusableFile({ file: name, problem: "it lacks pages" });
+  if (header.kind !== "whole") {
+    throw unusableFile({ file: name, problem: "some of its pages are missing" });
+  }
   await place.fileSystem.makeDirectory(place.directory);
   const missing = await missingFiles(place, index);
   if (missing.length > 0) await copyPages(place, reader, header);

@@ -120,7 +120,7 @@ function verifyRepairable(records: Uint8Array, file: string): void {
     throw new QuorateError({
       code: "QUORATE_SNAPSHOT_CORRUPT",
       message: messageOf(cause),
-      hint: "Check the disk. A running node fetches the page from another node by itself.",
+      hint: "Check the disk. A running node will automatically fetch the page from another node.",
       details: { file },
       retryable: true,
       cause,

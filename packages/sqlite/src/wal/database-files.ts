@@ -309,8 +309,8 @@ function withRealCause(error: unknown): unknown {
 function stillOpen(file: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_DATA_LOCKED",
-    message: `another connection of this process has ${file} open`,
-    hint: "close that connection, and start this node again",
+    message: `another connection in this process already has "${file}" open`,
+    hint: "close that connection, then restart this node",
     details: { file },
   });
 }

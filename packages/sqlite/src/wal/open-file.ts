@@ -65,7 +65,7 @@ export class OpenFile {
    */
   get #open(): number {
     if (this.#descriptor !== undefined) return this.#descriptor;
-    throw new QuorateError({ code: "QUORATE_CLOSED", message: `${this.path} is closed` });
+    throw new QuorateError({ code: "QUORATE_CLOSED", message: `file "${this.path}" is closed` });
   }
 }
 

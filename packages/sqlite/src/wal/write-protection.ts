@@ -39,8 +39,10 @@ export function findForeignWriter(databaseFile: string): QuorateError | undefine
   if (!hasContent(`${databaseFile}-wal`)) return undefined;
   return new QuorateError({
     code: "QUORATE_STORAGE_FAILED",
-    message: `another connection has written to ${databaseFile} while this node was running`,
-    hint: "start this node again, which sets that write aside. Write only through openDatabase",
+    message: `another connection wrote to "${databaseFile}" while this node was running`,
+    hint:
+      "restart this node, which will set that write aside. Only write to the database through " +
+      "`openDatabase()`",
     details: { file: databaseFile },
   });
 }

@@ -137,8 +137,8 @@ function explainLimit(cause: unknown): unknown {
   if (reasonOf(cause) !== "notPlainData") return cause;
   return new QuorateError({
     code: "QUORATE_TOO_LARGE",
-    message: "the rows of a watch need more than 16 MiB of memory",
-    hint: "watch fewer rows or columns, for example with LIMIT",
+    message: "the rows returned by a watched query need more than 16 MiB of memory",
+    hint: "watch fewer rows or columns, for example by adding a `LIMIT` clause",
     cause,
   });
 }
@@ -146,8 +146,8 @@ function explainLimit(cause: unknown): unknown {
 function repairInProgress(): QuorateError {
   return new QuorateError({
     code: "QUORATE_STATE_CORRUPT",
-    message: "its database may be corrupted, and is being checked or repaired",
-    hint: "use another node, or try again",
+    message: "the node's database may be corrupted and is being checked or repaired",
+    hint: "try again later, or use another node",
     retryable: true,
   });
 }

@@ -138,7 +138,7 @@ describe("the file of from", () => {
     const started = cluster.settle(cluster.start("a", { from: sqliteFile(oneRow) }));
 
     await expect(started.then(() => "started")).rejects.toMatchObject({
-      message: expect.stringContaining("plain.db was not imported"),
+      message: expect.stringContaining("plain.db"),
       details: { reason: "notImported" },
     });
     await cluster.settle(cluster.start("a"));
@@ -221,7 +221,7 @@ describe("the file of from", () => {
 
     const opened = openDatabase({ data, from: join(data, "missing.db") });
 
-    await expect(opened).rejects.toThrow("missing.db of the option from is missing");
+    await expect(opened).rejects.toThrow(/`from` .*missing\.db" doesn't exist/);
   });
 
   it("is awaited with a warning if no node has it", async () => {
@@ -231,7 +231,7 @@ describe("the file of from", () => {
     await cluster.clock.run(6000);
 
     expect(started.isSettled).toBe(false);
-    const detail = expect.stringContaining("missing.db does not exist here");
+    const detail = expect.stringContaining(`missing.db" doesn't exist on this node`);
     expect(cluster.problems).toContainEqual(expect.objectContaining({ detail }));
   });
 });
@@ -263,7 +263,7 @@ describe("a node that imports", () => {
     const from = sqliteFile(`pragma page_size = 1024; ${oneRow}`);
     await cluster.settle(Promise.all([waiting, cluster.start("a", { from })]));
 
-    const detail = expect.stringContaining("a does not respond");
+    const detail = expect.stringContaining(`"a" isn't responding`);
     expect(cluster.problems).not.toContainEqual(expect.objectContaining({ detail }));
   });
 

@@ -45,7 +45,7 @@ describe("migrate", () => {
 
     const changed = cluster.settle(db.migrate([first.replace("1", "3"), second]));
 
-    await expect(changed).rejects.toThrow("step 1 of migrate differs");
+    await expect(changed).rejects.toThrow("step 1 has changed");
     await expectEverywhere(cluster, "select * from t", [{ a: 1 }]);
     await cluster.settle(db.migrate([first.replaceAll(" ", "\n  "), second]));
   });
@@ -108,7 +108,7 @@ describe("migrate", () => {
 
     const migrating = cluster.settle(cluster.follower.migrate([dump]));
 
-    const hint = expect.stringContaining("the option from");
+    const hint = expect.stringContaining("`from` option");
     await expect(migrating).rejects.toMatchObject({ code: "QUORATE_SQL_REJECTED", hint });
   });
 
@@ -150,7 +150,7 @@ describe("migrate", () => {
 
       const migrated = cluster.settle(db.migrate([second], { trustUserVersion: 2 }));
 
-      await expect(migrated).rejects.toThrow(`user_version ${version}`);
+      await expect(migrated).rejects.toThrow(`\`user_version\` is ${version}`);
       await cluster.settle(db.execute("pragma user_version = 0"));
       await cluster.settle(db.migrate([second]));
       await expectEverywhere(cluster, "select * from t", bothRows);
@@ -177,7 +177,7 @@ describe("migrate", () => {
 
     const changed = cluster.settle(cluster.follower.migrate([second, "select 1"]));
 
-    await expect(changed).rejects.toThrow("user_version 2");
+    await expect(changed).rejects.toThrow("`user_version` is 2");
     await cluster.settle(cluster.follower.migrate([first, "select 1", second]));
     await expectEverywhere(cluster, "select * from t", bothRows);
   });

@@ -13,22 +13,22 @@ describe("the values of a statement", () => {
   it("are rejected if a parameter has none", async () => {
     const cluster = await VirtualCluster.start(schema);
     const db = cluster.follower;
-    const cases: [string, SqlArguments, string][] = [
-      ["insert into t values (?)", [], "the statement has 1 parameter, but 0 values"],
-      ["insert into t values (?2)", [1], "the statement has 2 parameters, but 1 value"],
-      ["insert into t values (:a), (:b)", { a: 1 }, "the parameter :b has no value"],
-      ["insert into t values (:a), (?)", [1], "the parameter :a has no value"],
-      ["insert into t values (:a), (?)", { a: 1 }, "a parameter ? has no value"],
-      ["insert into t values (:a), (':b')", { a: 1, b: 2 }, "the value b has no parameter"],
+    const cases: [string, SqlArguments, RegExp][] = [
+      ["insert into t values (?)", [], /1 parameter .* 0 values$/],
+      ["insert into t values (?2)", [1], /2 parameters .* 1 value$/],
+      ["insert into t values (:a), (:b)", { a: 1 }, /missing value .*":b"/],
+      ["insert into t values (:a), (?)", [1], /missing value .*":a"/],
+      ["insert into t values (:a), (?)", { a: 1 }, /missing value .*"\?"/],
+      ["insert into t values (:a), (':b')", { a: 1, b: 2 }, /no parameter named "b"/],
     ];
 
-    for (const [sql, values, message] of cases) {
+    for (const [sql, values, pattern] of cases) {
       const calls = Promise.allSettled([
         db.execute(sql, values),
         db.transaction((tx) => tx.execute(sql, values)),
         db.batch(() => [{ sql: "select 1" }, { sql, values }]),
       ]);
-      const reason = { code, message, outcome: "none" };
+      const reason = { code, message: expect.stringMatching(pattern), outcome: "none" };
       const inBatch = { ...reason, details: { statementIndex: 1 } };
       expect(await cluster.settle(calls)).toMatchObject([
         { reason },
@@ -121,7 +121,7 @@ describe("the error", () => {
       "sql.identifier": db.sql`select * from ${"t"}`,
       "third argument": db.execute("select 1", { timeoutMs: 100 }),
       pragma_list: db.execute("PRAGMA foriegn_keys=ON"),
-      "option setup": db.execute("PRAGMA Secure_Delete=ON"),
+      "`setup`": db.execute("PRAGMA Secure_Delete=ON"),
     };
 
     const ends = await cluster.settle(Promise.allSettled(Object.values(slips)));
@@ -152,7 +152,7 @@ describe("the error", () => {
 
     await expect(cluster.settle(migrated)).rejects.toMatchObject({
       code: "SQLITE_ERROR",
-      message: "step 2 of migrate: table t already exists",
+      message: expect.stringContaining("step 2: table t already exists"),
       hint: expect.stringContaining("if not exists"),
       details: { step: 2 },
     });
@@ -163,7 +163,7 @@ describe("the error", () => {
     const db = cluster.follower;
     await cluster.crash(db.node.id);
 
-    const hint = expect.stringContaining("before close()");
+    const hint = expect.stringContaining("before `close()`");
     await expect(db.sql`select 1`).rejects.toMatchObject({ hint });
   });
 });

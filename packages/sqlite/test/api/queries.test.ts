@@ -57,7 +57,7 @@ describe("values", () => {
     const { leader } = await VirtualCluster.start();
 
     for (const value of [undefined, NaN, 2n ** 63n, new Date(0), {}, []]) {
-      const rejection = { ...invalid, message: expect.stringContaining("values[1] must be") };
+      const rejection = { ...invalid, message: expect.stringMatching(/values\[1\]`? must be/) };
       await expect(leader.sql`select ${1}, ${value as never}`).rejects.toMatchObject(rejection);
     }
   });

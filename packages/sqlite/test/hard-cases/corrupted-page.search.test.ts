@@ -324,7 +324,7 @@ describe("Corrupted page, in unusual places", () => {
     await cluster.settle(database.migrate(steps));
     await cluster.files();
     zero(database, COLD);
-    const hint = expect.stringMatching(/^check the disk, and restore a backup/);
+    const hint = expect.stringMatching(/^check the disk, then restore a backup/);
     const reading = cluster.settle(database.sql`select * from cold`);
     await expect(reading).rejects.toMatchObject({ ...corrupt, hint });
     expect(failuresOf(cluster)).toMatchObject([{ ...corrupt, hint }]);

@@ -61,7 +61,7 @@ describe("Table rebuild in a migration", () => {
 
     const batch = cluster.follower.batch(() => rebuild.map((sql) => ({ sql })));
 
-    await expect(cluster.settle(batch)).rejects.toMatchObject(rejection("delete its children"));
+    await expect(cluster.settle(batch)).rejects.toMatchObject(rejection("delete its child rows"));
   });
 });
 
@@ -74,10 +74,10 @@ describe("Connection state", () => {
     ["pragma writable_schema = on", "writable_schema"],
     ["pragma recursive_triggers = on", "one connection"],
     ["pragma max_page_count = 9", "one connection"],
-    ["create temp table x (a)", "would outlive"],
-    ["create table temp.x (a)", "would outlive"],
-    ["create temp view x as select 1", "would outlive"],
-    ["create temp trigger x after insert on t begin delete from t; end", "would outlive"],
+    ["create temp table x (a)", "can't outlive"],
+    ["create table temp.x (a)", "can't outlive"],
+    ["create temp view x as select 1", "can't outlive"],
+    ["create temp trigger x after insert on t begin delete from t; end", "can't outlive"],
     ["begin", "share a connection"],
     ["commit", "share a connection"],
   ])("%s is rejected alone, in a batch and in a transaction", async (sql, reason) => {

@@ -108,7 +108,7 @@ describe("a baton", () => {
     expect(await service.post("admin", commit)).toMatchObject({ status: 400, ...expired });
     expect(await other.post("write", commit)).toMatchObject({
       code: "BATON_INVALID",
-      message: expect.stringContaining(`is at the node ${cluster.follower.node.id}`),
+      message: expect.stringContaining(`is on node "${cluster.follower.node.id}"`),
     });
     const committed = await cluster.settle(service.post("write", commit));
 

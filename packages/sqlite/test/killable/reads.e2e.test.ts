@@ -168,7 +168,7 @@ test("a remote transaction keeps its version until a checkpoint ends it", async 
   expect((await client.execute(count)).columns).toContain("author");
   expect((await tx.execute(count)).rows).toEqual(before);
   await db.node.raft.takeSnapshot();
-  await expect(tx.execute(count)).rejects.toThrow("a checkpoint or a repair");
+  await expect(tx.execute(count)).rejects.toThrow("checkpoint or repair");
   expect(incidents).toEqual([]);
 });
 

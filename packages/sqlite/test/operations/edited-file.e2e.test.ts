@@ -57,7 +57,7 @@ async function startThree(options: MemberOptions = {}): Promise<VirtualCluster> 
 
 /** Follows the hint of an error, and returns the orders of the new cluster. */
 async function exportedOrders(error: unknown): Promise<unknown> {
-  const [, file = ""] = /pass a copy of (\S+) as the option from/.exec(Object(error).hint) ?? [];
+  const [, file = ""] = /`from` option to a copy of (\S+)\. /.exec(Object(error).hint) ?? [];
   const from = copyOf(file);
   expect(queryFile(from, "pragma integrity_check")).toEqual([{ integrity_check: "ok" }]);
   const { cluster, db } = await startAlone({ from });

@@ -78,8 +78,8 @@ describe("a full disk", () => {
     await cluster.clock.run(500);
 
     expect(problemsOf(follower)).toEqual([
-      expect.stringMatching(/FULL: the disk of . is full/),
-      expect.stringMatching(/FULL.*applies no further/),
+      expect.stringMatching(/FULL: node "." is out of disk space/),
+      expect.stringMatching(/FULL.*can't apply/),
     ]);
     expect(metricOf(follower, "condition")).toEqual([1]);
     full.mockRestore();
@@ -122,7 +122,7 @@ describe("an empty node", () => {
     const opening = cluster.start(id);
     await cluster.clock.run(4000);
 
-    expect(reports()).toEqual([`${id} receives the database: 0.3 of 1.0 MiB (25 %)`]);
+    expect(reports()).toEqual([`node "${id}" is receiving the database: 0.3 of 1.0 MiB (25%)`]);
     cluster.isLost = () => false;
     const opened = await cluster.settle(opening);
     const count = reports().length;

@@ -19,7 +19,7 @@ function replaceByCopy(path: string): void {
 }
 
 function lossOf({ node }: Database, name: string) {
-  const detail = expect.stringContaining(`${name} was deleted, moved or replaced`);
+  const detail = expect.stringContaining(`${name}" was deleted, moved or replaced`);
   return { type: "condition", member: node.id, code: "QUORATE_STORAGE_LOST", detail };
 }
 

@@ -80,7 +80,7 @@ describe("foreign keys", () => {
       () => cluster.settle(cluster.follower.execute(OFF)),
     ];
 
-    for (const attempt of attempts) await expect(attempt()).rejects.toThrow("delete its children");
+    for (const attempt of attempts) await expect(attempt()).rejects.toThrow("delete its child rows");
   });
 
   it("stay off after a script that has switched them off and then failed", async () => {
@@ -120,7 +120,7 @@ describe("foreign keys", () => {
 
     await one("begin", OFF, "delete from parent");
 
-    await expect(one("commit")).rejects.toThrow("no parent");
+    await expect(one("commit")).rejects.toThrow("without a parent");
     await expectEverywhere(cluster, "select id from parent", [{ id: 1 }]);
   });
 });

@@ -34,9 +34,9 @@ it("after a violated foreign key, a correction does not commit alone", async () 
 it("after another failure, one ROLLBACK succeeds, and is optional", async () => {
   const run = await connect();
 
-  await expect(run("begin", TEMPORARY, "commit")).rejects.toThrow("would outlive");
+  await expect(run("begin", TEMPORARY, "commit")).rejects.toThrow("can't outlive");
   await run("rollback");
-  await expect(run("begin", TEMPORARY, "commit")).rejects.toThrow("would outlive");
+  await expect(run("begin", TEMPORARY, "commit")).rejects.toThrow("can't outlive");
   await run("insert into t values (9, null)");
 
   await expect(run("rollback")).rejects.toThrow("no transaction is active");
@@ -44,7 +44,7 @@ it("after another failure, one ROLLBACK succeeds, and is optional", async () => 
 
 it.each([ORPHAN, TEMPORARY])("ROLLBACK TO and RELEASE end a savepoint with: %s", async (sql) => {
   const run = await connect();
-  await expect(run("savepoint s", sql, "release s")).rejects.toThrow(/FOREIGN KEY|would outlive/);
+  await expect(run("savepoint s", sql, "release s")).rejects.toThrow(/FOREIGN KEY|can't outlive/);
 
   await run("rollback to s", "release s");
 

@@ -48,7 +48,7 @@ function checkedCalls(returned: unknown): readonly Call[] {
   if (calls.length > maxBatchCalls) {
     throw new QuorateError({
       code: "QUORATE_ARGUMENT_INVALID",
-      message: `the batch has ${calls.length} calls, the limit is ${maxBatchCalls}`,
+      message: `the batch has ${calls.length} calls, which exceeds the limit of ${maxBatchCalls}`,
       hint: "split it into several batches",
     });
   }
@@ -65,7 +65,8 @@ function isCall(call: unknown): call is Call {
 function invalidPlan(): QuorateError {
   return new QuorateError({
     code: "QUORATE_ARGUMENT_INVALID",
-    message: "batch requires a function that returns an array of calls, made with its parameter",
-    hint: "write batch((call) => [call.counters.add(input), …])",
+    message:
+      "`batch` expects a callback that uses its argument to build and return an array of calls",
+    hint: "use the form `batch((call) => [call.counters.add(input), …])`",
   });
 }

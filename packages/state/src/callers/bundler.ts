@@ -213,7 +213,7 @@ export class CallBundler {
 }
 
 function tooManyCalls(): QuorateError {
-  const message = `${MAX_CALLS} calls are in flight`;
-  const hint = "await some calls before you begin more";
+  const message = `too many calls in flight (the limit is ${MAX_CALLS})`;
+  const hint = "wait for some calls to finish before starting more";
   return new QuorateError({ code: "QUORATE_BUSY", message, hint });
 }

@@ -55,8 +55,8 @@ export class CallStart {
  */
 export function tooLateForKey(details: LateDetails): Rejected {
   const message =
-    "the call was delayed for so long that its idempotency key may have expired meanwhile, " +
-    "so it was not run; an earlier call with that key may have taken effect";
+    "the call was not run because it was delayed for so long that its idempotency key may have " +
+    "expired; an earlier call with the same key may have taken effect";
   return rejectedWith("QUORATE_RESULT_DISCARDED", message, details);
 }
 

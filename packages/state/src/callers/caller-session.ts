@@ -37,7 +37,7 @@ export class CallerSession {
 
   /** Throws `QUORATE_RESPONSE_INVALID` unless `result` is an `OpenedSession`. */
   constructor(result: unknown) {
-    const hint = "use callers and nodes of compatible versions";
+    const hint = "make sure that clients and nodes are running compatible versions";
     check(openedSchema, { name: "session", value: result, hint, code: "QUORATE_RESPONSE_INVALID" });
     this.#opened = result as OpenedSession; // checked above
     this.timeoutMs = this.#opened.timeoutMs;

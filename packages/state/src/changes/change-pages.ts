@@ -61,7 +61,7 @@ export class ChangePages {
    * `QUORATE_RELEASE_OUTDATED`.
    */
   read(input: unknown, { clusterId, observer }: Reading): PageChunk | undefined {
-    const hint = "follow the change feed with `changes`";
+    const hint = "use `changes` to follow the change feed";
     check(requestSchema, { name: "input", value: input, hint, code: "QUORATE_INPUT_INVALID" });
     const request = input as PageRequest; // checked above
     const { outdated } = this.#engine;

@@ -23,17 +23,22 @@ export function revisionOf(
   if (!Number.isSafeInteger(revision)) {
     throw new QuorateError({
       code: "QUORATE_INPUT_INVALID",
-      message: `${JSON.stringify(shortened(cursor))} is not a cursor of a change feed`,
-      hint: "pass the cursor of an item unchanged, or none to begin with a copy of the table",
+      message: `${JSON.stringify(shortened(cursor))} is not a valid change feed cursor`,
+      hint: "pass an item's cursor unchanged, or omit it to start with a full copy of the table",
     });
   }
   if (clusterId !== present.clusterId) {
-    throw expired(`the cursor is from cluster ${clusterId}, but this is ${present.clusterId}`);
+    throw expired(
+      `the cursor belongs to cluster "${clusterId}", but this is cluster "${present.clusterId}"`,
+    );
   }
   // Reject a cursor from the future. If the reader just waited for that revision, it would miss all
   // the writes in between.
   if (revision > present.revision) {
-    throw expired(`the cursor is at revision ${revision}, the cluster only at ${present.revision}`);
+    throw expired(
+      `the cursor is at revision ${revision}, but the cluster has only reached revision ` +
+        `${present.revision}`,
+    );
   }
   return revision;
 }

@@ -23,7 +23,7 @@ const unitLists = Array.from({ length: SHORT_STRING_LIMIT }, (_, length) =>
 );
 
 const TOO_DEEP = `more than ${maxDataDepth} levels of nesting`;
-const TOO_SHORT = "the bytes end in the middle of a value";
+const TOO_SHORT = "unexpected end of data in the middle of a value";
 
 /**
  * Reads values back in the order they were written. Throws `QUORATE_INPUT_INVALID/malformedBytes`
@@ -72,7 +72,9 @@ export class Decoder {
       case tag.nil:
         return null;
       case tag.undefined:
-        return depth === 0 ? undefined : this.fail("undefined inside of a value");
+        return depth === 0
+          ? undefined
+          : this.fail("unexpected undefined inside an object or array");
       case tag.false:
         return false;
       case tag.true:
@@ -94,7 +96,7 @@ export class Decoder {
       case tag.object32:
         return this.#object(this.#count(), depth);
       default:
-        return this.fail(`unknown type ${first}`);
+        return this.fail(`unknown type tag ${first}`);
     }
   }
 
@@ -135,7 +137,7 @@ export class Decoder {
   wholeNumber(minimum: number): number {
     const value = this.value();
     if (typeof value === "number" && Number.isSafeInteger(value) && value >= minimum) return value;
-    return this.fail(`expected a whole number of at least ${minimum}`);
+    return this.fail(`expected an integer of at least ${minimum}`);
   }
 
   /** Reads a count followed by that many items. */
@@ -175,7 +177,7 @@ export class Decoder {
   /** Throws if there are any unread bytes. Call this after reading the last value. */
   end(): void {
     const leftBytes = this.#bytes.length - this.#offset;
-    if (leftBytes > 0) this.fail(`${leftBytes} bytes follow the last value`);
+    if (leftBytes > 0) this.fail(`${leftBytes} unexpected bytes after the last value`);
   }
 
   /** Throws `QUORATE_INPUT_INVALID/malformedBytes` with the current offset. */
@@ -183,8 +185,10 @@ export class Decoder {
     throw new QuorateError({
       code: "QUORATE_INPUT_INVALID",
       reason: "malformedBytes",
-      message: `byte ${this.#offset} of ${this.#bytes.length}: ${problem}`,
-      hint: "the bytes are corrupted, or another program wrote them; check what sends or stores them",
+      message: `malformed data at byte ${this.#offset} of ${this.#bytes.length}: ${problem}`,
+      hint:
+        "the data is corrupted or was written by another program; check whatever sends or " +
+        "stores it",
     });
   }
 
@@ -238,7 +242,7 @@ export class Decoder {
     try {
       return readUtf8(this.#bytes, start, start + length);
     } catch {
-      return this.fail("a string is not UTF-8");
+      return this.fail("string is not valid UTF-8");
     }
   }
 
@@ -273,7 +277,10 @@ export class Decoder {
   #addContainerBytes(sizeBytes: number): void {
     this.#containerBytes += sizeBytes;
     if (this.#containerBytes > this.#maxContainerBytes) {
-      this.fail(`the objects and arrays need more than ${this.#maxContainerBytes} bytes of memory`);
+      this.fail(
+        `the decoded objects and arrays would use more than ${this.#maxContainerBytes} bytes ` +
+          "of memory",
+      );
     }
   }
 }

@@ -109,14 +109,14 @@ class DataCopier {
         if (Number.isNaN(value)) throw this.#invalid("NaN", depth);
         return value + 0; // normalizes -0 to 0
       case "string":
-        if (!isWellFormed(value)) throw this.#invalid("a string with half a surrogate pair", depth);
+        if (!isWellFormed(value)) throw this.#invalid("a string with a lone surrogate", depth);
         this.#grow(heapBytes.string + value.length, depth);
         return value;
       case "boolean":
         return value;
       case "bigint":
         if (BigInt.asIntN(64, value) !== value) {
-          throw this.#invalid("a bigint of more than 64 bits", depth);
+          throw this.#invalid("a bigint that doesn't fit in 64 bits", depth);
         }
         this.#grow(heapBytes.string, depth);
         return value;
@@ -130,7 +130,7 @@ class DataCopier {
   #copyObject(value: object | null, depth: number): Data {
     if (value === null) return null;
     if (depth >= maxDataDepth) {
-      throw this.#invalid(`more than ${maxDataDepth} levels of nesting`, depth);
+      throw this.#invalid(`nested more than ${maxDataDepth} levels deep`, depth);
     }
     if (value instanceof Uint8Array) {
       this.#grow(heapBytes.bytes + value.byteLength, depth);
@@ -182,7 +182,7 @@ class DataCopier {
   #grow(bytes: number, depth: number): void {
     this.#sizeBytes += bytes;
     if (this.#sizeBytes > maxDataBytes) {
-      throw this.#invalid(`more than ${maxDataBytes} bytes`, depth);
+      throw this.#invalid(`over the size limit of ${maxDataBytes} bytes`, depth);
     }
   }
 
@@ -192,10 +192,10 @@ class DataCopier {
     return new QuorateError({
       code: "QUORATE_INPUT_INVALID",
       reason: "notPlainData",
-      message: `value${steps.join("")} is ${found}, not plain data`,
+      message: `value${steps.join("")} is not plain data: it is ${found}`,
       hint:
-        "use objects, arrays, strings, numbers, booleans, null, 64-bit bigints and bytes; " +
-        "convert dates, maps and classes",
+        "use only objects, arrays, strings, numbers, booleans, null, 64-bit bigints and byte " +
+        "arrays; convert dates, maps and class instances first",
       details: { path },
     });
   }

@@ -175,10 +175,10 @@ export function defineState<
   readonly adminCommands?: readonly string[];
   readonly onRestore?: (tables: WritableTables<T>, restoredAt: number, context: Context) => void;
 }): Definition<T, C, Q> {
-  const hint = "pass { tables, commands, queries, migrations } to defineState";
+  const hint = "pass `{ tables, commands, queries, migrations }` to `defineState`";
   check(schema.object({}), { name: "", value: definition, hint });
   for (const part of Object.keys(definition)) {
-    check(partSchema, { name: "a part of a definition", value: part, hint });
+    check(partSchema, { name: "each key in a definition", value: part, hint });
   }
   const { commands = {}, queries = {}, migrations = {}, adminCommands = [] } = definition;
   const complete = { ...definition, commands, queries, migrations, adminCommands };
@@ -186,7 +186,7 @@ export function defineState<
   check(schema.listOf(schema.oneOf(...Object.keys(commands))), {
     name: "adminCommands",
     value: adminCommands,
-    hint: "name commands of this definition",
+    hint: "list only commands that belong to this definition",
   });
   return Object.freeze(complete) as Definition<T, C, Q>; // omitted sections are empty
 }
@@ -196,10 +196,11 @@ export function defineState<
  * is the argument or option to mention in the error.
  */
 export function checkState(state: unknown, name = "state"): void {
-  const hint = "name each definition, as in { counters: defineState(…), locks: locks.state }";
+  const hint =
+    "give each definition a name, as in `{ counters: defineState(…), locks: locks.state }`";
   const code = "QUORATE_STATE_INVALID";
   if (Array.isArray(Object(state).adminCommands)) {
-    const message = `${name} is one definition, but must be an object of definitions by name.`;
+    const message = `\`${name}\` must be an object of named definitions, not a single definition.`;
     throw new QuorateError({ code, message, hint, details: { option: name } });
   }
   check(schema.recordOf(definitionSchema), { name, value: state, hint, code });
@@ -217,7 +218,7 @@ const partSchema = schema.oneOf(
 );
 
 const breaking = schema.optional(schema.flag);
-const absent = schema.is("absent in a step with drop", (value) => value === undefined);
+const absent = schema.is("omitted when `drop` is set", (value) => value === undefined);
 const rewriteSchema = schema.exactObject({
   table: schema.text,
   each: schema.callback,

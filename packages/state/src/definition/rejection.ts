@@ -66,7 +66,8 @@ export function resultOrRejection(command: () => unknown): unknown {
     const overlooked = unchecked?.[0];
     if (overlooked === undefined || isRejection(returned)) return returned;
     throw new Error(
-      `the rejection ${overlooked.code} was ignored: return it, or check it with isRejection to go on`,
+      `rejection ${overlooked.code} was ignored; either return it, or check it with ` +
+        "`isRejection` before continuing",
     );
   } catch (error) {
     if (isRejection(error)) return error;
@@ -113,7 +114,7 @@ export function rejectionError(code: string, details: unknown): QuorateError {
   return new QuorateError({
     code,
     message: `the command rejected the call: ${reason}`,
-    hint: "nothing was changed; rejectionOf(error) returns the details with their types",
+    hint: "nothing was changed; use `rejectionOf(error)` to get the typed details",
     details: { rejection: details },
     outcome: "none",
   });

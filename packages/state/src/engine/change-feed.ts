@@ -88,7 +88,11 @@ export class ChangeFeed {
   trim(maxBytes: number): void {
     while (this.#sizeBytes > maxBytes) {
       const [chunk] = this.#chunks;
-      if (chunk === undefined) throw new Error(`a feed of ${this.#sizeBytes} bytes has no chunk`);
+      if (chunk === undefined) {
+        throw new Error(
+          `the change feed should hold ${this.#sizeBytes} bytes, but it has no chunks`,
+        );
+      }
       const reader = readerOf(chunk);
       while (!reader.isAtEnd && this.#sizeBytes - reader.offset > maxBytes) {
         const revision = reader.wholeNumber(0);
@@ -160,7 +164,7 @@ export class ChangeFeed {
     this.lastRevision = reader.wholeNumber(0);
     const sizeBytes = reader.wholeNumber(0);
     if (sizeBytes !== this.#sizeBytes) {
-      reader.fail(`the change feed has ${this.#sizeBytes} bytes, not ${sizeBytes}`);
+      reader.fail(`the change feed has ${this.#sizeBytes} bytes, expected ${sizeBytes}`);
     }
     for (let count = reader.wholeNumber(0); count > 0; count -= 1) {
       this.#dropped.set(reader.string(), reader.wholeNumber(0));
@@ -251,8 +255,8 @@ function cursorExpired({ table, revision }: ChangesRequest, oldestRevision: numb
   return new QuorateError({
     code: "QUORATE_CURSOR_EXPIRED",
     message:
-      `the feed has the changes of table ${table} after revision ${oldestRevision}, ` +
-      `but the cursor is at revision ${revision}`,
+      `the cursor is at revision ${revision}, but the feed only retains changes to table ` +
+      `"${table}" after revision ${oldestRevision}`,
     details: { table, revision, oldestRevision },
   });
 }

@@ -59,7 +59,8 @@ type Progress = {
 const MAX_BATCH_COMPLETION_BYTES = 1024 * 1024;
 const batchFull = rejectedWith(
   "QUORATE_TOO_LARGE",
-  `the earlier results of the batch have reached ${MAX_BATCH_COMPLETION_BYTES} bytes`,
+  "the results of earlier calls in this batch have reached the limit of " +
+    `${MAX_BATCH_COMPLETION_BYTES} bytes`,
   { reason: "batch", maxBytes: MAX_BATCH_COMPLETION_BYTES },
 );
 
@@ -100,7 +101,7 @@ export class CommandRunner {
           restoredAt,
           this.#contextOf(context, 0),
         );
-        checkSynchronous(returned, "onRestore");
+        checkSynchronous(returned, "`onRestore`");
       }
       const writeBytes = pending.appendCallEffects(context.revision);
       pending.keepCall();
@@ -190,7 +191,7 @@ export class CommandRunner {
     const { commands, steps } = this.#release;
     try {
       if (path === migratePath) {
-        const name = typeof input === "string" ? input : "without a name";
+        const name = typeof input === "string" ? input : "(unnamed)";
         const step = steps.get(name);
         if (step === undefined) throw unknownName("migration", name, steps.keys());
         return { path, run: (transaction) => runSlice(step, this.#release, transaction) };
@@ -305,7 +306,7 @@ function completionOf(call: CheckedCall, transaction: Transaction, context: Cont
     // The command could have copied a rejection and replaced its code. A non-string code would make
     // the completion impossible to decode, which would stop the caller's node.
     const { code } = returned;
-    checkArgument(schema.text, "the code of the rejection", code);
+    checkArgument(schema.text, "the rejection code", code);
     return { type: "rejected", code, details: copyData(returned.details) };
   }
   return { type: "ok", value: copyData(returned) };

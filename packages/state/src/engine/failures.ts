@@ -45,17 +45,17 @@ export function shortened(value: string): string {
 }
 
 export function stateFull(maxBytes: number): RejectionError {
-  const message = `the write would make the state larger than maxStateBytes (${maxBytes})`;
+  const message = `the write would grow the state beyond \`maxStateBytes\` (${maxBytes})`;
   return new RejectionError("QUORATE_STATE_FULL", message, { maxBytes });
 }
 
 export function tooLarge(maxBytes: number): RejectionError {
-  const message = `the writes and the result are larger than maxEffectBytes (${maxBytes})`;
+  const message = `the combined size of the writes and the result exceeds \`maxEffectBytes\` (${maxBytes})`;
   return new RejectionError("QUORATE_TOO_LARGE", message, { maxBytes });
 }
 
 export function releaseOutdated(missing: readonly string[]): RejectionError {
-  const message = `this release lacks a breaking migration that has begun: ${missing.join(", ")}`;
+  const message = `this release is missing a breaking migration that has already started: ${missing.join(", ")}`;
   return new RejectionError("QUORATE_RELEASE_OUTDATED", message, { missing });
 }
 
@@ -67,8 +67,8 @@ export function unknownName(
   const isRead = kind === "query";
   const reason = isRead ? "query" : "command";
   const names = Array.from(known).join(", ") || "none";
-  const owner = isRead ? "the node that responded" : "the leader";
-  const message = `the release of ${owner} has no ${kind} ${shortened(name)}; it has ${names}`;
+  const owner = isRead ? "the responding node" : "the leader";
+  const message = `${kind} "${shortened(name)}" is not defined in ${owner}'s release (available: ${names})`;
   return new RejectionError("QUORATE_NOT_DEFINED", message, { reason });
 }
 
@@ -77,12 +77,12 @@ export function unknownName(
  * names from the caller.
  */
 export function unknownTable(name: string): RejectionError {
-  const message = `the release of the node that responded offers no table ${shortened(name)}`;
+  const message = `table "${shortened(name)}" is not available in the responding node's release`;
   return new RejectionError("QUORATE_NOT_DEFINED", message, { reason: "query" });
 }
 
 export function commandFailed({ path, error }: CommandFailure): Rejected {
-  const message = `the command ${path} threw ${describeError(error)}`;
+  const message = `command "${path}" threw ${describeError(error)}`;
   return rejectedWith("QUORATE_COMMAND_FAILED", message, { path });
 }
 
@@ -95,8 +95,8 @@ export function checkSynchronous(returned: unknown, name: string): void {
   Promise.resolve(returned).catch(() => {});
   throw new QuorateError({
     code: "QUORATE_STATE_INVALID",
-    message: `${name} returned a promise, but must be synchronous`,
-    hint: "do the IO first and pass its result as input, or write an outbox table",
+    message: `${name} returned a promise, but it must be synchronous`,
+    hint: "do any I/O beforehand and pass the result as input, or write to an outbox table",
   });
 }
 

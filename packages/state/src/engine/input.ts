@@ -19,7 +19,7 @@ export function checkInput(path: string, command: object, input: unknown): unkno
   const schema = schemaOf(command);
   if (schema === undefined) return input;
   const returned = schema["~standard"].validate(input);
-  checkSynchronous(returned, `the schema of ${path}`);
+  checkSynchronous(returned, `the schema for "${path}"`);
   const result = returned as SchemaResult<unknown>; // not a promise
   if (result.issues === undefined) return result.value;
   const issues = Array.from(result.issues.slice(0, MAX_ISSUES), plainIssue);

@@ -105,12 +105,14 @@ function migrateFrom(firstKey: string, step: Step, transaction: Transaction): st
 function newValueOf({ key, value }: StoredRecord, { name, each }: Step): Data {
   try {
     const returned = each?.(decodeValue(value), key);
-    checkSynchronous(returned, "each");
+    checkSynchronous(returned, "`each`");
     const data = copyData(returned);
-    if (data === undefined) throw new TypeError("each must return the new value, not undefined");
+    if (data === undefined) {
+      throw new TypeError("`each` must return the new value, but it returned undefined");
+    }
     return data;
   } catch (cause) {
-    const place = `migration ${name}, key ${JSON.stringify(key)}`;
+    const place = `migration "${name}", key ${JSON.stringify(key)}`;
     throw new Error(`${place}: ${describeError(cause)}`, { cause });
   }
 }

@@ -101,7 +101,9 @@ export class PendingState {
    */
   appendCallEffects(revision: number): number {
     if (this.#unfinishedWrites > 0) {
-      throw new RangeError("the stack overflowed during a write, and the command continued");
+      throw new RangeError(
+        "the command kept running after a stack overflow interrupted one of its writes",
+      );
     }
     if (this.#callWrites.length === 0) return 0;
     writeItem(this.#effects, revision, this.#callWrites);

@@ -115,7 +115,11 @@ export class PendingTable implements TableView {
 
   /** Undoes one of the running call's writes. Writes must be rolled back newest first. */
   rollBack({ key, before }: PendingWrite): void {
-    if (before === undefined) throw new Error(`the write of ${key} belongs to a finished call`);
+    if (before === undefined) {
+      throw new Error(
+        `cannot roll back the write to key "${key}" because its call has already finished`,
+      );
+    }
     this.size = before.tableSize;
     this.#gaps = [];
     if (before.write === undefined) {

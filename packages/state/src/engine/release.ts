@@ -131,7 +131,7 @@ function stepsOf(state: State): Step[] {
       // run once.
       const earlier = steps.get(step.name) ?? step;
       if (earlier.each !== step.each || earlier.isBreaking !== step.isBreaking) {
-        throw invalid(`two different migrations of the table "${step.table}" are called "${key}"`);
+        throw invalid(`table "${step.table}" has two different migrations named "${key}"`);
       }
       steps.set(step.name, step);
     }
@@ -146,33 +146,49 @@ function stepOf(key: string, step: Migration, tables: Tables): Step {
   }
   const table = Object.hasOwn(tables, step.table) ? tables[step.table] : undefined;
   if (table === undefined) {
-    const problem = `migration "${key}" names "${step.table}", which is not among its tables`;
-    throw invalid(problem, "set `table` of the step to a key of `tables` in its definition");
+    const problem = `migration "${key}" refers to table "${step.table}", which isn't in its definition`;
+    throw invalid(
+      problem,
+      "set the step's `table` to one of the keys in the definition's `tables`",
+    );
   }
   if (table.isPrivate === true) {
-    throw invalid(`the table "${table.name}" is internal`, `remove the migration "${key}"`);
+    throw invalid(
+      `table "${table.name}" is internal and can't be migrated`,
+      `remove migration "${key}"`,
+    );
   }
   return { name: `${table.name}.${key}`, table: table.name, isBreaking, each: step.each };
 }
 
 function checkNames(name: string, { tables, commands, queries, migrations }: Definition): void {
-  if (name === RESERVED_NAME) throw invalid(`the name "${name}" of a definition is reserved`);
+  if (name === RESERVED_NAME) throw invalid(`the definition name "${name}" is reserved`);
   const functionNames = [commands, queries, migrations].flatMap(Object.keys);
   for (const each of [name, ...functionNames]) {
     if (each === "" || each.includes(".") || !each.isWellFormed()) {
-      throw invalid(`"${each}" in definition "${name}" is empty, malformed or has a dot`);
+      throw invalid(
+        `the name "${each}" in definition "${name}" must be a non-empty, well-formed string ` +
+          "without dots",
+      );
     }
   }
   const stepNames = Object.keys(migrations);
   const numbers = stepNames.filter((each) => /^(?:0|[1-9]\d{0,8})$/.test(each));
   if (numbers.length > 0 && numbers.length < stepNames.length) {
-    const problem = `JavaScript moves the migration "${numbers[0]}" before those with other names`;
-    throw invalid(problem, "use numbers as the names of all steps of a definition, or of none");
+    const problem =
+      `migration "${numbers[0]}" has a numeric name, so JavaScript would order it before steps ` +
+      "with non-numeric names";
+    throw invalid(
+      problem,
+      "use numeric names for either all of a definition's steps or none of them",
+    );
   }
   const callerNames = [tables, commands, queries].flatMap(Object.keys);
   const reserved = [name, ...callerNames].find(isReservedName);
   if (reserved !== undefined) {
-    const hint = "rename it: loggers, test runners or frameworks look for it on every object";
+    const hint =
+      "choose another name, because loggers, test runners or frameworks look for this property " +
+      "on every object";
     throw invalid(`the name "${reserved}" in definition "${name}" is reserved`, hint);
   }
 }
@@ -183,14 +199,14 @@ function checkTables(tables: readonly Tables[string][], steps: readonly Step[]):
     checkTableName(table.name);
     const earlier = declared.get(table.name);
     if (earlier !== undefined && earlier !== table) {
-      throw invalid(`two different tables are called "${table.name}"`);
+      throw invalid(`two different tables are named "${table.name}"`);
     }
     declared.set(table.name, table);
   }
   for (const { name, table, each } of steps) {
     checkTableName(table);
     if (each === undefined && declared.has(table)) {
-      const problem = `migration "${name}" drops the table "${table}", which is still declared`;
+      const problem = `migration "${name}" drops table "${table}", which is still declared`;
       throw invalid(problem, "remove the table from all definitions, or remove the step");
     }
   }
@@ -198,19 +214,19 @@ function checkTables(tables: readonly Tables[string][], steps: readonly Step[]):
 
 function checkTableName(name: string): void {
   if (name.startsWith(`${RESERVED_NAME}.`)) {
-    throw invalid(`the name "${name}" of a table has the reserved prefix "${RESERVED_NAME}."`);
+    throw invalid(`table name "${name}" uses the reserved prefix "${RESERVED_NAME}."`);
   }
   // A lone surrogate can't be encoded as UTF-8, so followers would end up writing to a different
   // table than the leader.
-  if (!name.isWellFormed()) throw invalid(`the table "${name}" has half a surrogate pair`);
+  if (!name.isWellFormed()) throw invalid(`table name "${name}" contains a lone surrogate`);
 }
 
-const NAMES_HINT = "names identify tables, commands, queries and migrations: give each one its own";
+const NAMES_HINT = "give each table, command, query and migration a valid, unique name";
 
 function invalid(problem: string, hint = NAMES_HINT): QuorateError {
   return new QuorateError({
     code: "QUORATE_STATE_INVALID",
-    message: `the state cannot be used: ${problem}`,
+    message: `invalid state definition: ${problem}`,
     hint,
   });
 }

@@ -64,7 +64,8 @@ export function readRows(
   input: unknown,
   { store, context, observer }: Reading,
 ): RowsPage {
-  const hint = "pass { table, prefix, after }: three strings, of which only table is required";
+  const hint =
+    "pass `{ table, prefix, after }`; all three are strings, and only `table` is required";
   check(requestSchema, { name: "input", value: input, hint, code: "QUORATE_INPUT_INVALID" });
   const { table, prefix = "", after } = input as RowsRequest; // checked above
   const name = tables.get(table);

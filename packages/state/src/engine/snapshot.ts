@@ -57,7 +57,7 @@ export async function loadSnapshot(
         : error;
     }
   }
-  if (!loader.hasEnded) throw corrupt("its last chunk is missing");
+  if (!loader.hasEnded) throw corrupt("the final chunk is missing");
 }
 
 function* chunksOf(
@@ -90,7 +90,7 @@ class Loader {
   }
 
   load(chunk: Uint8Array): void {
-    if (this.hasEnded) throw corrupt("a chunk follows the last one");
+    if (this.hasEnded) throw corrupt("there is extra data after the final chunk");
     if (this.#header !== undefined) {
       this.#state.feed.loadChunk(this.#header, chunk);
       this.#header = undefined;
@@ -121,18 +121,18 @@ class Loader {
     reader.end();
     if (!isSameChecksum(store.checksum, expected)) {
       const actual = describeChecksum(store.checksum);
-      throw corrupt(`its records have the checksum ${actual}, not ${describeChecksum(expected)}`);
+      throw corrupt(`the record checksum is ${actual}, expected ${describeChecksum(expected)}`);
     }
     this.hasEnded = true;
   }
 }
 
 function unknownKind(kind: number): QuorateError {
-  const message = `the snapshot of the tables has a chunk of the unknown kind ${kind}`;
+  const message = `the table snapshot contains a chunk of unknown kind ${kind}`;
   return new QuorateError({ code: "QUORATE_VERSION_MISMATCH", reason: "log", message });
 }
 
 function corrupt(problem: string): QuorateError {
-  const message = `the snapshot of the tables is corrupted: ${problem}`;
+  const message = `the table snapshot is corrupted: ${problem}`;
   return new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message });
 }

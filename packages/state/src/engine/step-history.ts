@@ -56,20 +56,24 @@ export function checkMayBegin(step: Step, release: Release, records: Records): v
     if (table === step.table && !order.includes(name)) {
       throw cannotBegin(
         step,
-        `${name} has run, and this release lacks it. If you have renamed that step, restore its ` +
-          "name: under a new name, it would convert the records again. " +
-          `Only if you have removed it, list "${key}" again, with each: (value) => value`,
+        `step "${name}" has already run but is missing from this release. If you renamed that ` +
+          "step, change the name back, or it will convert the records a second time. Only if you " +
+          `really did remove the step should you add "${key}" back with \`each: (value) => ` +
+          "value`",
       );
     }
     if (table === step.table && order.indexOf(name) > order.indexOf(step.name)) {
-      throw cannotBegin(step, `the later step ${name} has run. Move new steps to the end`);
+      throw cannotBegin(
+        step,
+        `step "${name}" comes after it and has already run. Move new steps to the end of the list`,
+      );
     }
     const isAbandoned = !release.knownTables.has(table) && records.table(table).size > 0;
     if (isAbandoned && key === partsOf(step.name).key) {
       throw cannotBegin(
         step,
-        `it has run on the table "${table}", which has records and is no longer declared. ` +
-          `If you have renamed that table, restore table("${table}")`,
+        `it has already run on table "${table}", which still has records but is no longer ` +
+          `declared. If you renamed that table, change it back to \`table("${table}")\``,
       );
     }
   }
@@ -82,6 +86,6 @@ function partsOf(name: string): { readonly table: string; readonly key: string }
 }
 
 function cannotBegin({ name }: Step, reason: string): RejectionError {
-  const message = `the migration ${name} cannot begin, because ${reason}`;
+  const message = `migration "${name}" cannot start because ${reason}`;
   return new RejectionError("QUORATE_MIGRATION_BLOCKED", message, { step: name });
 }

@@ -128,7 +128,7 @@ export class TableEngine implements Engine<Call> {
 
   confirm(): void {
     const effects = this.#pendingState?.releaseOldest();
-    if (effects === undefined) throw new Error("confirm was called without a sealed batch");
+    if (effects === undefined) throw new Error("`confirm` was called without a sealed batch");
     this.#commit(effects);
   }
 
@@ -328,7 +328,9 @@ export class TableEngine implements Engine<Call> {
     const { hash } = this;
     const leaderHash = describeChecksum(leaderChecksum);
     const revision = this.#committed.feed.lastRevision;
-    const detail = `at revision ${revision}, the hash is ${hash}; the leader has ${leaderHash}`;
+    const detail =
+      `at revision ${revision}, this node's state hash is ${hash} but the leader's is ` +
+      `${leaderHash}`;
     this.#divergence = { code: "QUORATE_STATE_DIVERGED", detail };
     this.#options.onAlarm?.(this.#divergence);
   }
@@ -337,9 +339,12 @@ export class TableEngine implements Engine<Call> {
 function tableRenamed({ from, to }: { from: string; to: string }): QuorateError {
   return new QuorateError({
     code: "QUORATE_STATE_INVALID",
-    message: `the table "${to}" is empty, and the undeclared table "${from}" has records`,
+    message:
+      `table "${to}" is empty, but there are records in table "${from}", which is no longer ` +
+      "declared",
     hint:
-      `if you have renamed it, restore table("${from}"); its records are kept. ` +
-      "To begin with an empty table, declare the old table too, under another key",
+      `if you renamed the table, change it back to \`table("${from}")\`; its records are still ` +
+      "there. To start with an empty table instead, also declare the old table under a " +
+      "different key",
   });
 }

@@ -26,7 +26,7 @@ const MAX_PAGE_BYTES = 1024 * 1024;
 const MAX_TTL_MS = 1e15;
 
 const optionsSchema = schema.is(
-  "an object with no other property than ttlMs",
+  "an object whose only property is `ttlMs`",
   (options) =>
     typeof options === "object" &&
     options !== null &&
@@ -98,11 +98,11 @@ export class QueryTable implements WritableTable<Data> {
   }
 
   set(_key: string, _value: Data): void {
-    throw usedOutsideCommand(`table ${this.#view.name} was written by a query`);
+    throw usedOutsideCommand(`a query tried to write to table "${this.#view.name}"`);
   }
 
   delete(_key: string): boolean {
-    throw usedOutsideCommand(`table ${this.#view.name} was written by a query`);
+    throw usedOutsideCommand(`a query tried to write to table "${this.#view.name}"`);
   }
 
   #find(key: string): ReturnType<TableView["get"]> {
@@ -170,12 +170,14 @@ export class BorrowedTable extends QueryTable {
 }
 
 function isInternal(name: string): TypeError {
-  return new TypeError(`table ${name} is internal: change it through the commands of its owner`);
+  return new TypeError(
+    `table "${name}" is internal and can only be modified through its owner's commands`,
+  );
 }
 
 function checkOpen(scope: Scope, { name }: TableView): void {
   if (scope.isOpen) return;
-  throw usedOutsideCommand(`table ${name} was used after its command or query had returned`);
+  throw usedOutsideCommand(`table "${name}" was used after its command or query had returned`);
 }
 
 function isPossibleKey(key: unknown): boolean {
@@ -193,13 +195,15 @@ function deadlineOf(options: SetOptions | undefined, elapsedMs: number): number 
 
 function rangeOf(request: PageRequest): { first: string; prefix: string; limit: number } {
   if (typeof request !== "object" || request === null) {
-    throw invalidPage("the request is not an object");
+    throw invalidPage("the request must be an object");
   }
   const { prefix = "", after, limit = 100 } = request;
-  if (typeof prefix !== "string") throw invalidPage("prefix is not a string");
-  if (after !== undefined && typeof after !== "string") throw invalidPage("after is not a string");
+  if (typeof prefix !== "string") throw invalidPage("`prefix` must be a string");
+  if (after !== undefined && typeof after !== "string") {
+    throw invalidPage("`after` must be a string");
+  }
   if (!Number.isInteger(limit) || limit < 1 || limit > maxPageEntries) {
-    throw invalidPage("limit is out of range");
+    throw invalidPage("`limit` is out of range");
   }
   const first = after === undefined || after < prefix ? prefix : keyAfter(after);
   return { first, prefix, limit };
@@ -210,8 +214,8 @@ function invalidPage(problem: string): QuorateError {
     code: "QUORATE_INPUT_INVALID",
     message: `cannot list keys: ${problem}`,
     hint:
-      "pass { prefix, after, limit }: two strings and a whole number " +
-      `from 1 to ${maxPageEntries}, each optional`,
+      "pass `{ prefix, after, limit }`, where `prefix` and `after` are strings and `limit` is " +
+      `an integer from 1 to ${maxPageEntries}; all three are optional`,
   });
 }
 
@@ -219,13 +223,13 @@ function invalidKey(key: unknown): QuorateError {
   // An overlong key usually comes from the caller's input, so report it as invalid input rather
   // than as `QUORATE_COMMAND_FAILED`.
   if (typeof key === "string" && key.length > maxKeyLength) {
-    const message = `the key has ${key.length} code units, and the limit is ${maxKeyLength}`;
+    const message = `the key is ${key.length} code units long, which exceeds the limit of ${maxKeyLength}`;
     return new RejectionError("QUORATE_INPUT_INVALID", message, {
       reason: "notPlainData",
       maxKeyLength,
     });
   }
-  const problem = typeof key === "string" ? "holds half a surrogate pair" : "is not a string";
+  const problem = typeof key === "string" ? "contains a lone surrogate" : "is not a string";
   const hint = "use well-formed strings as keys";
   return new QuorateError({
     code: "QUORATE_INPUT_INVALID",
@@ -239,8 +243,8 @@ function undefinedValue(): QuorateError {
   return new QuorateError({
     code: "QUORATE_INPUT_INVALID",
     reason: "notPlainData",
-    message: "value is undefined, not plain data",
-    hint: "store null, or delete the key",
+    message: "value is not plain data: it is undefined",
+    hint: "store null or delete the key instead",
   });
 }
 
@@ -249,6 +253,8 @@ function usedOutsideCommand(message: string): QuorateError {
     code: "QUORATE_STATE_INVALID",
     reason: "writeOutsideCommand",
     message,
-    hint: "write tables in commands only, and use a table only until its function returns",
+    hint:
+      "only write to tables from commands, and don't use a table after the command or query " +
+      "has returned",
   });
 }

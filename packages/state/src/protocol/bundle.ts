@@ -26,7 +26,7 @@ export function encodeBundle(bodies: readonly Uint8Array[]): Uint8Array {
 export function decodeBundle(bundle: Uint8Array): Uint8Array[] {
   const reader = new Decoder(bundle);
   const count = reader.wholeNumber(1);
-  if (count > maxBundleCalls) reader.fail(`a bundle of more than ${maxBundleCalls} calls`);
+  if (count > maxBundleCalls) reader.fail(`the bundle has more than ${maxBundleCalls} calls`);
   const bodies: Uint8Array[] = [];
   while (bodies.length < count) bodies.push(reader.block());
   reader.end();

@@ -109,7 +109,7 @@ function readCall(reader: Decoder): PlainCall {
 
 function readBatch(reader: Decoder, signedCount: number): CallBatch<PlainCall> {
   const length = Math.abs(signedCount);
-  if (length > maxBatchCalls) reader.fail(`a batch of more than ${maxBatchCalls} calls`);
+  if (length > maxBatchCalls) reader.fail(`the batch has more than ${maxBatchCalls} calls`);
   const calls = Array.from({ length }, () => readCall(reader));
   return { calls, isAtomic: signedCount < 0 };
 }

@@ -78,7 +78,7 @@ export function decodeCompletion(bytes: Uint8Array): Completion {
 export function decodeCompletions(value: unknown, minCount: number): Completion[] {
   try {
     if (!(value instanceof Uint8Array)) {
-      throw new TypeError("the result does not consist of bytes");
+      throw new TypeError("expected the result to be a Uint8Array");
     }
     const reader = new Decoder(value);
     const completions: Completion[] = [];
@@ -87,7 +87,7 @@ export function decodeCompletions(value: unknown, minCount: number): Completion[
     }
     return completions;
   } catch (cause) {
-    const message = "the result of several calls cannot be read";
+    const message = "failed to decode the result of a batch or bundle of calls";
     throw new QuorateError({
       code: "QUORATE_RESPONSE_INVALID",
       message,
@@ -113,7 +113,7 @@ export function readCompletion(reader: Decoder): Completion {
   const kind = reader.byte();
   if (kind === kinds.ok) return { type: "ok", value: reader.value() };
   if (kind === kinds.rejected) return readRejected(reader);
-  if (kind !== kinds.rejectedAtStep) reader.fail(`unknown kind of completion ${kind}`);
+  if (kind !== kinds.rejectedAtStep) reader.fail(`unknown completion kind ${kind}`);
   const step = reader.wholeNumber(0);
   return { ...readRejected(reader), step };
 }
@@ -129,7 +129,7 @@ export function errorOf(rejected: Rejected): QuorateError {
   const error = errorOfCall(rejected);
   const { step } = rejected;
   if (step === undefined) return error;
-  const message = `step ${step} of the batch: ${error.message}`;
+  const message = `batch step ${step}: ${error.message}`;
   return copyError(error, { message, details: { ...error.details, step } });
 }
 

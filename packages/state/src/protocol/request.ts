@@ -309,7 +309,7 @@ function readCallRequest(reader: Decoder, first: number): CallRequest {
  */
 function readTraceparents(reader: Decoder): (string | undefined)[] {
   const count = reader.wholeNumber(1);
-  if (count > maxBundleCalls) reader.fail(`more than ${maxBundleCalls} traces`);
+  if (count > maxBundleCalls) reader.fail(`expected at most ${maxBundleCalls} traceparents`);
   return Array.from({ length: count }, () => {
     const traceparent = reader.string();
     return traceparent.length === TRACEPARENT_LENGTH ? traceparent : undefined;
@@ -339,7 +339,7 @@ function readSessionRequest(reader: Decoder, kind: number): Request {
     case kinds.closeSession:
       return { type: "closeSession", session: reader.wholeNumber(1), secret: reader.string() };
     default:
-      return reader.fail(`unknown kind of request ${kind}`);
+      return reader.fail(`unknown request kind ${kind}`);
   }
 }
 

@@ -83,8 +83,10 @@ export function decodeResult(bytes: Uint8Array): CallResult {
   } catch (cause) {
     // The outcome is unknown because the call may have taken effect even though its response is
     // malformed. That can't happen with a malformed request.
-    const message = `the response cannot be read: ${messageOf(cause)}`;
-    const hint = "read back before you retry the call, and check the versions and any proxy";
+    const message = `failed to decode the response: ${messageOf(cause)}`;
+    const hint =
+      "read the data back to see whether the call took effect before retrying; also check the " +
+      "client and server versions, and any proxy between them";
     throw new QuorateError({
       code: "QUORATE_INPUT_INVALID",
       reason: "malformedBytes",
@@ -104,7 +106,7 @@ function readResponse(reader: Decoder): CallResult | QuorateError {
     // `encodeFailure` writes exactly the fields that the `QuorateError` constructor takes.
     return new QuorateError(reader.value() as ConstructorParameters<typeof QuorateError>[0]);
   }
-  if (flag > LEASE_MISSING) reader.fail(`unknown kind of result ${flag}`);
+  if (flag > LEASE_MISSING) reader.fail(`unknown result kind ${flag}`);
   const entryId = { index: reader.wholeNumber(0), term: reader.wholeNumber(0) };
   const result = resultOf(readCompletion(reader), entryId, flag === REPLAYED);
   reader.end();
@@ -118,7 +120,7 @@ function firstByteOf({ replayed, wasLeaseMissing }: CallResult): number {
 
 function unexpected(cause: unknown): QuorateError {
   const message = cause instanceof Error ? cause.message : String(cause);
-  const hint = "the log of the node that responded may explain it";
+  const hint = "check the logs on the node that responded for more information";
   return new QuorateError({
     code: "QUORATE_INTERNAL",
     message,

@@ -72,7 +72,9 @@ export class IndexedRecords {
 
   tableOf(record: Address): TableIndex {
     const table = this.#tablesById[this.records.tableIdOf(record)];
-    if (table === undefined) throw new RangeError(`the record at ${record} has no table`);
+    if (table === undefined) {
+      throw new RangeError(`the record at address ${record} doesn't belong to any table`);
+    }
     return table;
   }
 

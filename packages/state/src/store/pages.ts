@@ -103,7 +103,7 @@ export class Pages {
 
   allocate(slotBytes: number): Page {
     const id = this.#freeIds.pop() ?? this.#byId.length;
-    if (id >= MAX_PAGES) throw new RangeError("the store has reached its limit of 64 GiB");
+    if (id >= MAX_PAGES) throw new RangeError("the record store has reached its 64 GiB limit");
     const last = this.#byPlace.at(-1);
     const hasRoom = last !== undefined && last.start + PAGE_BYTES < last.bytes.length;
     const { bytes, view } = hasRoom ? last : this.#addBlock();
@@ -155,5 +155,5 @@ export class Pages {
 }
 
 function noPage(address: Address): never {
-  throw new RangeError(`the store has no page for the address ${address}`);
+  throw new RangeError(`the record store has no page for address ${address}`);
 }

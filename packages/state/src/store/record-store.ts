@@ -158,7 +158,9 @@ class Table implements RecordTable {
 
   set(key: string, value: Uint8Array, deadlineMs: number | undefined): void {
     if (key.length > maxKeyLength) {
-      throw new RangeError(`a key has ${key.length} code units; the limit is ${maxKeyLength}`);
+      throw new RangeError(
+        `key is ${key.length} code units long, but the limit is ${maxKeyLength}`,
+      );
     }
     const checksum = recordChecksum(this.name, key, value, deadlineMs);
     const content = { key, value, deadlineMs, checksum };

@@ -95,16 +95,16 @@ export function readChunk(
       continue;
     }
     if (itemTag !== tag.record && itemTag !== tag.recordWithDeadline) {
-      throw corruptSnapshot(`an item has the unknown tag ${itemTag}`);
+      throw corruptSnapshot(`unknown item tag ${itemTag}`);
     }
-    if (table === undefined) throw corruptSnapshot("a chunk does not begin with a table");
+    if (table === undefined) throw corruptSnapshot("a chunk doesn't start with a table name");
     const deadlineMs = itemTag === tag.record ? undefined : reader.float();
     const checksum: Checksum = [reader.integer(), reader.integer()];
     const key = reader.string();
     const value = reader.bytes();
     if (key.length > maxKeyLength) throw corruptSnapshot("a key is too long");
     if (!isSameChecksum(checksum, recordChecksum(table, key, value, deadlineMs))) {
-      throw corruptSnapshot("a record does not match its checksum");
+      throw corruptSnapshot("record checksum mismatch");
     }
     onRecord(table, { key, value, deadlineMs, checksum });
   }
@@ -113,10 +113,10 @@ export function readChunk(
 export function corruptSnapshot(reason: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_SNAPSHOT_CORRUPT",
-    message: `the tables in the snapshot are corrupted: ${reason}`,
+    message: `the snapshot's table data is corrupted: ${reason}`,
     hint:
-      "move the data directory aside while a majority runs, or restore a backup, " +
-      "which loses all later writes",
+      "move the data directory aside while a majority of nodes is running, or restore from a " +
+      "backup, which loses all writes made since the backup",
   });
 }
 
@@ -160,7 +160,7 @@ class ChunkReader {
   #advance(sizeBytes: number): number {
     const start = this.#offset;
     if (sizeBytes < 0 || start + sizeBytes > this.#bytes.length) {
-      throw corruptSnapshot("an item reaches beyond the end of its chunk");
+      throw corruptSnapshot("an item extends past the end of its chunk");
     }
     this.#offset += sizeBytes;
     return start;

@@ -143,7 +143,7 @@ function verify(table: string, { key, value, deadlineMs, checksum }: RecordConte
   if (isSameChecksum(checksum, recordChecksum(table, key, value, deadlineMs))) return;
   throw new QuorateError({
     code: "QUORATE_STATE_CORRUPT",
-    message: `a record of the table ${JSON.stringify(table)} does not match its checksum in memory`,
-    hint: "restart this node; if the error returns, check the memory of its machine",
+    message: `checksum mismatch for an in-memory record in table ${JSON.stringify(table)}`,
+    hint: "restart this node; if the error happens again, check the host for faulty memory",
   });
 }

@@ -30,9 +30,9 @@ type HttpHeaders = { get(name: string): string | null; keys(): Iterable<string> 
 type OpenTelemetry = Readonly<Record<"trace" | "context" | "propagation" | "SpanKind", object>>;
 
 const apiSchema = schema.object<OpenTelemetry>({
-  trace: schema.port("the API for traces", "getTracer"),
-  context: schema.port("the API for contexts", "active", "with"),
-  propagation: schema.port("the API for propagation", "extract"),
+  trace: schema.port("the OpenTelemetry trace API", "getTracer"),
+  context: schema.port("the OpenTelemetry context API", "active", "with"),
+  propagation: schema.port("the OpenTelemetry propagation API", "extract"),
   SpanKind: schema.object({}),
 });
 const kinds = { internal: "INTERNAL", server: "SERVER", client: "CLIENT" } as const;

@@ -125,7 +125,7 @@ export async function loadLocked<Loaded>(
  */
 export async function checkLock({ lock }: LockedPlace): Promise<void> {
   if (!(await lock.isHeld())) {
-    throw new Error("the lock file was removed from the directory while it was in use");
+    throw new Error("the lock file was deleted while the directory was in use");
   }
 }
 

@@ -90,7 +90,7 @@ async function announce(directory: string, lockName: LockName): Promise<Claim> {
     release: () => created.remove(),
   };
   const notCreated = (error: unknown): never => {
-    throw asStorageFailure(error, { action: "create a lock in the directory", path: directory });
+    throw asStorageFailure(error, { action: "create a lock file in", path: directory });
   };
   const created = await claims.create(path, () => claim.state).catch(notCreated);
   return claim;

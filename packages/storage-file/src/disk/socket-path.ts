@@ -37,8 +37,8 @@ async function aliasByDescriptor(directory: string): Promise<Alias> {
  */
 async function aliasByLink(directory: string): Promise<Alias> {
   const notLinked = (cause: unknown): never => {
-    const remedy = "Allow this user to write to /tmp, or choose a directory with a shorter path.";
-    throw storageFailed({ action: "create a link in /tmp to", path: directory, cause, remedy });
+    const remedy = "Give this user write access to /tmp, or use a directory with a shorter path.";
+    throw storageFailed({ action: "create a symlink in /tmp to", path: directory, cause, remedy });
   };
   const folder = await mkdtemp("/tmp/quorate-link-").catch(notLinked);
   const path = join(folder, "data");

@@ -120,11 +120,11 @@ export function decodeSegmentHeader(
   bytes: Uint8Array,
 ): { readonly header: SegmentHeader; readonly seed: number } | Problem {
   if (bytes.length < SEGMENT_HEADER_BYTES) return { problem: `${bytes.length} bytes` };
-  if (!beginsWith(bytes, segmentMagic)) return { problem: "other leading bytes" };
+  if (!beginsWith(bytes, segmentMagic)) return { problem: "the wrong magic number" };
   const view = viewOf(bytes);
   const seed = crc32(bytes.subarray(0, segmentHeaderCrcAt));
   if (view.getUint32(segmentHeaderCrcAt, true) !== seed) {
-    return { problem: "a header that fails its checksum" };
+    return { problem: "a header with a bad checksum" };
   }
   const header = {
     version: view.getUint32(8, true),
@@ -167,11 +167,11 @@ export function getBatchHeader(
 ): { readonly header: BatchHeader } | Problem {
   if (at + BATCH_HEADER_BYTES > bytes.length) return { problem: "the end of the file" };
   if (view.getUint32(at, true) !== batchMagicNumber) {
-    return { problem: "bytes that do not begin a batch" };
+    return { problem: "bytes that aren't a batch header" };
   }
   const crc = crc32(bytes.subarray(at, at + batchHeaderCrcAt), segment.seed);
   if (view.getUint32(at + batchHeaderCrcAt, true) !== crc) {
-    return { problem: "a batch header that fails its checksum" };
+    return { problem: "a batch header with a bad checksum" };
   }
   const header = {
     kind: view.getUint32(at + 4, true),
@@ -184,7 +184,9 @@ export function getBatchHeader(
     durableSequence: getUint53(view, at + 40),
   };
   if (header.segmentId !== segment.segmentId || header.offset !== at) {
-    return { problem: `a batch of segment ${header.segmentId}, offset ${header.offset}` };
+    return {
+      problem: `a batch written for segment ${header.segmentId} at offset ${header.offset}`,
+    };
   }
   return { header };
 }

@@ -126,7 +126,7 @@ export class HardStateSlots {
       this.#newest === undefined
         ? this.#create(bytes)
         : this.#file.overwrite(bytes, slot.position * pageBytes);
-    await storing.catch(failedTo({ action: "write term and vote to", path }));
+    await storing.catch(failedTo({ action: "write the term and vote to", path }));
     this.#newest = slot;
   }
 
@@ -154,7 +154,7 @@ export async function readHardStateSlots(
   const found = [0, 1].flatMap((position) => decodeSlot(bytes, position, file) ?? []);
   const [newest] = found.toSorted((one, other) => other.generation - one.generation);
   if (newest !== undefined && bytes.length === 2 * pageBytes) return newest;
-  const expected = `term and vote with their checksum, in a file of ${2 * pageBytes} bytes`;
+  const expected = `a checksummed term and vote in a ${2 * pageBytes}-byte file`;
   throw logCorrupt({
     file,
     offset: 0,
@@ -181,21 +181,23 @@ export function checkLogAgainstSlot(
     logCorrupt({ file, offset: (slot?.position ?? 0) * pageBytes, expected, found });
   if (log === undefined) {
     if (slot === undefined || slot.sequence === 0) return;
-    throw corrupt(`a log that reaches batch ${slot.sequence}`, "no segment");
+    throw corrupt(`a log that contains batch ${slot.sequence}`, "no segments");
   }
-  if (slot === undefined) throw corrupt("term and vote beside the log", "no such file");
+  if (slot === undefined) throw corrupt("a hard state file alongside the log", "no such file");
   const slotsId = hexOf(slot.logId);
   const logId = hexOf(log.logId);
-  if (slotsId !== logId) throw corrupt(`term and vote of log ${logId}`, `those of log ${slotsId}`);
+  if (slotsId !== logId) {
+    throw corrupt(`the term and vote for log ${logId}`, `the term and vote for log ${slotsId}`);
+  }
   const { replay, end } = log;
   if (replay.hardStateSequence >= slot.sequence) return;
-  const expected = `batch ${slot.sequence}, in which ${describe(slot.hardState)} became durable`;
-  const found = `a log that ends with batch ${end.sequence} and ${describe(replay.hardState)}`;
+  const expected = `batch ${slot.sequence}, which persisted ${describe(slot.hardState)}`;
+  const found = `a log that ends at batch ${end.sequence}, in ${describe(replay.hardState)}`;
   throw logCorrupt({ file: end.segment.path, offset: end.offset, expected, found });
 }
 
 function describe({ term, votedFor }: HardState): string {
-  const vote = votedFor === undefined ? "without a vote" : `with a vote for ${votedFor}`;
+  const vote = votedFor === undefined ? "with no vote" : `with a vote for "${votedFor}"`;
   return `term ${term} ${vote}`;
 }
 

@@ -27,7 +27,7 @@ export async function writeIdentity(
   const fields = { format: IDENTITY_VERSION, checksum: crc32(content), content };
   const text = `${JSON.stringify(fields, undefined, 2)}\n`;
   await createFile(fileSystem, path, [Buffer.from(text)]).catch(
-    failedTo({ action: "write the identity", path }),
+    failedTo({ action: "write the identity file", path }),
   );
 }
 
@@ -47,8 +47,8 @@ export async function readIdentity(
     throw logCorrupt({
       file: path,
       offset: 0,
-      expected: "an identity with its checksum",
-      found: "other content",
+      expected: "an identity with a valid checksum",
+      found: "invalid content",
     });
   }
   // The cast is safe because the checksum shows that `writeIdentity` wrote this content.
@@ -67,8 +67,8 @@ export function checkLogAgainstIdentity(
 ): void {
   const logId = log && hexOf(log.logId);
   if (identity === undefined || logId === identity.logId) return;
-  const expected = `the log ${identity.logId} that the identity names`;
-  const found = logId === undefined ? "no segment" : `segments of log ${logId}`;
+  const expected = `log ${identity.logId}, as named in the identity file`;
+  const found = logId === undefined ? "no segments" : `segments from log ${logId}`;
   throw logCorrupt({
     file: segmentPath(place, log?.firstSegmentId ?? 1),
     offset: 0,

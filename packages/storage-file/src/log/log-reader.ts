@@ -102,12 +102,12 @@ function decodeSpan(
       record.term !== term ||
       record.data.length !== dataBytes
     ) {
-      const expected = `entry ${index} of term ${term} with ${dataBytes} bytes of data`;
+      const expected = `entry ${index} from term ${term} with ${dataBytes} bytes of data`;
       throw logCorrupt({
         file: path,
         offset,
         expected,
-        found: "another record, or one with a wrong checksum",
+        found: "a different record or a bad checksum",
       });
     }
     entries.push({ index, term, kind, data: record.data });

@@ -42,26 +42,34 @@ export class LogReplay {
         return undefined;
       case recordKinds.truncateFrom:
         if (index <= base.index || index > lastIndex) {
-          return `a truncation from ${index} in a log of ${base.index + 1} to ${lastIndex}`;
+          return (
+            `a truncation from index ${index} in a log with entries ${base.index + 1} to ` +
+            `${lastIndex}`
+          );
         }
         this.index.truncateFrom(index);
         this.configurations = this.configurations.filter((entry) => entry.index < index);
         return undefined;
       case recordKinds.compaction:
-        if (index <= base.index) return `a compaction to ${index} after one to ${base.index}`;
+        if (index <= base.index) {
+          return `a compaction to index ${index} after a compaction to index ${base.index}`;
+        }
         this.index.compactTo({ index, term });
         this.configurations = this.configurations.filter((entry) => entry.index > index);
         return undefined;
       case recordKinds.base:
         if (index === base.index && term === base.term) return undefined;
-        return `a segment of a log that begins after entry ${index}, not after ${base.index}`;
+        return `a checkpoint with base index ${index} instead of ${base.index}`;
       case recordKinds.tip:
         if (index === lastIndex && (isLastEntryDeleted ? term >= lastTerm : term === lastTerm)) {
           return undefined;
         }
-        return `a segment that continues entry ${index} of term ${term} after entry ${lastIndex}`;
+        return (
+          `a checkpoint with last entry ${index} (term ${term}) that doesn't match the log, ` +
+          `which ends at entry ${lastIndex}`
+        );
       default:
-        return `a record of kind ${kind}`;
+        return `a record of unknown kind ${kind}`;
     }
   }
 
@@ -89,7 +97,7 @@ export class LogReplay {
   ): string | undefined {
     const { lastIndex, lastTerm } = this.index;
     if (index !== lastIndex + 1) return `entry ${index} after entry ${lastIndex}`;
-    if (term < lastTerm) return `an entry of term ${term} after one of term ${lastTerm}`;
+    if (term < lastTerm) return `an entry from term ${term} after one from term ${lastTerm}`;
     this.index.append({ term, segmentId, offset, dataBytes: data.length });
     // Copy the data so that we don't keep the whole segment's buffer alive.
     if (kind === "configuration") {

@@ -316,10 +316,10 @@ export class LogWriter {
     const remedy =
       reason === "EMFILE" || reason === "ENFILE"
         ? "Close unused connections and files"
-        : "Free space on the disk that holds the directory";
+        : "Free up disk space for the data directory";
     const hint =
-      `${remedy}: ${remainingBytes} bytes can still be written. ` +
-      "Until then a leader accepts no commands. A restart is not necessary.";
+      `${remedy}; the log only has room for ${remainingBytes} more bytes. Until you do, this ` +
+      "node won't accept commands as leader. You don't need to restart it.";
     const details = { file: String(path), reason: String(reason), remainingBytes, hint };
     this.#parts.settings.onEvent({ type: "nextSegmentFailed", ...details });
   }
@@ -373,7 +373,7 @@ export class LogWriter {
       await file.write(group.bytes, group.start);
       await file.datasync();
     } catch (cause) {
-      throw storageFailed({ action: "write and sync", path: segment.path, cause });
+      throw storageFailed({ action: "write and fsync", path: segment.path, cause });
     }
     // Only write the slot once the log has been flushed. If the slot survived a crash but its batch
     // didn't, recovery would report a lost vote.
@@ -405,7 +405,7 @@ export class LogWriter {
     this.#open = undefined;
     const file = await this.#parts.place.fileSystem
       .open(path, "writeThrough")
-      .catch(failedTo({ action: "open the segment", path }));
+      .catch(failedTo({ action: "open segment file", path }));
     this.#open = { segment, file };
     void this.#measureFreeSpace();
     return file;

@@ -61,7 +61,7 @@ export class MetadataFile {
     const bytes = encode(metadata);
     const textBytes = bytes.length - headerBytes;
     if (textBytes > maxMetadataBytes) {
-      throw writeRejected(`metadata of ${textBytes} bytes, the limit is ${maxMetadataBytes}`);
+      throw writeRejected(`metadata is ${textBytes} bytes, but the limit is ${maxMetadataBytes}`);
     }
     this.#latest = this.#latest.then(() =>
       this.#exists ? this.#replace(bytes) : this.#create(bytes),
@@ -110,8 +110,8 @@ export async function readMetadata(
   );
   const metadata = first ?? second;
   if (metadata !== undefined) return metadata;
-  const expected = "metadata with their checksum";
-  throw logCorrupt({ file: path, offset: 0, expected, found: "two corrupted copies" });
+  const expected = "metadata with a valid checksum";
+  throw logCorrupt({ file: path, offset: 0, expected, found: "two corrupt copies" });
 }
 
 function encode(metadata: string): Uint8Array {

@@ -99,7 +99,7 @@ export class Recovery {
         if (isUsed) {
           throw corruptionAt(
             end,
-            `${end.problem}, although segment ${segmentId} continues the log`,
+            `${end.problem}, even though the log continues in segment ${segmentId}`,
           );
         }
         // A long write queue can leave several spare segments behind, but we only reuse the first.
@@ -126,7 +126,7 @@ export class Recovery {
     if (readableBase.index > base.index && readableBase.index >= slotBaseIndex) {
       throw this.#missing(
         firstSegmentId - 1,
-        `a log that begins with entry ${base.index + 1}, without it`,
+        `a log that starts at entry ${base.index + 1} but no longer contains it`,
       );
     }
     return { logId, firstSegmentId, replay, end, lastGroup, spare, tornBytes };
@@ -163,7 +163,10 @@ export class Recovery {
       throw corrupt(`segment ${segmentId}`, `segment ${header.segmentId}`);
     }
     if (logId !== undefined && Buffer.compare(header.logId, logId) !== 0) {
-      throw corrupt("a segment of the same log as the one before", "a segment of another log");
+      throw corrupt(
+        "a segment from the same log as the previous one",
+        "a segment from a different log",
+      );
     }
     if (bytes.length !== sizeBytes) {
       throw corrupt(`a file of ${sizeBytes} bytes`, `${bytes.length} bytes`);
@@ -177,7 +180,7 @@ export class Recovery {
       file,
       offset: 0,
       expected: `segment ${segmentId}`,
-      found: `${found}: the file is missing`,
+      found: `${found} (the expected file is missing)`,
     });
   }
 }
@@ -200,7 +203,8 @@ function measureTornWrite(bytes: Uint8Array, end: SegmentScan): number {
   const { sequence, offset } = proof;
   throw corruptionAt(
     end,
-    `${end.problem}, and batch ${sequence} at offset ${offset} proves that it was durable`,
+    `${end.problem}, even though batch ${sequence} at offset ${offset} shows that the expected ` +
+      "batch was durable",
   );
 }
 
@@ -209,6 +213,6 @@ function corruptionAt({ segment, offset, sequence }: LogEnd, found: string): Err
 }
 
 function checkpointMissing({ path }: Segment, found: string): Error {
-  const expected = "a checkpoint, because no segment before this one is there";
+  const expected = "a checkpoint, since this is the oldest remaining segment";
   return logCorrupt({ file: path, offset: SEGMENT_HEADER_BYTES, expected, found });
 }

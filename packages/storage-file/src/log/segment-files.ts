@@ -64,7 +64,7 @@ export function planSegment(
       await checkLock(place);
       await createFile(place.fileSystem, path, padded(bytes, sizeBytes));
     } catch (cause) {
-      throw creationFailed({ action: "create the segment", path, cause });
+      throw creationFailed({ action: "create segment file", path, cause });
     }
   };
   return { segmentId, path, sizeBytes, seed, create };
@@ -81,7 +81,7 @@ export async function removeSegment(place: LockedPlace, segmentId: number): Prom
     await place.fileSystem.remove(path);
     await place.fileSystem.syncDirectory(place.directory);
   } catch (cause) {
-    throw asStorageFailure(cause, { action: "delete the segment", path });
+    throw asStorageFailure(cause, { action: "delete segment file", path });
   }
 }
 

@@ -106,22 +106,22 @@ function readBatch(
   } = found.header;
   if (sequence !== before.sequence + 1) return { problem: `batch ${sequence}` };
   if (previousCrc !== before.crc) {
-    return { problem: `a batch ${sequence} that continues another log` };
+    return { problem: `batch ${sequence} from a different log` };
   }
   let offset = before.offset + BATCH_HEADER_BYTES;
   const end = offset + bodyBytes;
-  if (end > bytes.length) return { problem: "a batch that is longer than the file" };
+  if (end > bytes.length) return { problem: "a batch that extends past the end of the file" };
   const records: ScannedRecord[] = [];
   for (let count = 1; count <= recordCount; count += 1) {
     const record = getRecord({ bytes, view, at: offset }, end);
     if (record === undefined) {
-      return { problem: `a batch whose record ${count} of ${recordCount} fails its checksum` };
+      return { problem: `a batch with a bad checksum in record ${count} of ${recordCount}` };
     }
     records.push({ segmentId, offset, sequence, ...record });
     offset += RECORD_OVERHEAD_BYTES + record.data.length;
   }
   if (offset !== end) {
-    return { problem: `a batch whose records end at ${offset} and not at ${end}` };
+    return { problem: `a batch whose records end at offset ${offset} instead of ${end}` };
   }
   const crc = view.getUint32(end - CRC_BYTES, true);
   const beginsGroup = durableSequence === before.sequence;

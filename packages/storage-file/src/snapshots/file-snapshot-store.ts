@@ -105,7 +105,7 @@ async function loadDisk(place: LockedPlace): Promise<SnapshotDisk> {
       const id = new Uint8Array(randomBytes(SNAPSHOT_ID_BYTES));
       const headerBytes = headerBytesOf(position);
       const notWritten = (cause: unknown): never => {
-        throw creationFailed({ action: "write the snapshot", path, cause });
+        throw creationFailed({ action: "write snapshot file", path, cause });
       };
       const file = await fileSystem.open(path, "create").catch(notWritten);
       const encoder = new BlockEncoder(id);

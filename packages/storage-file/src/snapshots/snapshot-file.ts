@@ -111,10 +111,10 @@ export function encodeSnapshotHeader(stored: ChecksummedSnapshot, id: Uint8Array
 export async function openSnapshotFile(place: Place, index: number): Promise<SnapshotFile> {
   const path = snapshotPath(place, index);
   const bytes = await readFile(place.fileSystem, path, maxHeaderBytes);
-  const corrupt = (found: string, expected = "the header of a snapshot") =>
+  const corrupt = (found: string, expected = "a snapshot header") =>
     snapshotCorrupt({ file: path, offset: 0, expected, found });
   if (bytes.length < fixedBytes + CRC_BYTES) throw corrupt(`${bytes.length} bytes`);
-  if (!beginsWith(bytes, magic)) throw corrupt("other leading bytes");
+  if (!beginsWith(bytes, magic)) throw corrupt("the wrong magic number");
   const view = viewOf(bytes);
   const headerBytes = view.getUint32(12, true);
   const crcAt = headerBytes - CRC_BYTES;
@@ -122,7 +122,7 @@ export async function openSnapshotFile(place: Place, index: number): Promise<Sna
     throw corrupt(`a header of ${headerBytes} bytes`);
   }
   if (crc32(bytes.subarray(0, crcAt)) !== view.getUint32(crcAt, true)) {
-    throw corrupt("a header that fails its checksum");
+    throw corrupt("a header with a bad checksum");
   }
   const version = view.getUint32(8, true);
   if (version !== SNAPSHOT_FORMAT_VERSION) {
@@ -130,7 +130,7 @@ export async function openSnapshotFile(place: Place, index: number): Promise<Sna
   }
   const foundIndex = getUint53(view, 16);
   if (foundIndex !== index) {
-    throw corrupt(`the one at index ${foundIndex}`, `the snapshot at index ${index}`);
+    throw corrupt(`a snapshot at index ${foundIndex}`, `a snapshot at index ${index}`);
   }
   const json = new TextDecoder().decode(bytes.subarray(fixedBytes, crcAt));
   // The cast is safe because the checksum shows that `encodeCluster` wrote these bytes.
@@ -171,7 +171,7 @@ export async function readContent(
     const bytes = raw.subarray(at, at + length);
     const isWhole = at + length + CRC_BYTES <= raw.length;
     if (!isWhole || view.getUint32(at + length, true) !== blockCrc(id, block, bytes)) {
-      const reason = isWhole ? "bytes with a wrong checksum" : "the end of the file";
+      const reason = isWhole ? "a bad checksum" : "the end of the file";
       throw snapshotCorrupt({
         file: path,
         offset: start + at,

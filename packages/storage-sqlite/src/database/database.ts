@@ -123,7 +123,7 @@ export class Database {
     if (row === undefined) return undefined;
     const { content, checksum } = row;
     if (typeof content === "string" && crc32(content) === checksum) return content;
-    throw this.corrupt(`${what} with a valid checksum`, "other content");
+    throw this.corrupt(`${what} with a valid checksum`, "invalid content");
   }
 
   /** Saves `state` as JSON in row 1 of the `state` table. */
@@ -143,7 +143,7 @@ export class Database {
     const { busy, log } = this.#sqlite.prepare("PRAGMA wal_checkpoint(TRUNCATE)").get() ?? {};
     if (busy === 0 && log === 0) return;
     throw storageFailed({
-      action: "empty the write-ahead log of",
+      action: "checkpoint the write-ahead log for",
       path: this.#file,
       reason: "EIO",
     });
@@ -166,13 +166,16 @@ export class Database {
     const { applicationId, formatVersion: supported, table } = this.#kind;
     const id = this.#pragma("application_id");
     if (id !== applicationId) {
-      throw this.corrupt(`application id ${applicationId}`, `${String(id)}: a foreign database`);
+      throw this.corrupt(
+        `application ID ${applicationId}`,
+        `${String(id)} (a different kind of database)`,
+      );
     }
     const version = Number(this.#pragma("user_version"));
     if (version > supported) throw formatUnsupported({ file: this.#file, version, supported });
     if (version !== supported) throw this.corrupt(`format version ${supported}`, String(version));
     if (tables.join(";") === `${stateTable};${table}`) return;
-    throw this.corrupt("the tables of this format", tables.join("; ") || "no table");
+    throw this.corrupt("the schema for this format version", tables.join("; ") || "no tables");
   }
 
   #configure(): void {
@@ -181,7 +184,7 @@ export class Database {
       const actual = this.#pragma(pragma);
       // SQLite builds without mmap support don't have the `mmap_size` pragma at all.
       if (actual === found || (pragma === "mmap_size" && actual === undefined)) continue;
-      const reason = `SQLite keeps ${pragma} at ${String(actual)} instead of ${value}`;
+      const reason = `SQLite left \`${pragma}\` set to ${String(actual)} instead of ${value}`;
       throw storageFailed({ action: "use", path: this.#file, reason });
     }
   }
@@ -205,9 +208,9 @@ export class Database {
    */
   #checkPages(): void {
     const verdict = this.#pragma("integrity_check(1)");
-    if (verdict !== "ok") throw this.corrupt("pages in order", String(verdict));
+    if (verdict !== "ok") throw this.corrupt("a successful integrity check", String(verdict));
     const autoVacuum = this.#pragma("auto_vacuum");
-    if (autoVacuum !== 0) throw this.corrupt("no page map", `auto_vacuum ${String(autoVacuum)}`);
+    if (autoVacuum !== 0) throw this.corrupt("auto_vacuum 0", `auto_vacuum ${String(autoVacuum)}`);
   }
 }
 
@@ -261,7 +264,7 @@ function checkWal(kind: DatabaseKind, file: string): void {
     throw kind.corrupted({
       file,
       expected: "a database",
-      found: "a write-ahead log without its database",
+      found: "only a write-ahead log",
     });
   }
   if (findWalCorruption(wal) === undefined) return;

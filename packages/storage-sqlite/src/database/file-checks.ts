@@ -23,11 +23,11 @@ export function findHeaderCorruption(path: string): Corruption | undefined {
   withFile(path, (descriptor) => readSync(descriptor, header, { position: 0 }));
   const version = header.readUint8(18);
   if (version > 2) {
-    return { expected: "a write version up to 2 in the header", found: String(version) };
+    return { expected: "a write version of at most 2 in the header", found: String(version) };
   }
   const format = header.readUint32BE(44);
   if (format > 4) {
-    return { expected: "a schema format up to 4 in the header", found: String(format) };
+    return { expected: "a schema format of at most 4 in the header", found: String(format) };
   }
   return undefined;
 }
@@ -71,7 +71,7 @@ function scanWal(descriptor: number, sizeBytes: number): Corruption | undefined 
   // SQLite fsyncs the header before writing the first frame, so a bad header can't be due to a
   // crash.
   if ((!littleEndian && magic !== magicBigEndian) || !isStored(checksum, header, 24)) {
-    return { expected: "the header of a write-ahead log", found: "other content" };
+    return { expected: "a write-ahead log header", found: "invalid content" };
   }
   const frame = Buffer.alloc(frameHeaderBytes + header.readUint32BE(8));
   let firstBad: number | undefined;
@@ -92,8 +92,8 @@ function scanWal(descriptor: number, sizeBytes: number): Corruption | undefined 
     if (!hasFirstSalt && !hasSecondSalt) continue;
     if (wasDurable) {
       return {
-        expected: `frame ${firstBad} of it as it was written`,
-        found: `other bytes, with frame ${number} behind it`,
+        expected: `a valid frame ${firstBad}`,
+        found: `invalid data, even though the log continues at frame ${number}`,
       };
     }
     // The database size field is only nonzero in the last frame of a commit.

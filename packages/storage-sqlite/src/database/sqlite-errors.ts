@@ -38,7 +38,7 @@ export function translateError(
   if (isQuorateError(error)) return error;
   const { action, file } = context;
   // Node.js throws this when a row contains an integer above 2^53, which we never write.
-  if (codeOf(error) === "ERR_OUT_OF_RANGE") return context.corrupted("an integer beyond 2^53");
+  if (codeOf(error) === "ERR_OUT_OF_RANGE") return context.corrupted("an integer larger than 2^53");
   const code = resultCodeOf(error);
   const failed = (reason: string) => storageFailed({ action, path: file, reason, cause: error });
   if (code === undefined) return storageFailed({ action, path: file, cause: error });
@@ -46,11 +46,11 @@ export function translateError(
     return dataLocked({ directory: dirname(file), holder: describeHolder(file) });
   }
   if (resultCodes.corrupted.includes(code)) {
-    return context.corrupted(`an error of SQLite: ${String(error)}`);
+    return context.corrupted(`a SQLite error: ${String(error)}`);
   }
   if (resultCodes.inaccessible.includes(code)) return failed(whyInaccessible(file) ?? "EACCES");
   if (code === resultCodes.full) return failed("ENOSPC");
-  return failed(code === resultCodes.diskIo ? "EIO" : `SQLite reports ${String(error)}`);
+  return failed(code === resultCodes.diskIo ? "EIO" : `SQLite reported ${String(error)}`);
 }
 
 /**

@@ -96,8 +96,8 @@ export class LogEngine {
     }
     if (end.index !== last.index || end.checksum !== last.checksum) {
       throw database.corrupt(
-        `a log that ends with entry ${last.index}`,
-        `one that ends with entry ${end.index}`,
+        `a log that ends at entry ${last.index}`,
+        `one that ends at entry ${end.index}`,
       );
     }
     return {
@@ -201,8 +201,8 @@ export class LogEngine {
     const end = entries.at(-1)?.index;
     if (end === lastIndex) return entries;
     throw this.#database.corrupt(
-      `entries up to ${lastIndex}`,
-      `a last one at ${end ?? "no index"}`,
+      `entries up to index ${lastIndex}`,
+      end === undefined ? "no entries" : `entries up to index ${end}`,
     );
   }
 
@@ -219,7 +219,7 @@ export class LogEngine {
     );
     let previous = after;
     const corrupt = (found: string) =>
-      this.#database.corrupt(`entry ${previous.index + 1} as it was written`, found);
+      this.#database.corrupt(`a valid entry ${previous.index + 1}`, found);
     const rows = range.iterate(after.index + 1, lastIndex);
     for (const { entry_index: index, term, kind, data, checksum } of rows) {
       if (index !== previous.index + 1) throw corrupt(`entry ${String(index)}`);
@@ -229,10 +229,10 @@ export class LogEngine {
         !isKind(kind) ||
         !(data instanceof Uint8Array)
       ) {
-        throw corrupt("other values");
+        throw corrupt("invalid column values");
       }
       const entry = { index, term, kind, data };
-      if (checksum !== entryChecksum(previous.checksum, entry)) throw corrupt("another checksum");
+      if (checksum !== entryChecksum(previous.checksum, entry)) throw corrupt("a bad checksum");
       previous = { index, term, checksum };
       yield { entry, link: previous };
     }

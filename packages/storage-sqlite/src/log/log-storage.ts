@@ -92,7 +92,7 @@ export function openSqliteLogStorage(
   options: SqliteLogStorageOptions,
   maxPages?: number,
 ): LogStorage {
-  const hint = "Correct this option of the store. The options after it were not checked yet.";
+  const hint = "Fix this storage option. Any options after it haven't been checked yet.";
   check(logOptions, { name: "", value: options, hint });
   return new SqliteLogStorage(options, maxPages);
 }

@@ -73,7 +73,7 @@ export class SnapshotEngine {
       const block = this.#block(key, Math.floor(at / blockBytes));
       const part = block.subarray(start, start + lengthBytes - done);
       if (part.length === 0) {
-        throw this.#database.corrupt(`content at ${at}`, "the end of its block");
+        throw this.#database.corrupt(`data at offset ${at}`, "the end of the block");
       }
       bytes.set(part, done);
       done += part.length;
@@ -90,7 +90,7 @@ export class SnapshotEngine {
     const count = this.#database.statement(`SELECT count(*) AS blocks ${ofSnapshot}`);
     const { blocks } = count.get(...blockIds(key)) ?? {};
     if (blocks !== expected) {
-      throw this.#database.corrupt(`${expected} blocks of the latest snapshot`, String(blocks));
+      throw this.#database.corrupt(`${expected} blocks in the latest snapshot`, String(blocks));
     }
     let checksum = 0;
     let sizeBytes = 0;
@@ -112,8 +112,8 @@ export class SnapshotEngine {
     if (data instanceof Uint8Array && checksum === blockChecksum(key, blockNumber, data)) {
       return data;
     }
-    const found = data === undefined ? "no such row" : "other bytes";
-    throw this.#database.corrupt(`block ${blockNumber} as it was written`, found);
+    const found = data === undefined ? "no such row" : "invalid data";
+    throw this.#database.corrupt(`a valid block ${blockNumber}`, found);
   }
 }
 

@@ -48,7 +48,7 @@ export function openSqliteSnapshotStore(
   options: SqliteSnapshotStoreOptions,
   maxPages?: number,
 ): SnapshotStore {
-  const hint = "Correct this option of the store.";
+  const hint = "Fix this storage option.";
   check(schema.exactObject<SqliteSnapshotStoreOptions>({ directory: schema.text }), {
     name: "",
     value: options,

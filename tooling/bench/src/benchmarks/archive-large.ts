@@ -70,7 +70,11 @@ async function measureSteps({ sizeMiB, sampleMs, usesSources }: Settings): Promi
 
   const restore = (...flags: string[]) => peakMiBOf(["restore", archive, ...flags], usesSources);
   await steps.record("restore-file", () => restore("--to", file));
-  assert.equal(await checksumOf(file), expected, "the restored file has another database");
+  assert.equal(
+    await checksumOf(file),
+    expected,
+    "the restored file doesn't match the original database",
+  );
   checkBackup(file, rows);
   const data = join(cluster.folder.path, member.id);
   await steps.record("restore-data", () => restore("--data", data, "--id", member.id));
@@ -81,10 +85,18 @@ async function measureSteps({ sizeMiB, sampleMs, usesSources }: Settings): Promi
     await untilArchived(() => ask(member, "status"));
     return ask(member, "takePeakMiB");
   });
-  assert.equal(await checksumOfNode(), expected, "the restored node has another database");
+  assert.equal(
+    await checksumOfNode(),
+    expected,
+    "the restored node's database doesn't match the original",
+  );
 
   const { peakMiB, details } = steps;
-  assert(peakMiB < LIMIT_MIB, `a process needed ${peakMiB} MiB: ${JSON.stringify(details)}`);
+  assert(
+    peakMiB < LIMIT_MIB,
+    `a process used ${peakMiB} MiB, but must stay under ${LIMIT_MIB} MiB: ` +
+      `${JSON.stringify(details)}`,
+  );
   return { value: peakMiB, details };
 }
 

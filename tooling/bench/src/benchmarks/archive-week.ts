@@ -73,5 +73,8 @@ function checkRows(file: string): void {
   using database = new DatabaseSync(file, { readOnly: true });
   const { length } = database.prepare("select 1 from orders").all();
   // Allow for slightly fewer rows, because the entries written at node startup don't insert any.
-  assert(length > 0.99 * RESTORED_SEGMENTS && length <= RESTORED_SEGMENTS, `${length} rows`);
+  assert(
+    length > 0.99 * RESTORED_SEGMENTS && length <= RESTORED_SEGMENTS,
+    `expected about ${RESTORED_SEGMENTS} restored rows, but found ${length}`,
+  );
 }

@@ -79,7 +79,7 @@ function service(command: () => readonly string[]): Start {
       load: (forMs) => closedLoop(write, WRITERS, forMs),
       async progress() {
         const response = await fetch(`http://127.0.0.1:${leader.http}/v1/status`);
-        assert(response.ok, "the leader has no status");
+        assert(response.ok, "failed to fetch the leader's status");
         // The cast is safe because these fields are part of the public HTTP API.
         return (await response.json()) as Progress;
       },

@@ -60,7 +60,7 @@ function commits(batch: number): Sampler {
   for (const core of cores.values()) core.tick(0);
   leader.campaign();
   settle();
-  assert(leader.isLeader, `no leader: ${leader.explain()}`);
+  assert(leader.isLeader, `no leader was elected: ${leader.explain()}`);
 
   const data = new Uint8Array(128);
   const sampler = repeating(batch, () => {

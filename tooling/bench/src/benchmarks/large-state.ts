@@ -8,10 +8,7 @@ import { highestPeakMiB } from "../processes.ts";
 import { ask, embedded } from "../systems/embedded.ts";
 import { type Deployment, type Member, separately } from "../systems/system.ts";
 
-/**
- * How many keys to write per control request. This keeps each request short enough to finish within
- * the `fetch` timeout.
- */
+/** How many keys to write per control request, so that no single request runs for too long. */
 const FILL_STEP = 100_000;
 const STALL_UNIT = "ms of CPU";
 

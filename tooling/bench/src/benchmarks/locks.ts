@@ -52,7 +52,9 @@ async function handover(
   const waitFor = (event: string, isWanted: (position: number) => boolean = () => true) =>
     servers.retry(async () => {
       const found = reports.find((report) => report.event === event && isWanted(report.position));
-      if (found === undefined) throw new Error(`no contender of ${kind} reports "${event}"`);
+      if (found === undefined) {
+        throw new Error(`no "${kind}" lock contender has reported "${event}"`);
+      }
       return found;
     });
   const start = async (position: number) => {

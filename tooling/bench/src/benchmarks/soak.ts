@@ -74,7 +74,7 @@ function membersWith(archive: string): System {
       return [process.execPath, ...program, JSON.stringify(settings)];
     },
     status: (member) => ask(member, "status"),
-    connect: () => assert.fail("these members generate their own load"),
+    connect: () => assert.fail("can't connect a client: these nodes generate their own load"),
   };
 }
 
@@ -106,7 +106,7 @@ async function print(round: number, member: Member, reading: Reading): Promise<v
 function checkLoad(tallies: readonly Tally[]): void {
   for (const tally of tallies) console.error(JSON.stringify(tally));
   const failing = tallies.filter(({ completed, failed }) => completed < Math.max(1, failed));
-  assert(failing.length === 0, `too little load has succeeded: ${JSON.stringify(failing)}`);
+  assert(failing.length === 0, `too few operations succeeded: ${JSON.stringify(failing)}`);
 }
 
 /**

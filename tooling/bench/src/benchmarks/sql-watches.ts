@@ -39,7 +39,9 @@ async function writesBesideWatches(
   resources.defer(async () => {
     await db.sql`update messages set text = 'edited' where id > 99000`;
     const results = await Promise.all(watches.map((watch) => watch.next()));
-    if (results.some(({ done }) => done)) throw new Error("a watch has ended");
+    if (results.some(({ done }) => done)) {
+      throw new Error("a watch ended before the benchmark finished");
+    }
   });
   return async (sampleMs) => {
     const before = process.cpuUsage();

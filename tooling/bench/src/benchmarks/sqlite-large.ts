@@ -56,7 +56,10 @@ async function measureSteps({ sizeMiB, sampleMs, usesSources }: Settings): Promi
   const backup = join(folder.path, "backup.db");
   const rows = sizeMiB * ROWS_PER_MIB;
   createFile(from, rows);
-  assert(statSync(from).size >= sizeMiB * MiB, "the file is smaller than requested");
+  assert(
+    statSync(from).size >= sizeMiB * MiB,
+    "the generated database file is smaller than requested",
+  );
   await using cluster = await Deployment.start(membersOf("sqlite-member", { usesSources, from }));
   const steps = new Steps(cluster, { rows, forMs: LOAD_LENGTH * sampleMs });
 
@@ -72,7 +75,10 @@ async function measureSteps({ sizeMiB, sampleMs, usesSources }: Settings): Promi
   await checkEqualFiles(cluster, backup);
   checkBackup(backup, rows);
   const { peakMiB, details } = steps;
-  assert(peakMiB < LIMIT_MIB, `a member needed ${peakMiB} MiB: ${JSON.stringify(details)}`);
+  assert(
+    peakMiB < LIMIT_MIB,
+    `a node used ${peakMiB} MiB, but must stay under ${LIMIT_MIB} MiB: ${JSON.stringify(details)}`,
+  );
   return { value: peakMiB, details };
 }
 
@@ -110,7 +116,7 @@ export class Steps {
     this.details[name] = [(performance.now() - startMs) / 1000, "s"];
     this.details[`${name}-peak`] = [peakMiB, "MiB"];
     this.peakMiB = Math.max(this.peakMiB, peakMiB);
-    console.error(`${name}: a peak of ${Math.round(peakMiB)} MiB`);
+    console.error(`${name}: peak memory ${Math.round(peakMiB)} MiB`);
   }
 
   async untilOpened(): Promise<void> {
@@ -147,7 +153,11 @@ export class Steps {
     await ask(leader, "load", { ...this.#plan, forMs: this.#plan.forMs / 3 });
     await this.#launch(follower);
     this.details["absence-catch-up"] = [(await ask(follower, "opened")).elapsedMs, "ms"];
-    assert.equal(databaseFileOf(this.#cluster, follower), generation, "a transfer was needed");
+    assert.equal(
+      databaseFileOf(this.#cluster, follower),
+      generation,
+      "the follower needed a snapshot transfer instead of catching up from the log",
+    );
   }
 
   async rewriteQuarter(): Promise<void> {
@@ -187,7 +197,10 @@ export class Steps {
     };
     ask(receiver, "opened").then(noteOpened, noteOpened);
     for (let share = 0; share < INTERRUPTED_AT; await delay(10)) {
-      assert(!hasOpened, "the empty member has reported no progress of a transfer");
+      assert(
+        !hasOpened,
+        "the empty node finished starting before its snapshot transfer could be interrupted",
+      );
       const { incomingSnapshot: incoming } = await ask(receiver, "status");
       share = incoming === undefined ? 0 : incoming.receivedBytes / incoming.sizeBytes;
     }
@@ -233,7 +246,11 @@ async function checkEqualFiles(cluster: Deployment, backup: string): Promise<voi
   for (const member of cluster.members) {
     await ask(member, "checkpoint");
     const actual = await checksumOf(databaseFileOf(cluster, member));
-    assert.equal(actual, expected, `the file of ${member.id} differs from the backup`);
+    assert.equal(
+      actual,
+      expected,
+      `the database file on node "${member.id}" doesn't match the backup`,
+    );
   }
 }
 
@@ -246,7 +263,10 @@ export function checkBackup(path: string, rows: number): void {
 /** Finds a node's database file, whose name changes with every snapshot transfer. */
 export function databaseFileOf({ folder }: Deployment, { id }: Member): string {
   const [path, ...others] = globSync(join(folder.path, id, "sqlite/database-*.sqlite"));
-  assert(path !== undefined && others.length === 0, `${id} has not exactly one database file`);
+  assert(
+    path !== undefined && others.length === 0,
+    `expected node "${id}" to have exactly one database file`,
+  );
   return path;
 }
 

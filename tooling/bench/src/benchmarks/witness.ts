@@ -96,6 +96,6 @@ function untilWhole(cluster: Deployment): Promise<void> {
     const { leader } = await cluster.roles();
     const response = await fetch(`http://127.0.0.1:${leader.http}/v1/status`);
     const { tolerates } = Object(await response.json());
-    assert(tolerates === 1, "the cluster tolerates no failure");
+    assert(tolerates === 1, "the cluster can't tolerate a node failure yet");
   });
 }

@@ -7,7 +7,7 @@ import type { Program } from "@quorate/testkit/programs";
 
 const DEBIAN_GOPATH = "/usr/share/gocode";
 const remedy =
-  "The comparison needs Go 1.23 and hashicorp/raft 1.5, or later versions. On Debian 13:\n" +
+  "This comparison requires Go 1.23+ and hashicorp/raft 1.5+. On Debian 13, run:\n" +
   "  apt install golang-go golang-github-hashicorp-raft-dev " +
   "golang-github-hashicorp-raft-boltdb-dev\n" +
   "For other systems, see docs/explanation/scaling.md#run-the-benchmarks";
@@ -24,7 +24,7 @@ export async function buildHashicorpMember(env = process.env): Promise<Program> 
   try {
     await execute("go", ["build", "-o", path, join(import.meta.dirname, "member.go")], options);
   } catch (cause) {
-    throw new Error(`member.go cannot be built: ${String(cause)}\n${remedy}`, { cause });
+    throw new Error(`failed to build member.go: ${String(cause)}\n${remedy}`, { cause });
   }
   const { stdout: goVersion } = await execute("go", ["env", "GOVERSION"], options);
   return { path, env, version: `${libraryVersion(goPath)} (${goVersion.trim()})` };

@@ -1,5 +1,7 @@
-// One node of a key-value store on hashicorp/raft, tuned for speed: `member SETTINGS_AS_JSON`.
-// It has the actions of member.ts, and generates its own load in the same way.
+// A key-value store node built on hashicorp/raft and tuned for speed. It supports the same actions
+// as member.ts and generates its own load in the same way.
+//
+// Usage: `member SETTINGS_AS_JSON`
 package main
 
 import (
@@ -57,7 +59,7 @@ func startNode() {
 	config := raft.DefaultConfig()
 	config.LocalID = settings.ID
 	config.LogLevel = "error"
-	// With the defaults, at most 64 commands share a sync.
+	// Allow larger batches, because the defaults limit each fsync to 64 commands.
 	config.MaxAppendEntries = 1024
 	config.BatchApplyCh = true
 	config.SnapshotInterval = 24 * time.Hour
@@ -143,7 +145,8 @@ func call(plan Plan, key uint32, leader *rpc.Client) (result any, err error) {
 	return size, err
 }
 
-// Leader receives the proposals of followers over net/rpc, because the library forwards nothing.
+// Leader accepts proposals from followers over net/rpc, because hashicorp/raft doesn't forward
+// them itself.
 type Leader struct{}
 
 func (Leader) Propose(command []byte, size *int) error {
@@ -162,7 +165,7 @@ func dialLeader() *rpc.Client {
 	return client
 }
 
-// Store keeps each command under its first four bytes.
+// Store saves each command using its first four bytes as the key.
 type Store struct {
 	lock   sync.RWMutex
 	values map[uint32][]byte
@@ -187,7 +190,8 @@ func (s *Store) get(key uint32) []byte {
 	return s.values[key]
 }
 
-// The interface requires these methods, but this node applies only batches and takes no snapshots.
+// The raft.FSM interface requires these methods, but this node always applies entries in batches
+// and never takes snapshots.
 func (*Store) Apply(*raft.Log) any                 { return errors.ErrUnsupported }
 func (*Store) Snapshot() (raft.FSMSnapshot, error) { return nil, errors.ErrUnsupported }
 func (*Store) Restore(io.ReadCloser) error         { return errors.ErrUnsupported }

@@ -55,7 +55,7 @@ async function runLoad(cluster: Deployment, plan: Partial<Plan>): Promise<Sample
   await cluster.retry(async () => {
     const all = await Promise.all(cluster.members.map((member) => ask(member, "status")));
     const indexes = new Set(all.map(({ lastApplied }) => lastApplied));
-    assert(indexes.size === 1, "a follower is behind");
+    assert(indexes.size === 1, "a follower is still catching up");
   });
   const after = await cluster.leader();
   return {

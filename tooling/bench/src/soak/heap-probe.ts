@@ -1,6 +1,6 @@
-// Measures the heaps of a node. `--require` loads this file into Raft's worker too, because only a
-// thread itself can collect its garbage.
-// oxlint-disable unicorn/require-post-message-target-origin -- only a window has an origin
+// Measures a node's heap usage. This file is preloaded with `--require` so that it also runs in the
+// Raft worker thread, because a thread can only trigger garbage collection on its own heap.
+// oxlint-disable unicorn/require-post-message-target-origin -- only applies to browser windows
 import assert from "node:assert";
 import { once } from "node:events";
 import { getHeapSpaceStatistics, writeHeapSnapshot } from "node:v8";
@@ -30,7 +30,7 @@ export async function measureHeaps(): Promise<Record<"main" | "worker", Heap>> {
 }
 
 function measureOwnHeap(): Heap {
-  assert(globalThis.gc !== undefined, "start Node with --expose-gc");
+  assert(globalThis.gc !== undefined, "Node.js must be started with `--expose-gc`");
   globalThis.gc();
   let dataBytes = 0;
   let codeBytes = 0;

@@ -34,7 +34,10 @@ export function openPostgres(url: string): SqlClient {
     async status() {
       const sql = "select pid from pg_stat_replication where sync_state = 'quorum'";
       const standbys = await query({ sql });
-      assert(standbys.length === 2, `${standbys.length} of 2 standbys are synchronous`);
+      assert(
+        standbys.length === 2,
+        `only ${standbys.length} of 2 standbys are replicating synchronously`,
+      );
       // Every application is the same distance from the primary, so any of them can stand in for
       // the leader.
       return { isLeader: true, term: 0 };

@@ -78,7 +78,10 @@ export class Shop {
     };
     const check = async (expression: string, table: string, expected: number): Promise<void> => {
       const actual = await numberOf(expression, table);
-      assert(actual === expected, `${expression} of ${table} is ${actual}, not ${expected}`);
+      assert(
+        actual === expected,
+        `expected ${expression} in table "${table}" to be ${expected}, but got ${actual}`,
+      );
     };
     await check("count(*)", "orders", ORDERS + written.orders);
     await check("count(*)", "history", written.transfers);

@@ -15,6 +15,6 @@ export const echo: System = {
     return { isLeader: true, term: 0 };
   },
   connect() {
-    throw new Error("use httpCallers");
+    throw new Error("the echo server doesn't have a client; use `httpCallers` instead");
   },
 };

@@ -13,7 +13,7 @@ export const ask: Ask<Actions> = askForAction;
 
 const control: Pick<System, "status" | "connect"> = {
   status: (member) => ask(member, "status"),
-  connect: () => assert.fail("this system has no client"),
+  connect: () => assert.fail("this system doesn't have a client"),
 };
 
 /**

@@ -64,7 +64,7 @@ export async function startPostgres(
       const hasFailed = server.exitCode !== null;
       stop[Symbol.dispose]();
       const output = await log;
-      if (hasFailed) throw new Error(`PostgreSQL's ${name} has failed:\n${output}`);
+      if (hasFailed) throw new Error(`PostgreSQL server "${name}" exited unexpectedly:\n${output}`);
     });
     return server.pid ?? [];
   });

@@ -37,7 +37,7 @@ export const redis: System = {
         const set = `*3\r\n$3\r\nSET\r\n${bulkString(key)}${bulkString(value)}`;
         const replies = await wires[caller]?.ask(set + waitForOneReplica);
         if (replies !== "+OK\r\n:1\r\n" && replies !== "+OK\r\n:2\r\n") {
-          throw new Error(`Redis: ${replies}`);
+          throw new Error(`unexpected reply from Redis: ${replies}`);
         }
       },
       [Symbol.dispose]: () => wires.forEach((wire) => wire.close()),

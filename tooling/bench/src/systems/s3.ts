@@ -21,7 +21,7 @@ export async function startS3(resources: AsyncDisposableStack): Promise<string> 
 export function untilArchived(progress: () => Promise<Progress>): Promise<Archive> {
   return until({ what: "the archive to catch up", withinMs: 900_000, everyMs: 200 }, async () => {
     const { archive } = await progress();
-    assert(archive !== undefined, "the node has no archive");
+    assert(archive !== undefined, "the node doesn't have an archive configured");
     return archive.archivedIndex !== undefined && archive.lagMs === 0 ? archive : undefined;
   });
 }

@@ -21,5 +21,5 @@ export async function requestSnapshot(port: number): Promise<void> {
     body: "{}",
   });
   const body = await response.text();
-  if (!response.ok) throw new Error(`the node on port ${port} took no snapshot: ${body}`);
+  if (!response.ok) throw new Error(`the node on port ${port} failed to take a snapshot: ${body}`);
 }

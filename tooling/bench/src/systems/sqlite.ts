@@ -43,7 +43,7 @@ export function membersOf(
     },
     status: (member) => ask(member, "status"),
     connect() {
-      throw new Error("these members generate their own load");
+      throw new Error("can't connect a client: these nodes generate their own load");
     },
   };
 }

@@ -231,7 +231,11 @@ export class Deployment<S extends Store = Store> implements AsyncDisposable {
         return await attempt();
       } catch (cause) {
         if (performance.now() > deadline) {
-          throw new Error(`the servers do not work:\n${this.#errorOutput}`, { cause });
+          throw new Error(
+            "timed out waiting for the servers; their most recent error output was:\n" +
+              `${this.#errorOutput}`,
+            { cause },
+          );
         }
       }
     }

@@ -58,8 +58,9 @@ export function hasOwnNode({ optionalDependencies, devDependencies }: Project): 
  */
 export function withOwnNode(folder: string, project: Project): Project {
   console.log(
-    `Your Node.js is too old for these packages, so the project gets its own: ${nodePackage.name}.\n` +
-      "To use it, add node_modules/.bin to your PATH. You can ignore npm's EBADENGINE warnings.",
+    "Your version of Node.js is too old for these packages, so the project will get its own " +
+      `copy (${nodePackage.name}).\nTo use it, add node_modules/.bin to your PATH. You can ` +
+      "ignore npm's EBADENGINE warnings.",
   );
   const optionalDependencies = { [nodePackage.name]: nodePackage.range };
   if (!isAdapter(project)) return { ...project, optionalDependencies };

@@ -9,9 +9,9 @@ import { VENDOR, vendor } from "./vendor.ts";
 
 const help = `Usage: pnpm pack-all FOLDER [--save-dev] [PACKAGE…]
 
-Packs each PACKAGE and all that it needs into FOLDER/${VENDOR}, and adds them to the
-package.json in FOLDER. Also refreshes the packages that the project already has.
-If it has none and you name none, it gets all packages.`;
+Packs each PACKAGE and its dependencies into FOLDER/${VENDOR}, and adds them to
+FOLDER/package.json. Any Quorate packages that the project already uses are updated too.
+If it doesn't use any and you don't specify any, all of the packages are added.`;
 const newProject = { private: true, type: "module" };
 
 await main().catch(reportError);
@@ -27,7 +27,7 @@ async function main(): Promise<void> {
     return;
   }
   const [path, ...added] = positionals;
-  if (path === undefined || ours.has(path)) reject("The project's folder is missing.", help);
+  if (path === undefined || ours.has(path)) reject("No project directory was specified.", help);
   const folder = projectFolder(path);
   const existing = readProject(folder);
   let project = existing ?? newProject;
@@ -40,14 +40,17 @@ async function main(): Promise<void> {
   if (needsNode && existing === undefined) project = withOwnNode(folder, project);
   await vendor(folder, project, selection);
 
-  console.log(`Packed into ${VENDOR}. Next, with npm or pnpm:\n\n  cd ${path}\n  npm install`);
+  console.log(
+    `Packed into ${VENDOR}. Next, install the packages with npm or pnpm:\n\n  cd ${path}\n  ` +
+      "npm install",
+  );
   // Switching Node.js versions could break an existing project, so leave that decision to the user.
   if (needsNode && existing !== undefined) {
     const flag = isAdapter(existing) ? "--save-dev" : "--save-optional";
     console.log(
-      "\nYour Node.js is too old for these packages. Upgrade it, or give the project its own\n" +
-        "copy with this command and add node_modules/.bin to your PATH:\n\n" +
-        `  npm install ${flag} "${nodePackage.name}@${nodePackage.range}"`,
+      "\nYour version of Node.js is too old for these packages. Either upgrade it, or install " +
+        "a copy\nin the project with this command and add node_modules/.bin to your PATH:\n\n  " +
+        `npm install ${flag} "${nodePackage.name}@${nodePackage.range}"`,
     );
   }
 }

@@ -22,8 +22,9 @@ export function projectFolder(path: string): string {
   const folder = resolve(process.env["INIT_CWD"] ?? ".", path);
   if (`${folder}/`.startsWith(`${root}/`)) {
     reject(
-      `${folder} is inside the clone, where a project would be mixed up with the workspace.`,
-      "Name a folder outside the clone, such as ../mine.",
+      `"${folder}" is inside the Quorate clone, so the project would be treated as part of its ` +
+        "workspace.",
+      "Choose a directory outside the clone, such as ../mine.",
     );
   }
   return folder;
@@ -36,7 +37,7 @@ export function readProject(folder: string): Project | undefined {
   try {
     return JSON.parse(readFileSync(path, "utf8"));
   } catch (error) {
-    return reject(`${path} cannot be read: ${String(error)}.`, "Correct that file.");
+    return reject(`Couldn't read "${path}": ${String(error)}.`, "Fix the file and try again.");
   }
 }
 

@@ -85,9 +85,9 @@ function withDependencies(names: readonly string[]): ReadonlySet<string> {
     const manifest = ours.get(name);
     if (manifest === undefined) {
       reject(
-        `This clone has no package "${name}".`,
-        "Remove it from the command or from package.json, and install other libraries with npm. " +
-          `The packages are: ${[...ours.keys()].join(", ")}.`,
+        `There's no package called "${name}" in this clone.`,
+        "Remove it from the command line or package.json, and use npm to install third-party " +
+          `libraries. Available packages: ${[...ours.keys()].join(", ")}.`,
       );
     }
     const ranges = { ...manifest.dependencies, ...manifest.optionalDependencies };

@@ -26,7 +26,7 @@ export async function vendor(
 ): Promise<void> {
   mkdirSync(join(folder, VENDOR), { recursive: true });
   const filters = [...selection.keys()].map((name) => `--filter=${name}`);
-  console.log("Building the packages. The first time, this takes up to a minute…");
+  console.log("Building the packages. This can take up to a minute the first time…");
   const args = ["run", "build", ...filters];
   const exitCode = await run({ program: "turbo", args, output: "onFailure" });
   if (exitCode !== 0) process.exit(exitCode);

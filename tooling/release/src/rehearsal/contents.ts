@@ -68,7 +68,7 @@ async function checkPackage(
   for (const file of files) {
     if (file.endsWith(".md")) {
       const links = brokenLinks(readText(unpacked, file), host);
-      problems.push(...links.map((link) => `${file}: ${link} does not resolve`));
+      problems.push(...links.map((link) => `${file}: link "${link}" is broken`));
     }
     if (/^dist\/.*\.([cm]?js|d\.[cm]?ts)$/.test(file)) {
       problems.push(...undeclaredImports(file, readText(unpacked, file), declared));
@@ -129,7 +129,7 @@ export function undeclaredImports(
     )
     .map(
       ({ specifier, line }) =>
-        `${file}:${line} imports ${specifier}, which is not among the dependencies`,
+        `${file}:${line} imports "${specifier}", which isn't a declared dependency`,
     );
 }
 
@@ -147,17 +147,19 @@ export function manifestProblems(manifest: Manifest): readonly string[] {
   const problems: string[] = [];
   for (const name of installScripts) {
     if (name in (manifest.scripts ?? {})) {
-      problems.push(`the script "${name}" would run at install`);
+      problems.push(`the "${name}" script would run when the package is installed`);
     }
   }
   // The remaining scripts are only run by contributors, so they're allowed to refer to the
   // workspace.
   const text = JSON.stringify({ ...manifest, scripts: {} });
   for (const part of ["workspace:", "catalog:", "quorate-source"]) {
-    if (text.includes(part)) problems.push(`"${part}" means nothing outside of this workspace`);
+    if (text.includes(part)) problems.push(`"${part}" only works inside this workspace`);
   }
   if (/"(provenance|registry)":/.test(text)) {
-    problems.push("provenance and registry belong in the environment of the release");
+    problems.push(
+      "`provenance` and `registry` must be set in the release environment, not in package.json",
+    );
   }
   return problems;
 }

@@ -38,7 +38,7 @@ const bundlers = {
 export async function checkHosts(rehearsal: Rehearsal): Promise<void> {
   const project = await createProject(rehearsal);
   for (const [name, [command, file]] of Object.entries(bundlers)) {
-    await check(`a node, its server and a client run in a bundle of ${name}`, async () => {
+    await check(`a node, server and client run when bundled with ${name}`, async () => {
       await run(installed(command), project);
       assert.match(await run([process.execPath, file], project), success);
     });
@@ -49,12 +49,12 @@ export async function checkHosts(rehearsal: Rehearsal): Promise<void> {
       project,
     ),
   );
-  await check("a node, its server and a client run in a CommonJS test of Jest", async () => {
+  await check("a node, server and client run in a CommonJS Jest test", async () => {
     const env = { ...project.env, NODE_OPTIONS: "--experimental-vm-modules" };
     const jest = installed("jest --runInBand --testRegex in-jest.cjs");
     assert.match(await run(jest, { ...project, env }), success);
   });
-  await check("a node, its server and a client run in a route of Next.js", () => tryNext(project));
+  await check("a node, server and client run in a Next.js route", () => tryNext(project));
 }
 
 async function tryNext(project: Place): Promise<void> {

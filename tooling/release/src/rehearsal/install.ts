@@ -81,7 +81,7 @@ export async function checkInstalls(rehearsal: Rehearsal): Promise<void> {
     Object.keys(manifest.bin ?? {}),
   );
   await forAll(managers, (manager) =>
-    check(`${manager.name} installs all packages, each once`, () =>
+    check(`${manager.name} installs exactly one copy of every package`, () =>
       assertVersions(rehearsal, manager),
     ),
   );
@@ -96,38 +96,43 @@ export async function checkInstalls(rehearsal: Rehearsal): Promise<void> {
       ),
     );
     if (managersOfClusters.includes(manager)) await checkClusters(rehearsal, manager);
-    await check(`${manager.name}: the command quorate stores a write in files and in SQLite`, () =>
-      forAll(["file", "sqlite"], (storage) => runService(manager, project, storage)),
+    await check(
+      `${manager.name}: the counter service accepts a write with both file and SQLite storage`,
+      () => forAll(["file", "sqlite"], (storage) => runService(manager, project, storage)),
     );
     if (manager.name !== "yarn") continue;
-    await check("yarn: a database is saved, restored and recovered", () =>
+    await check("yarn: a database can be backed up, restored and recovered", () =>
       runRestores(manager, project),
     );
   }
-  await check("an empty folder needs only quorate, also for a worker thread", () =>
+  await check("a new project only needs to install quorate, even to use a worker thread", () =>
     runWithQuorateAlone(rehearsal),
   );
-  await check("the commands in the service's README run three nodes", async () =>
+  await check("the commands in the counter service's README start a three-node cluster", async () =>
     runServiceExample(await install(rehearsal, npm)),
   );
 }
 
 async function checkClusters(rehearsal: Rehearsal, manager: Manager): Promise<void> {
   const project = await install(rehearsal, manager);
-  await check(`${manager.name}: three processes of the locks' README elect one`, () =>
+  await check(`${manager.name}: the locks README example elects one of three processes`, () =>
     runLocksExample(rehearsal, manager),
   );
-  await check(`${manager.name}: the README's ten lines run a job in three processes`, () =>
-    runTenLines(rehearsal, project, [manager.node, manager.node, manager.node]),
+  await check(
+    `${manager.name}: the ten-line README example runs a job on a three-process cluster`,
+    () => runTenLines(rehearsal, project, [manager.node, manager.node, manager.node]),
   );
-  await check(`${manager.name}: the demo starts, kills the leader and loses nothing`, async () => {
-    const output = await run(
-      [...manager.exec, "quorate-demo", "--once", "--page", "--seconds", "1"],
-      project,
-    );
-    assert.match(output, /^Dashboard {2}http:[^]*"ok":true/m);
-  });
-  await check(`${manager.name}: the shop on SQLite survives the loss of its leader`, async () => {
+  await check(
+    `${manager.name}: the demo starts and kills the leader without losing data`,
+    async () => {
+      const output = await run(
+        [...manager.exec, "quorate-demo", "--once", "--page", "--seconds", "1"],
+        project,
+      );
+      assert.match(output, /^Dashboard {2}http:[^]*"ok":true/m);
+    },
+  );
+  await check(`${manager.name}: the SQLite shop demo survives losing its leader`, async () => {
     const flags = ["--app", "sqlite", "--once", "--seconds", "1"];
     assert.match(await run([...manager.exec, "quorate-demo", ...flags], project), /"ok":true/);
   });
@@ -411,6 +416,6 @@ async function compile(checkout: string, cwd: string): Promise<void> {
  */
 export function compileProblems({ exitCode, output }: Ended): readonly string[] {
   const errors = output.split(/\n(?! )/).filter((text) => text.includes("error TS"));
-  if (exitCode !== 0 && errors.length === 0) return [`the compiler did not run: ${output}`];
+  if (exitCode !== 0 && errors.length === 0) return [`the compiler failed to run: ${output}`];
   return errors.filter((text) => !/^node_modules\/(?!@quorate|quorate\/)/.test(text));
 }

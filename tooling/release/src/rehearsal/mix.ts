@@ -9,7 +9,7 @@ import type { Rehearsal } from "./rehearsal.ts";
 export async function checkMix({ publisher }: Pick<Rehearsal, "publisher">): Promise<void> {
   const main = join(root, "tooling/release/src/versions/main.ts");
   const args = ["--conditions=quorate-source", main, "npm:latest", "--seeds=5", "--workers=1"];
-  await check("the published node and the working tree form simulated clusters", () =>
+  await check("the published release and the working tree interoperate in simulated clusters", () =>
     run([process.execPath, ...args], { cwd: root, env: publisher }),
   );
 }

@@ -9,18 +9,24 @@ import { check, forAll } from "./checks.ts";
 import { readText, type Rehearsal, writeFiles } from "./rehearsal.ts";
 
 export async function checkOwnProjects(rehearsal: Rehearsal): Promise<void> {
-  await check("an adapter from the clone installs and passes its suite", async () => {
+  await check("an adapter created from the clone installs and passes its tests", async () => {
     const cwd = join(rehearsal.projects, "own-adapter");
     await inClone(rehearsal, ["create-quorate", cwd, "--template", "storage"]);
     await installAndTest(cwd);
     const { dependencies, optionalDependencies } = JSON.parse(readText(cwd, "package.json"));
-    assert.deepEqual({ ...dependencies, ...optionalDependencies }, {}, "consumers install these");
+    assert.deepEqual(
+      { ...dependencies, ...optionalDependencies },
+      {},
+      "the adapter's users would have to install these dependencies",
+    );
   });
-  await check("an application from the clone passes its tests, and installs as in its image", () =>
-    tryApplication(rehearsal),
+  await check(
+    "an application created from the clone passes its tests and its Dockerfile's install step",
+    () => tryApplication(rehearsal),
   );
-  await check("npm and pnpm install one package, then another one and a change", () =>
-    tryPackages(rehearsal),
+  await check(
+    "npm and pnpm install a vendored package, then pick up a second one and an update",
+    () => tryPackages(rehearsal),
   );
 }
 

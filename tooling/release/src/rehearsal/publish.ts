@@ -19,7 +19,7 @@ import { lookUp, readText, type Rehearsal, testRepository, writeFiles } from "./
 export async function publish(rehearsal: Rehearsal): Promise<void> {
   const { checkout } = rehearsal;
   if (existsSync(checkout)) {
-    console.log(`Using the release of an earlier run, from ${checkout}`);
+    console.log(`Reusing the release from an earlier run in "${checkout}"`);
     const hasReleased = (await git(checkout, "tag")) !== "";
     if (hasReleased) return;
   } else {
@@ -27,7 +27,7 @@ export async function publish(rehearsal: Rehearsal): Promise<void> {
   }
   const manifest = JSON.parse(readText(checkout, "package.json"));
   writeFiles(checkout, { "package.json": { ...manifest, repository: undefined } });
-  await check("a release refuses to start without the repository", () =>
+  await check("a release refuses to start if package.json doesn't set `repository`", () =>
     assert.rejects(release(rehearsal), /"repository" .* is not set/),
   );
   writeFiles(checkout, { "package.json": { ...manifest, repository: testRepository } });
@@ -38,14 +38,14 @@ export async function publish(rehearsal: Rehearsal): Promise<void> {
     release(rehearsal),
   );
   assert(isPublished, "the other stages need the published packages");
-  await check("each package has a tag, and was published after its dependencies", async () => {
+  await check("every package is tagged and was published after its dependencies", async () => {
     const tags = (await git(checkout, "tag")).split("\n");
     const createdMs = async (name: string) => {
       const { time } = await lookUp(rehearsal, name);
       return Date.parse(time["created"] ?? "");
     };
     await forAll(packages, async ({ manifest: { name, version, dependencies = {} } }) => {
-      assert(tags.includes(`${name}@${version}`), `${name} has no tag`);
+      assert(tags.includes(`${name}@${version}`), `${name} wasn't tagged`);
       const own = Object.keys(dependencies).filter((each) => each.startsWith("@quorate/"));
       for (const dependency of own) {
         const isInOrder = (await createdMs(dependency)) < (await createdMs(name));
@@ -53,7 +53,7 @@ export async function publish(rehearsal: Rehearsal): Promise<void> {
       }
     });
   });
-  await check("a repeated release publishes nothing", async () =>
+  await check("running the release again doesn't publish anything", async () =>
     assert.deepEqual(await release(rehearsal), []),
   );
 }
@@ -74,15 +74,15 @@ export async function checkPatch(rehearsal: Rehearsal): Promise<void> {
     assert.rejects(release(rehearsal), /Commit these/),
   );
   await commit(checkout);
-  await check("a release rejects waiting changesets", () =>
+  await check("a release rejects unapplied changesets", () =>
     assert.rejects(release(rehearsal), /Changesets are waiting/),
   );
-  await check("a release rejects versions that leave out the service", () =>
+  await check("a release rejects a version bump that leaves out the counter service", () =>
     releaseWithoutService(rehearsal),
   );
   await commitVersions(checkout);
   await check(
-    "the environment can require provenance, which fails without a workflow's identity",
+    "provenance can be required through the environment, and fails outside a CI workflow",
     () =>
       assert.rejects(
         release(rehearsal, { NPM_CONFIG_PROVENANCE: "true" }),
@@ -97,11 +97,11 @@ export async function checkPatch(rehearsal: Rehearsal): Promise<void> {
     const { unpacked, files } = await download(rehearsal, service);
     const bundle = files.filter((file) => file.startsWith("dist/bin-"));
     const hasPatch = bundle.some((file) => readText(unpacked, file).includes(mark));
-    assert(hasPatch, "the command of the service lacks the patch");
+    assert(hasPatch, "the counter service's bundle doesn't include the patch");
   });
   await forAll(managers, (manager) =>
     check(
-      `${manager.name} installs the patch, which works with the packages of the first release`,
+      `${manager.name} installs the patch, and it works with packages from the first release`,
       async () => {
         const project = await install(rehearsal, manager);
         await run([...manager.update, name, "@quorate/counter"], project);

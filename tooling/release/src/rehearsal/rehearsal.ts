@@ -39,7 +39,7 @@ export const tools = {
 } as const satisfies Record<string, Command>;
 
 export async function startRehearsal(folder: string): Promise<Rehearsal> {
-  console.log("Installing verdaccio, Yarn, Bun, Deno and the oldest supported Node");
+  console.log("Installing verdaccio, Yarn, Bun, Deno and the oldest supported version of Node.js");
   await run(["pnpm", "install", "--frozen-lockfile"], { cwd: toolsFolder });
   const getRegistry: Command = ["npm", "config", "get", "registry", "--loglevel=error"];
   const upstream = (await run(getRegistry, { cwd: root })).trim();
@@ -102,7 +102,9 @@ export interface Published {
 export async function lookUp({ registry }: Rehearsal, name: string): Promise<Published> {
   // Don't use keep-alive, because an idle connection could time out while this process is busy.
   const response = await fetch(registry + name, { headers: { connection: "close" } });
-  if (!response.ok) throw new Error(`${name} is not in the registry: status ${response.status}`);
+  if (!response.ok) {
+    throw new Error(`${name} is not in the registry (HTTP status ${response.status})`);
+  }
   return JSON.parse(await response.text());
 }
 

@@ -11,7 +11,7 @@ import { install, npm, runExample, runExamples, runTenLines } from "./install.ts
 import { freeAddress, type Rehearsal, tools, writeFiles } from "./rehearsal.ts";
 
 const runtimes = Object.entries<Command>({
-  "the oldest supported Node": tools.oldestNode,
+  "the oldest supported Node.js": tools.oldestNode,
   Bun: [...tools.bun, "run", "--no-install"],
   Deno: [...tools.deno, "run", "--allow-all", "--no-config", "--node-modules-dir=manual"],
 });
@@ -32,28 +32,29 @@ export async function checkRuntimes(rehearsal: Rehearsal): Promise<void> {
       ),
     );
     for (const each of withDatabase) {
-      await check(`@quorate/${each} rejects ${name}, and names the reason`, () =>
+      await check(`@quorate/${each} refuses to run in ${name} and explains why`, () =>
         assert.rejects(runExample(runtime, project, `${each}.js`), rejection),
       );
     }
   }
-  await check("the demo rejects --app sqlite in the oldest supported Node", () =>
+  await check("the demo rejects `--app sqlite` in the oldest supported Node.js", () =>
     assert.rejects(
       run([...tools.oldestNode, demo, "--app", "sqlite"], project),
-      /demo: --app sqlite needs Node \^24/,
+      /demo: `--app sqlite` requires Node\.js \^24/,
     ),
   );
   // Each runtime has its own TLS implementation, but they must all derive the same certificate from
   // the shared secret.
   const commands = runtimes.map(([, command]) => command);
-  await check("the README's ten lines bootstrap one cluster of Node, Bun and Deno", () =>
-    runTenLines(rehearsal, project, commands),
+  await check(
+    "the ten-line README example forms a single cluster across Node.js, Bun and Deno",
+    () => runTenLines(rehearsal, project, commands),
   );
   // The built-in TLS and SQLite modules differ between Node.js versions, so test both on the
   // oldest.
   for (const storage of ["file", "sqlite"]) {
     await check(
-      `the demo loses nothing in the oldest supported Node, with TLS and ${storage} storage`,
+      `the demo doesn't lose data in the oldest supported Node.js, with TLS and ${storage} storage`,
       async () => {
         const flags = ["--once", "--seconds", "2", "--transport", "tcp+tls", "--storage", storage];
         const output = await run([...tools.oldestNode, demo, ...flags], project);
@@ -65,7 +66,7 @@ export async function checkRuntimes(rehearsal: Rehearsal): Promise<void> {
 
 export async function checkClient(rehearsal: Rehearsal): Promise<void> {
   const project = await install(rehearsal, npm);
-  const title = "the client calls, reads and watches across the loss of the leader";
+  const title = "client calls, reads and watches survive a leader failover";
   writeFiles(project.cwd, {
     "use-client.js":
       'import { useClient } from "./out/client.js";\n' +
@@ -101,7 +102,7 @@ async function tryClient(
   const endpoints = Object.values(members).map(({ http, client }) =>
     protocol === "HTTP" ? http : `tcp://${client}`,
   );
-  const crash = cluster.ended.then(({ output }) => `The cluster ended: ${output}`);
+  const crash = cluster.ended.then(({ output }) => `The cluster exited unexpectedly: ${output}`);
   assert.match(await Promise.race([use(endpoints), crash]), /^NEGATIVE aborted 125 125 125$/m);
 }
 

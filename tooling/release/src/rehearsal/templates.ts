@@ -27,7 +27,7 @@ export async function checkTemplates(rehearsal: Rehearsal): Promise<void> {
     await run(["npm", "create", "--yes", "quorate", template, "--", ...options], place);
   }
   await forAll(templates, (template) =>
-    check(`the template ${template} installs, builds and passes its suite`, async () => {
+    check(`the "${template}" template installs, builds and passes its tests`, async () => {
       const cwd = join(projects, template);
       writeFiles(cwd, { ".npmrc": npmSettings(rehearsal) });
       const unscoped = applications.includes(template)
@@ -48,12 +48,13 @@ export async function checkTemplates(rehearsal: Rehearsal): Promise<void> {
     }),
   );
   for (const template of applications) {
-    await check(`the template ${template} starts, and responds to the call in its README`, () =>
+    await check(`the "${template}" template starts and responds to the request in its README`, () =>
       tryApplication(join(projects, template)),
     );
   }
-  await check("three instances of the template sqlite start at once, and book a seat once", () =>
-    tryCluster(join(projects, "sqlite")),
+  await check(
+    'three instances of the "sqlite" template start together and don\'t double-book a seat',
+    () => tryCluster(join(projects, "sqlite")),
   );
 }
 

@@ -41,9 +41,9 @@ export async function mixWith({ name, folder }: Installed): Promise<Mix> {
   } catch (cause) {
     const [reason] = messageOf(cause).split("\n\n");
     throw new Error(
-      `${name} does not run in the current simulator, even in a cluster of its own:\n${reason}\n` +
-        "An interface has probably changed since then. Choose a later version, or adapt the " +
-        "options of the earlier one in tooling/release/src/versions/builds.ts.",
+      `${name} doesn't run in the current simulator, even without mixing versions:\n${reason}\n` +
+        "An interface has probably changed since that version. Choose a later one, or adapt the " +
+        "options that are passed to it in tooling/release/src/versions/builds.ts.",
       { cause },
     );
   }

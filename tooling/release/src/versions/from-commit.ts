@@ -43,6 +43,7 @@ async function shortHashOf({ repository, commit }: Commit): Promise<string> {
   const { exitCode, output } = await git.ended;
   if (exitCode === 0) return output.trim();
   throw new Error(
-    `git has no commit "${commit}". Fetch it, or write npm:VERSION for a published version.`,
+    `Commit "${commit}" wasn't found. Fetch it first, or use \`npm:VERSION\` for a published ` +
+      "version.",
   );
 }

@@ -19,9 +19,9 @@ export async function installPublished(versions: string, folder: string): Promis
   const { exitCode, output } = await start(["npm", "install", ...flags], { cwd: folder }).ended;
   if (exitCode !== 0) {
     throw new Error(
-      `npm cannot install ${versions}:\n${output.trim()}\n` +
-        'Run "npm view @quorate/raft versions". If the codec has another version, name it too: ' +
-        "npm:0.2.0,codec-msgpack@0.1.3.",
+      `npm couldn't install ${versions}:\n${output.trim()}\nRun \`npm view @quorate/raft ` +
+        "versions` to see what's available. If the codec has a different version, specify that " +
+        "too, as in `npm:0.2.0,codec-msgpack@0.1.3`.",
     );
   }
   return { name: `npm:${versions}`, folder };
@@ -37,7 +37,9 @@ export function dependenciesOf(versions: string): Readonly<Record<string, string
   const entries = items.map((item) => {
     const [, name, version] = /^([a-z-]+)@([\w.+-]+)$/.exec(item) ?? [];
     if (name === undefined || version === undefined) {
-      throw new Error(`"npm:${versions}" is invalid. Write npm:0.2.0 or npm:0.2.0,core@0.2.1.`);
+      throw new Error(
+        `"npm:${versions}" is invalid. Use the form \`npm:0.2.0\` or \`npm:0.2.0,core@0.2.1\`.`,
+      );
     }
     return [`@quorate/${name}`, version] as const;
   });

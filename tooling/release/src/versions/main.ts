@@ -13,10 +13,11 @@ import { installedVersions, installPublished } from "./from-registry.ts";
 const usage = `Usage: pnpm mix COMMIT [OPTION…]
        pnpm mix npm:VERSION[,PACKAGE@VERSION…] [OPTION…]
 
-Simulates clusters that roll from another version to this working tree and back.
-The options are those of quorate-simulate, such as --seeds 200. See tooling/release/src/versions/README.md.
+Simulates a rolling upgrade from another version to the working tree, followed by a rollback.
+Accepts the same options as quorate-simulate, such as --seeds 200.
+See tooling/release/src/versions/README.md for details.
 
-Exit code: 0 every property held, 1 a property did not hold, 2 the versions could not be mixed.`;
+Exits with 0 if every property held, 1 if one was violated, or 2 if the versions couldn't be mixed.`;
 
 // Exit explicitly, because the default signal handlers would leave the temporary directory behind.
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit(2));

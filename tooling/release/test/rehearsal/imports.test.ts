@@ -25,6 +25,6 @@ test.each([
 test("a type taken from an undeclared package is found in a declaration file", () => {
   const text = 'export declare const a: import("msgpackr").Packr;';
   expect(undeclaredImports("dist/a.d.ts", text, declared)).toEqual([
-    "dist/a.d.ts:1 imports msgpackr, which is not among the dependencies",
+    expect.stringContaining('dist/a.d.ts:1 imports "msgpackr"'),
   ]);
 });

@@ -15,7 +15,7 @@ test("a program that fails is shown with its output", async () => {
 
 test("a program that does not end is killed at its deadline", async () => {
   await expect(run(["tail", "-f", "/dev/null"], { cwd, deadlineMs: 50 })).rejects.toThrow(
-    "still running after 50 ms",
+    "timing out (50 ms)",
   );
 });
 

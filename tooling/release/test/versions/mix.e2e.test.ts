@@ -47,15 +47,15 @@ test.each([
   },
 ])("a commit that fails for the lack of $lacks is rejected", async ({ index, reason }) => {
   await expect(buildsWithCommit({ package: "raft", index })).rejects.toThrow(
-    new RegExp(`does not run in the current simulator.*${reason}.*Choose a later version`, "s"),
+    new RegExp(`doesn't run in the current simulator.*${reason}.*Choose a later`, "s"),
   );
 });
 
 test.each([
   { args: [], says: "Usage: pnpm mix" },
-  { args: ["no-such-commit"], says: 'git has no commit "no-such-commit"' },
-  { args: ["npm:"], says: "Write npm:0.2.0" },
-  { args: ["npm:0.0.0-none"], says: "npm cannot install 0.0.0-none" },
+  { args: ["no-such-commit"], says: `"no-such-commit" wasn't found` },
+  { args: ["npm:"], says: "Use the form `npm:0.2.0`" },
+  { args: ["npm:0.0.0-none"], says: "npm couldn't install 0.0.0-none" },
 ])("the arguments $args end with exit code 2 and a remedy", async ({ args, says }) => {
   expect(await mix(...args)).toEqual({ exitCode: 2, output: expect.stringContaining(says) });
 });

@@ -50,9 +50,9 @@ export function checkAllowances(
 ): readonly string[] {
   return allowances.flatMap(({ rule, path, reason }) => [
     ...(reason.trim() === ""
-      ? [`allow-list: ${path} (${rule}): write a reason that convinces a reader`]
+      ? [`allow-list: ${path} (${rule}): explain why the rule doesn't apply`]
       : []),
-    ...(ruleNames.includes(rule) ? [] : [`allow-list: ${path}: there is no rule "${rule}"`]),
+    ...(ruleNames.includes(rule) ? [] : [`allow-list: ${path}: unknown rule "${rule}"`]),
   ]);
 }
 

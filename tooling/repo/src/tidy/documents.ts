@@ -27,7 +27,7 @@ export function translationsIn({ files }: Repository) {
   return [...files].flatMap(([path, translation]) => {
     const sourcePath = sourceOf(path);
     const source = files.get(sourcePath);
-    if (source === undefined) throw new Error(`no file ${sourcePath}`);
+    if (source === undefined) throw new Error(`the English original "${sourcePath}" doesn't exist`);
     return sourcePath === path ? [] : [{ path, sourcePath, translation, source }];
   });
 }

@@ -20,7 +20,7 @@ export function parseSource(path: string, text: string): SourceFile {
   const [error] = errors;
   if (error) {
     throw new Error(
-      `${path}:${lineAt(text, error.labels[0]?.start ?? 0)} cannot be parsed: ${error.message}`,
+      `${path}:${lineAt(text, error.labels[0]?.start ?? 0)} syntax error: ${error.message}`,
     );
   }
   const nodes = withDescendants(program);

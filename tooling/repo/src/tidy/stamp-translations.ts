@@ -8,5 +8,5 @@ import { readRepository } from "./repository.ts";
 
 for (const { path, sourcePath, ...texts } of translationsIn(readRepository(root))) {
   writeFileSync(join(root, path), stamped(texts));
-  console.log(`${path} is marked as up to date with ${sourcePath}`);
+  console.log(`Marked ${path} as up to date with ${sourcePath}`);
 }

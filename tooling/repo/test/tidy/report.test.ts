@@ -15,6 +15,6 @@ test("no finding is no error", () => {
   expect(() => expectNone([])).not.toThrow();
 });
 
-test("a file that cannot be parsed is an error that says where", () => {
-  expect(() => parseSource("a.ts", "\nconst = 1;")).toThrow("a.ts:2 cannot be parsed");
+test("a file that syntax error is an error that says where", () => {
+  expect(() => parseSource("a.ts", "\nconst = 1;")).toThrow("a.ts:2 syntax error");
 });

@@ -1,4 +1,4 @@
-// The names that docs/library/adapters.md leaves to its reader.
+// Declarations that the code samples in docs/library/adapters.md assume exist.
 import type { LogStorage, Transport } from "@quorate/contracts";
 
 export declare const file: string;

@@ -1,4 +1,4 @@
-// The names that docs/library/production.md leaves to its reader.
+// Declarations that the code samples in docs/library/production.md assume exist.
 import type { StateMachine } from "@quorate/raft";
 
 export declare const stateMachine: StateMachine<"sum", number, number>;

@@ -1,2 +1,2 @@
-// The names that docs/locks/jobs.md leaves to its reader.
+// Declarations that the code samples in docs/locks/jobs.md assume exist.
 export declare function sendInvoices(): Promise<void>;

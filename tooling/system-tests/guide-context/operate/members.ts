@@ -1,2 +1,2 @@
-// The names that docs/operate/members.md leaves to its reader.
+// Declarations that the code samples in docs/operate/members.md assume exist.
 export declare const outbox: { flush(options: { signal: AbortSignal }): Promise<void> };

@@ -1,4 +1,4 @@
-// The names that packages/archive-directory/README.md leaves to its reader.
+// Declarations that the code samples in packages/archive-directory/README.md assume exist.
 import type { RaftNode } from "@quorate/raft";
 
 export declare const raftOptions: Parameters<typeof RaftNode.start>[0];

@@ -1,4 +1,4 @@
-// The names that packages/server/README.md leaves to its reader.
+// Declarations that the code samples in packages/server/README.md assume exist.
 import type { Hono } from "hono";
 
 export declare const app: Hono;

@@ -1,2 +1,2 @@
-// The names that packages/sqlite/README.md leaves to its reader.
+// Declarations that the code samples in packages/sqlite/README.md assume exist.
 export type Order = { readonly id: number; readonly item: string };

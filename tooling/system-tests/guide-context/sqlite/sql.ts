@@ -1,2 +1,2 @@
-// The names that docs/sqlite/sql.md leaves to its reader.
+// Declarations that the code samples in docs/sqlite/sql.md assume exist.
 export declare const requestId: string;

@@ -1,2 +1,2 @@
-// The names that docs/sqlite/tools.md leaves to its reader.
+// Declarations that the code samples in docs/sqlite/tools.md assume exist.
 export type Tables = { orders: { id: number; item: string } };

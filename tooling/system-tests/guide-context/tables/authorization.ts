@@ -1,2 +1,2 @@
-// The names that docs/tables/authorization.md leaves to its reader.
+// Declarations that the code samples in docs/tables/authorization.md assume exist.
 export declare const sessions: { userOf(cookie: string | null): { id: string } | undefined };

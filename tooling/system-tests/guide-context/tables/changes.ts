@@ -1,3 +1,3 @@
-// The names that docs/tables/changes.md leaves to its reader.
+// Declarations that the code samples in docs/tables/changes.md assume exist.
 export declare const saved: string;
 export declare function index(writes: unknown, cursor: string | undefined): Promise<void>;

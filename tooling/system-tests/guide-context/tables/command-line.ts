@@ -1,4 +1,4 @@
-// The names that docs/tables/command-line.md leaves to its reader.
+// Declarations that the code samples in docs/tables/command-line.md assume exist.
 import { defineState, table } from "quorate";
 
 export const sales = defineState({

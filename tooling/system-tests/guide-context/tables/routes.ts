@@ -1,4 +1,4 @@
-// The names that docs/tables/routes.md leaves to its reader.
+// Declarations that the code samples in docs/tables/routes.md assume exist.
 import type { Handler } from "hono";
 
 export declare const search: Handler;

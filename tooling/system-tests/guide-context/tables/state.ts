@@ -1,4 +1,4 @@
-// The names that docs/tables/state.md leaves to its reader.
+// Declarations that the code samples in docs/tables/state.md assume exist.
 import type { ServiceState } from "@quorate/counter";
 import type { StateNode } from "@quorate/node";
 import type { PageRequest, WritableTable } from "@quorate/state";

@@ -1,2 +1,2 @@
-// The names that docs/tables/watches.md leaves to its reader.
+// Declarations that the code samples in docs/tables/watches.md assume exist.
 export declare function showOffline(error: unknown): void;

@@ -46,7 +46,7 @@ export class Shell {
     const outputs = [text(child.stdout), text(child.stderr)] as const;
     const [stdout, stderr] = await Promise.all([...outputs, once(child, "close")]);
     if (child.exitCode === 0) return stdout;
-    throw new Error(`${script}\nended with exit code ${child.exitCode}:\n${stdout}${stderr}`);
+    throw new Error(`${script}\nexited with code ${child.exitCode}:\n${stdout}${stderr}`);
   }
 
   start(script: string): ChildProcessWithoutNullStreams {
@@ -74,7 +74,9 @@ export class Shell {
    */
   replace(file: string, before: string | RegExp, after: string): void {
     const old = this.read(file);
-    if (old.split(before).length === 1) throw new Error(`${file} lacks ${String(before)}`);
+    if (old.split(before).length === 1) {
+      throw new Error(`"${file}" doesn't contain ${String(before)}`);
+    }
     const isString = typeof before === "string";
     this.write(file, isString ? old.replaceAll(before, after) : old.replace(before, after));
   }

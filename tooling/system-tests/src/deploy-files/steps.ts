@@ -13,11 +13,13 @@ export function step(
   const blocks = readSnippets(document).filter(({ kind }) => kind !== "inline");
   const [block, ...others] = blocks.filter(({ code }) => code.includes(text));
   if (block === undefined || others.length > 0) {
-    throw new Error(`${document} must have exactly one block with "${text}"`);
+    throw new Error(`"${document}" must have exactly one code block containing "${text}"`);
   }
   let script = block.code;
   for (const [before, after] of Object.entries(replacements)) {
-    if (!script.includes(before)) throw new Error(`${document}:${block.line} lacks "${before}"`);
+    if (!script.includes(before)) {
+      throw new Error(`the code block at ${document}:${block.line} doesn't contain "${before}"`);
+    }
     script = script.replaceAll(before, () => after);
   }
   return script;

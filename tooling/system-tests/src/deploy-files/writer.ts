@@ -71,7 +71,7 @@ export class Writer {
     this.resume();
     await vi.waitFor(() => {
       if (this.acknowledged.length >= wanted) return;
-      throw new Error(`the cluster takes no writes:\n${this.failures.slice(-3).join("\n")}`);
+      throw new Error(`the cluster isn't accepting writes:\n${this.failures.slice(-3).join("\n")}`);
     }, patience);
   }
 
@@ -121,7 +121,9 @@ export class Writer {
   async #isStored(key: string): Promise<boolean> {
     const folder = this.#target.kind === "service" ? "/v1/registers" : "/bookings";
     const { status, text } = await this.request(`${folder}/${key}`);
-    if (status !== 200 && status !== 404) throw new Error(`cannot read ${key}: ${status} ${text}`);
+    if (status !== 200 && status !== 404) {
+      throw new Error(`failed to read key "${key}": ${status} ${text}`);
+    }
     return text.includes(JSON.stringify(valueOf(key)));
   }
 }

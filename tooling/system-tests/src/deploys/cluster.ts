@@ -46,7 +46,7 @@ export class Cluster {
 
   member(id: Id): ReleaseProcess {
     const member = this.processes.findLast((each) => each.id === id);
-    if (member === undefined) throw new Error(`${id} was not started`);
+    if (member === undefined) throw new Error(`member "${id}" was never started`);
     return member;
   }
 
@@ -84,7 +84,7 @@ export class Cluster {
   }
 
   async elect(id: Id): Promise<void> {
-    await until({ what: `${id} to lead`, withinMs: 60_000 }, async () => {
+    await until({ what: `"${id}" to become leader`, withinMs: 60_000 }, async () => {
       // Ask every member and ignore failures, since only the current leader will accept the
       // request.
       await Promise.allSettled(ids.map((each) => this.member(each).call("transferTo", id)));
@@ -95,7 +95,7 @@ export class Cluster {
 
   /** Waits until all members have identical state. */
   async converge(): Promise<void> {
-    await until({ what: "equal hashes", withinMs: 60_000 }, async () => {
+    await until({ what: "the members' state hashes to match", withinMs: 60_000 }, async () => {
       const statuses = await Promise.all(ids.map((id) => this.member(id).call("status")));
       return new Set(statuses.map(({ hash }) => hash)).size === 1 ? true : undefined;
     });

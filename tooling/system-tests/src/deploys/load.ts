@@ -36,7 +36,7 @@ export class Load {
   /** Waits until more than 20 additional calls have been acknowledged. */
   async acknowledgeMore(): Promise<void> {
     const goal = this.acknowledged.size + 20;
-    await until({ what: "more results", withinMs: 60_000 }, () =>
+    await until({ what: "more calls to be acknowledged", withinMs: 60_000 }, () =>
       this.acknowledged.size > goal ? true : undefined,
     );
   }

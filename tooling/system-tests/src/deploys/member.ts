@@ -66,7 +66,9 @@ const methods = {
 /** Looks up a command or query dynamically, since its name is supplied by the parent process. */
 function invoke(functions: object, name: string): Functions[string] {
   const found = (functions as Functions)[name];
-  if (found === undefined) throw new Error(`the release ${release} has no function ${name}`);
+  if (found === undefined) {
+    throw new Error(`release "${release}" doesn't define a command or query named "${name}"`);
+  }
   return found;
 }
 

@@ -12,7 +12,7 @@ export type Failure = { readonly error: "EIO" | "ENOSPC" } | { readonly delayMs:
 
 /** Returns the reason strace can't attach to processes on this host, or undefined if it can. */
 export function whyNoFailingCalls(): Promise<string | undefined> {
-  return obstacleOf("strace cannot be used", async () => {
+  return obstacleOf("strace isn't usable", async () => {
     const { path, env } = await getProgram("strace");
     using victim = spawn("sleep", ["60"], { stdio: "ignore" });
     await using tracer = start([path, "-p", String(victim.pid)], { env, deadlineMs: 20_000 });

@@ -20,11 +20,13 @@ const cutScript =
 
 /** Returns the reason this host can't mount a loop device, or undefined if it can. */
 export async function whyNoLoopDisks(): Promise<string | undefined> {
-  if (process.platform !== "linux") return `loop devices need Linux, this is ${process.platform}`;
-  if (process.getuid?.() !== 0) return "mounting needs root";
+  if (process.platform !== "linux") {
+    return `loop devices require Linux, but this is ${process.platform}`;
+  }
+  if (process.getuid?.() !== 0) return "mounting a file system requires root";
   using folder = temporaryFolder("probe");
   let disk: LoopDisk | undefined;
-  const obstacle = await obstacleOf("no ext4 on a loop device", async () => {
+  const obstacle = await obstacleOf("can't use ext4 on a loop device", async () => {
     disk = await LoopDisk.mount({ point: folder.path, mebibytes: 16 });
     await disk.cutPower();
   });

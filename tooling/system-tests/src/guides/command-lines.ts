@@ -24,7 +24,9 @@ export async function commandProblems(snippets: readonly Snippet[]): Promise<rea
     const found = snippet.kind === "sh" ? await scriptProblems(snippet.code) : [];
     if (snippet.kind === "inline") found.push(...mentionProblems(command, snippet.code));
     const misplaced = ["sh", "inline"].includes(snippet.kind) && serviceCall.exec(snippet.code);
-    if (misplaced) found.push(`${misplaced[0]}: this command belongs to quorate-counter`);
+    if (misplaced) {
+      found.push(`${misplaced[0]}: this command is only available in \`quorate-counter\``);
+    }
     problems.push(...found.map((problem) => describeProblem(snippet, problem)));
   }
   return problems;
@@ -77,7 +79,7 @@ async function parseOnly(words: readonly string[]) {
         captured.resolve(cli.program);
         cli.program.hook("preAction", () => {
           isAccepted = true;
-          throw new Error("The action must not run.");
+          throw new Error("Aborting before the command's action runs.");
         });
         await program.commands?.(cli);
       },
@@ -99,10 +101,10 @@ function mentionProblems(root: Command, text: string): readonly string[] {
     if (word.startsWith("-")) {
       const options = path.flatMap((each) => each.createHelp().visibleOptions(each));
       const flags = options.flatMap(({ long, short }) => [long, short]);
-      if (!flags.includes(word.split("=")[0])) return [`${text}: unknown option ${word}`];
+      if (!flags.includes(word.split("=")[0])) return [`${text}: unknown option \`${word}\``];
     } else if (commands.length > 0 && /^[a-z-]+$/.test(word)) {
       const command = commands.find((each) => each.name() === word);
-      if (command === undefined) return [`${text}: unknown command ${word}`];
+      if (command === undefined) return [`${text}: unknown command \`${word}\``];
       path.push(command);
     }
   }

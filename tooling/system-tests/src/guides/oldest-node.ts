@@ -32,7 +32,9 @@ const usingDeclaration = /\busing \w+ =|\((await )?using \w+ of /;
 
 /** Reports every `using` declaration, since readers run this code without compiling it. */
 export function syntaxProblems(snippets: readonly Snippet[]): readonly string[] {
-  const problem = "`using` is a syntax error in Node 22: call close(), if necessary in `finally`";
+  const problem =
+    "`using` is a syntax error in Node.js 22; call `close()` instead, in a `finally` block if " +
+    "needed";
   const programs = snippets.filter(({ kind }) => kind === "ts" || kind === "js");
   const lines = programs.flatMap((snippet) =>
     snippet.code.split("\n").map((code, at) => ({ ...snippet, code, line: snippet.line + at })),

@@ -59,7 +59,9 @@ function compile(folder: string, target: Target | undefined): readonly string[] 
   const ended = spawnSync(tsc, ["--pretty", "false"], { cwd: folder, encoding: "utf8" });
   const errors = ended.stdout?.split(/\n(?! )/).filter((text) => text !== "") ?? [];
   if (ended.status !== 0 && errors.length === 0) {
-    throw new Error(`the compiler did not run: ${ended.stderr}`, { cause: ended.error });
+    throw new Error(`failed to run the TypeScript compiler: ${ended.stderr}`, {
+      cause: ended.error,
+    });
   }
   return errors;
 }

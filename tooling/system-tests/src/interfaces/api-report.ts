@@ -30,7 +30,7 @@ export async function apiReport({ folder, manifest }: WorkspacePackage): Promise
     // Require a build, because inferred types become `any` if the dependencies' declarations are
     // missing.
     if (!existsSync(join(root, folder, target["types"] ?? ""))) {
-      throw new Error(`${folder} is not built. Run pnpm build first.`);
+      throw new Error(`"${folder}" hasn't been built. Run \`pnpm build\` first.`);
     }
     entryFiles[join(manifest.name, entry)] = target["quorate-source"] ?? "";
   }
@@ -38,7 +38,9 @@ export async function apiReport({ folder, manifest }: WorkspacePackage): Promise
   const files = await bundleDeclarations(join(root, folder), entryFiles, shared);
   for (const entry of Object.keys(entryFiles)) {
     const exports = files.get(entry);
-    if (exports === undefined) throw new Error(`${entry} has no declarations`);
+    if (exports === undefined) {
+      throw new Error(`no type declarations were generated for "${entry}"`);
+    }
     sections.push(`## \`${entry}\``, codeBlock(normalize(exports)));
   }
   const declarations = files.get(DECLARATIONS);
@@ -125,7 +127,9 @@ function withoutUnsharedMembers(declarations: string, shared: SharedNames): stri
   const { comments, nodes } = parseSource("api.d.ts", declarations);
   for (const tag of comments.filter(({ value }) => INTERNAL_TAG.test(value))) {
     const member = nodes.find(({ start }) => start >= tag.end);
-    if (member === undefined) throw new Error("no declaration follows an @internal tag");
+    if (member === undefined) {
+      throw new Error("found an `@internal` tag that isn't followed by a declaration");
+    }
     if (shared.has(propertyNameOf(member) ?? "")) continue;
     const rest = declarations.slice(0, tag.start) + declarations.slice(member.end);
     return withoutUnsharedMembers(rest, shared);

@@ -22,7 +22,7 @@ type Launch<Settings> = {
  */
 export const PATIENCE_MS = 240_000;
 
-const ended = { code: "ended", message: "the process has ended", outcome: "unknown" } as const;
+const ended = { code: "ended", message: "the process has exited", outcome: "unknown" } as const;
 
 export class MemberProcess<Settings, Methods extends AnyMethods> {
   readonly id: string;
@@ -88,7 +88,7 @@ export class MemberProcess<Settings, Methods extends AnyMethods> {
    */
   get failure(): string | undefined {
     if (!this.events.some(({ name }) => name === "failed" || name === "crashed")) return undefined;
-    return `${this.id} has stopped by itself:\n${this.lastEvents}`;
+    return `member "${this.id}" stopped unexpectedly:\n${this.lastEvents}`;
   }
 
   get lastEvents(): string {
@@ -126,7 +126,7 @@ export class MemberProcess<Settings, Methods extends AnyMethods> {
     if ("value" in reply) return reply.value;
     const { failure } = reply;
     const context = this.isRunning ? this.lastEvents : `${this.output}\n${this.lastEvents}`;
-    const error = new Error(`${method} on ${this.id}: ${failure.message}\n${context}`);
+    const error = new Error(`\`${method}\` failed on "${this.id}": ${failure.message}\n${context}`);
     const code = failure.reason === undefined ? failure.code : `${failure.code}/${failure.reason}`;
     throw Object.assign(error, { code, outcome: failure.outcome });
   }
@@ -146,7 +146,7 @@ export class MemberProcess<Settings, Methods extends AnyMethods> {
 
   /** Waits until `hasReported` returns true. */
   async reported(pattern: RegExp, after = 0): Promise<void> {
-    await until({ what: `${this.id} to report ${pattern}`, withinMs: PATIENCE_MS }, () => {
+    await until({ what: `"${this.id}" to report ${pattern}`, withinMs: PATIENCE_MS }, () => {
       if (this.failure !== undefined) throw new Error(this.failure);
       return this.hasReported(pattern, after) || undefined;
     });

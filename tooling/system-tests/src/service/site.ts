@@ -56,7 +56,7 @@ export class Site {
       for (const server of servers.slice(isFree ? 1 : 0)) server.close();
       if (isFree) return new Site(first);
     }
-    throw new Error("no free ports");
+    throw new Error("couldn't find a block of 30 free ports");
   }
 
   path(name: string): string {
@@ -123,6 +123,6 @@ export class Site {
       return closed;
     });
     await until(() => isReady || child.exitCode !== null);
-    if (!isReady) throw new Error(`${id} did not start: ${this.logs[id]?.slice(-2000)}`);
+    if (!isReady) throw new Error(`node "${id}" failed to start: ${this.logs[id]?.slice(-2000)}`);
   }
 }

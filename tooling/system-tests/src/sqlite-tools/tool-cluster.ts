@@ -110,7 +110,7 @@ export async function killLeader({ leader, follower }: ToolCluster): Promise<voi
 }
 
 export async function untilLeading({ url }: Pick<Server, "url">): Promise<void> {
-  await until({ what: `${url} to lead`, withinMs: PATIENCE_MS }, async () => {
+  await until({ what: `${url} to become leader`, withinMs: PATIENCE_MS }, async () => {
     const { role } = await statusOf(url);
     return role === "leader" || undefined;
   });
@@ -121,7 +121,7 @@ export async function prioritize({ url }: Pick<Server, "url">, priority: number)
   const headers = { "content-type": "application/json" };
   const request = { method: "PATCH", headers, body: JSON.stringify({ priority }) };
   // Retry, because the request fails during a leadership change or another membership change.
-  await until({ what: `the priority of ${url}`, withinMs: PATIENCE_MS }, async () => {
+  await until({ what: `the priority of ${url} to be set`, withinMs: PATIENCE_MS }, async () => {
     const response = await fetch(`${url}/v1/cluster/members/${encodeURIComponent(id)}`, request);
     await response.text();
     return response.ok || undefined;

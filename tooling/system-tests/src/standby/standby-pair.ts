@@ -38,13 +38,16 @@ export async function startPair(archive: string): Promise<readonly [PairNode, Pa
 export function untilWhole(
   nodes: readonly PairNode[],
 ): Promise<Record<"active" | "standby", PairNode>> {
-  return until({ what: "a whole pair", withinMs: PATIENCE_MS, everyMs: 100 }, async () => {
-    const active = nodes.find(({ program }) => program.hasReported(/^opened/));
-    const standby = nodes.find(({ program }) => !program.hasReported(/^opened/));
-    if (active === undefined || standby === undefined) return undefined;
-    const tolerated = await Promise.all(nodes.map((node) => node.tolerates()));
-    return tolerated.includes(1) ? { active, standby } : undefined;
-  });
+  return until(
+    { what: "the pair to become fault-tolerant", withinMs: PATIENCE_MS, everyMs: 100 },
+    async () => {
+      const active = nodes.find(({ program }) => program.hasReported(/^opened/));
+      const standby = nodes.find(({ program }) => !program.hasReported(/^opened/));
+      if (active === undefined || standby === undefined) return undefined;
+      const tolerated = await Promise.all(nodes.map((node) => node.tolerates()));
+      return tolerated.includes(1) ? { active, standby } : undefined;
+    },
+  );
 }
 
 class PairNode {

@@ -55,7 +55,7 @@ test("the service starts after a correction, shrinks, restores an hourly backup,
   const site = await prepare();
   const { shell, follow } = site;
   await shell.run("kubectl apply --warnings-as-errors -k .");
-  await untilLogged(shell, "quorate", "bootstrapUntil has passed");
+  await untilLogged(shell, "quorate", "`bootstrapUntil` time has passed");
   allowFirstStart(shell, "cluster.json");
   await follow(step(guide, "apply -k .\nkubectl -n quorate rollout status"));
   const writer = await startWriter(site);

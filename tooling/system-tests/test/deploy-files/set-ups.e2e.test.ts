@@ -55,7 +55,7 @@ test.each([
   const { folder, flags, node } = { node: "any node", ...given };
   const output = await shell(folder, `quorate-counter config check cluster.json ${flags}`);
   const bootstrap =
-    "bootstrapUntil 2000-01-01T00:00Z has passed: empty nodes bootstrap no cluster.\n";
+    "`bootstrapUntil` (2000-01-01T00:00Z) has passed: empty nodes won't bootstrap a cluster.\n";
   expect(output).toBe(`The configuration is valid for ${node}.\n${bootstrap}`);
 });
 

@@ -77,7 +77,7 @@ test("after a rotation, a node with the old secret can neither read nor change t
   const { leader, status } = await fleet.settle(3);
 
   const outsider = fleet.launch({ secret: old, voters: 1, bootstrapUntil: inOneHour() });
-  await expect.poll(() => outsider.output).toMatch(/QUORATE_NOT_BOOTSTRAPPED.*the secrets differ/);
+  await expect.poll(() => outsider.output).toMatch(/QUORATE_NOT_BOOTSTRAPPED.*secrets don't match/);
   for (const member of members) {
     await expect
       .poll(() => member.output.match(/QUORATE_TLS_FAILED\/secretMismatch/g))

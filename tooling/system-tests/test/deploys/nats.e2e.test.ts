@@ -67,7 +67,7 @@ test("a cluster moves from TCP to NATS and back, with its data and its variables
   expect(await countAtEach(overTcp)).toMatchObject({ counts: [1, 2, 3] });
   expect(await countAtEach(overNats)).toEqual({
     counts: [4, 5, 6],
-    conditions: expect.stringContaining("QUORATE_SECRET has no effect"),
+    conditions: expect.stringContaining("QUORATE_SECRET is ignored"),
   });
   expect(await countAtEach(overTcp)).toMatchObject({ counts: [7, 8, 9] });
 });
@@ -87,8 +87,8 @@ test("an empty node says why it bootstraps no cluster", async () => {
   // This address leads to the same broker, but is not a loopback address.
   const transport = nats({ servers: `0.0.0.0:${broker.port}`, subjectPrefix: "remote" });
   const remote = await startOne({ transport, voters: 1 });
-  await expect.poll(single.conditions, patient).toMatch(/through the broker.*set voters to 1/);
-  await expect.poll(remote.conditions, patient).toContain("requires bootstrapUntil");
+  await expect.poll(single.conditions, patient).toMatch(/through the broker.*set `voters` to 1/);
+  await expect.poll(remote.conditions, patient).toContain("`bootstrapUntil` is required");
 });
 
 test("an empty node does not join the cluster of another application on its broker", async () => {

@@ -64,11 +64,11 @@ test("a node restarts with wrong credentials, and reports them without the secre
   const cluster = await startService(1, s3.urlOf("production"));
   const { next } = await readTickets(cluster.member("n1").clientUrl);
   const output = () => cluster.process("n1")?.output;
-  await expect.poll(output).toMatch(/the archive s3:\S+production is empty/);
+  await expect.poll(output).toMatch(/archive \W*s3:\S+production\W* is empty/);
   await cluster.kill("n1");
   process.env["AWS_SECRET_ACCESS_KEY"] = "hunter2";
   await cluster.start("n1");
-  await expect.poll(output).toContain("correct AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
+  await expect.poll(output).toContain("check `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`");
   expect(output()).not.toContain("hunter2");
   expect((await readTickets(cluster.member("n1").clientUrl)).next.ticket).toBe(next.ticket + 1);
 });

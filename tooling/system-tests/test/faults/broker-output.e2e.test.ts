@@ -37,8 +37,8 @@ describe.each([
     await broker.kill();
     const node = await startOn(broker.url);
     onTestFinished(() => node.close());
-    await expect.poll(output, patience).toContain("bootstraps no cluster: it has no broker");
-    expect(output()).toContain(`QUORATE_BROKER_FAILED/unavailable: cannot reach ${broker.url}`);
+    await expect.poll(output, patience).toContain("bootstrap a cluster: it can't use the broker");
+    expect(output()).toContain(`QUORATE_BROKER_FAILED/unavailable: can't reach ${broker.url}`);
     expect(output()).not.toContain("initial voters");
   });
 
@@ -52,7 +52,7 @@ describe.each([
     await broker.configure("authorization { user: a, password: another }");
     await broker.restart();
     await expect.poll(output, patience).toMatch(/BROKER_FAILED\/rejected: .* rejected the login/);
-    expect(output()).toContain("QUORATE_BROKER_FAILED/unavailable: lost nats://");
+    expect(output()).toContain("QUORATE_BROKER_FAILED/unavailable: disconnected from nats://");
     expect(output()).not.toContain("hunter2");
   });
 });

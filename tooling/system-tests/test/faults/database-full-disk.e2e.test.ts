@@ -16,7 +16,7 @@ const obstacle = await whyNoLoopDisks();
 const expectedCodes = ["SQLITE_FULL", "QUORATE_STORAGE_FULL"];
 const MiB = 2 ** 20;
 const diskLow = /^spaceChanged.*"isDiskLow":true/;
-const applyFailed = /QUORATE_STORAGE_FULL.*cannot apply further writes/;
+const applyFailed = /QUORATE_STORAGE_FULL.*can't apply any more writes.*disk containing/;
 const checkpointFailed = /QUORATE_STORAGE_FULL.*checkpoint/;
 
 describe.skipIf(obstacle)(`a database goes on if a disk is too full${skipped(obstacle)}`, () => {

@@ -12,7 +12,7 @@ const STALLED = '"reason":"diskStalled"';
 describe("when system calls of the leader fail", () => {
   test.skipIf(obstacle).for([
     { error: "EIO", remedy: "Check the disk" },
-    { error: "ENOSPC", remedy: "Free space" },
+    { error: "ENOSPC", remedy: "Free up space" },
   ] as const)(
     `it stops and says why, another leads, and nothing is lost: $error${skipped(obstacle)}`,
     async ({ error, remedy }) => {

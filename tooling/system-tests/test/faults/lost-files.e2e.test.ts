@@ -72,7 +72,7 @@ test.each([
       );
       expect((await fetch(`http://${httpOf(id)}/livez`)).ok).toBe(true);
       const output = await site.quorate(`snapshot save ~/${id} --stale --endpoints ${httpOf(id)}`);
-      saved.push({ id, index: Number(/after entry (\d+)/.exec(output)?.[1]) });
+      saved.push({ id, index: Number(/at index (\d+)/.exec(output)?.[1]) });
     }
     await site.stop(ids);
     const [latest] = saved.toSorted((one, other) => other.index - one.index);

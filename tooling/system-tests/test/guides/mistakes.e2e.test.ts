@@ -57,9 +57,9 @@ test.each([
   [block("sh", "quorate status --follow"), "unknown option '--follow'"],
   [block("sh", "quorate members remove"), "missing required argument"],
   [block("sh", "quorate-counter counter get a --consistency weak"), "'weak' is invalid"],
-  [block("sh", "npx quorate start"), "belongs to quorate-counter"],
-  ["Run `quorate snapshot load`.", "unknown command load"],
-  ["Run `quorate members add ID --await`.", "unknown option --await"],
+  [block("sh", "npx quorate start"), "only available in `quorate-counter`"],
+  ["Run `quorate snapshot load`.", "unknown command `load`"],
+  ["Run `quorate members add ID --await`.", "unknown option `--await`"],
 ])("%j is rejected", async (text, problem) => {
   expect(await commandProblems(guide(text))).toEqual([expect.stringContaining(problem)]);
 });

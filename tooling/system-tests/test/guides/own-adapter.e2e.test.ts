@@ -25,11 +25,11 @@ test("a generated storage keeps the counters of a killed service, and is recover
   expect(await countAndKill(cwd)).toMatchObject({ value: 1 });
   expect(await countAndKill(cwd)).toMatchObject({ value: 2 });
   const withFiles = spawnSync(process.execPath, start, { cwd, encoding: "utf8", ...patience });
-  expect(withFiles.stderr).toContain('contains the storage "journal", not "file"');
+  expect(withFiles.stderr).toContain('"journal" storage, not "file"');
 
   const recover = "--conditions=quorate-source service.mjs recover --into new --id n1 --yes";
   const recovered = spawnSync(process.execPath, recover.split(" "), { cwd, ...patience });
-  expect(String(recovered.stdout)).toContain('Start its node with the storage "journal"');
+  expect(String(recovered.stdout)).toContain('with storage type "journal"');
   renameSync(join(cwd, "data"), join(cwd, "old"));
   renameSync(join(cwd, "new"), join(cwd, "data"));
   expect(await countAndKill(cwd)).toMatchObject({ value: 3 });

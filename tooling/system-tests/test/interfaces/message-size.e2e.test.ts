@@ -51,7 +51,7 @@ test("900 KB over NATS with JSON are rejected, and the largest call commits", as
     await expect(call.texts.set("x".repeat(900_000), options)).rejects.toMatchObject({
       code: "QUORATE_TOO_LARGE",
       outcome: "none",
-      message: expect.stringContaining('at most 1048576 bytes, as the codec "json" encodes them'),
+      message: expect.stringMatching(/messages to 1048576 bytes.*"json" codec/),
     });
     await call.texts.set("x".repeat(raft.limits.maxCommandBytes - 100), options);
   }
@@ -65,7 +65,7 @@ test("a worker reports the limit of TCP with JSON, and splits large effects", as
   for (const { call } of nodes) {
     await expect(call.texts.set("x".repeat(55_000), options)).rejects.toMatchObject({
       code: "QUORATE_TOO_LARGE",
-      message: expect.stringContaining('at most 65536 bytes, as the codec "json" encodes them'),
+      message: expect.stringMatching(/messages to 65536 bytes.*"json" codec/),
     });
     await call.texts.repeat(500_000, options);
   }

@@ -37,9 +37,9 @@ const all: Record<string, Start> = {
 };
 
 describe.each([
-  ["witness needs an archive", {}],
-  ["may cache its listings", { archive: directoryArchive("/mnt/share") }],
-  ["but voters is 1", { archive: s3Archive("s3://shop?endpoint=http://127.0.0.1:1"), voters: 1 }],
+  ["requires an archive", {}],
+  ["cached listings", { archive: directoryArchive("/mnt/share") }],
+  ["`voters` is 1", { archive: s3Archive("s3://shop?endpoint=http://127.0.0.1:1"), voters: 1 }],
 ])("the error '%s'", (message, options) => {
   test.each(Object.entries(all))("comes from %s before any file exists", async (_, startIn) => {
     const data = join(temporaryDirectory(), "data");
@@ -50,7 +50,7 @@ describe.each([
   test.each(Object.entries(withVariables))("of %s names the variable", async (_, startIn) => {
     vi.stubEnv("QUORATE_WITNESS", "true");
     await expect(startIn(temporaryDirectory(), options)).rejects.toThrow(
-      new RegExp(`QUORATE_WITNESS is invalid: .*${message}`),
+      new RegExp(`invalid environment variable QUORATE_WITNESS: .*${message}`),
     );
   });
 });
@@ -60,7 +60,7 @@ test("a worker rejects a directory that only it has loaded", async () => {
   const module = import.meta.resolve("@quorate/archive-directory");
   const archive = { module, export: "directoryArchive", options: "/mnt/share" };
   const starting = start({ state, data, archive, witness: true, worker: true });
-  await expect(starting).rejects.toThrow("cannot be a witness");
+  await expect(starting).rejects.toThrow("can't be used as a witness");
   expect(existsSync(data)).toBe(false);
 });
 

@@ -60,7 +60,9 @@ class Operator {
 
   /** Waits until the log of a node contains the text. */
   logs(id: string, text: string): Promise<void> {
-    return until(() => this.site.logs[id]?.includes(text) === true);
+    // The log is JSON, so any quotes in the text are escaped.
+    const escaped = JSON.stringify(text).slice(1, -1);
+    return until(() => this.site.logs[id]?.includes(escaped) === true);
   }
 
   /** Waits until the output of a command contains the text. */
@@ -87,8 +89,8 @@ describe.each(["tcp", "nats"])("over %s", { timeout }, (transport) => {
     cpSync(site.path("~/staging/n3"), site.path("~/data/n3"), withoutLock);
 
     await operator.start(["n3"], three);
-    await operator.logs("n3", "the store of n3 belongs to cluster");
-    await operator.logs("n1", "n3 has the data of cluster");
+    await operator.logs("n3", 'the data on node "n3" belongs to cluster');
+    await operator.logs("n1", '"n3" has data from cluster');
 
     await site.stop(["n3"]);
     operator.wipe("n3");
@@ -137,7 +139,7 @@ describe.each(["tcp", "nats"])("over %s", { timeout }, (transport) => {
     await operator.start(["n3"], three, { bootstrapUntil: passed });
     await operator.prints(["n3"], "counter get hits --consistency stale", "17");
     await operator.start(["n2"], three, { bootstrapUntil: passed });
-    await operator.logs("n2", "n2 was removed from the cluster");
+    await operator.logs("n2", '"n2" was removed from the cluster');
     expect(await operator.run(["n3"], "members list")).toContain("3 voters");
   });
 
@@ -158,7 +160,7 @@ describe.each(["tcp", "nats"])("over %s", { timeout }, (transport) => {
     await operator.start(["n1", "n2"], three);
     await operator.logs("n2", " members add n2");
     await operator.run(["n1"], `members add n2 ${operator.flagsOf("n2")} --wait`);
-    await operator.logs("n3", "the store of n3 belongs to cluster");
+    await operator.logs("n3", 'the data on node "n3" belongs to cluster');
     expect(await operator.run(["n2"], "counter get hits")).toBe("7\n");
   });
 });
@@ -172,12 +174,12 @@ test("a cluster grows from one node to five if the first lists the others", {
   await operator.form(["n1"], 7);
   await operator.start(["n2", "n3"], three);
   expect(await add("n2", /QUORATE_CHANGE_REJECTED\/listsTooFew/)).toContain(
-    "Restart n1, one node at a time",
+    "Restart n1 one at a time",
   );
-  await operator.prints(["n1"], "doctor", "To do: restart n1 with all members in its list");
+  await operator.prints(["n1"], "doctor", 'Hint: restart node "n1" with a list');
   await operator.prints(["n1"], "members promote n2", "QUORATE_CHANGE_REJECTED/listsTooFew");
   const replace = `members replace n1 n2 ${operator.flagsOf("n2")}`;
-  await operator.prints(["n1"], replace, "Afterwards, run this command again");
+  await operator.prints(["n1"], replace, "rerun this command to finish the replacement");
 
   await operator.site.stop(["n1"]);
   await operator.start(["n1"], three);
@@ -213,8 +215,8 @@ test("empty nodes bootstrap no cluster after bootstrapUntil, and print the line 
 }, async () => {
   const operator = await Operator.create("tcp");
   await operator.start(three, three, { bootstrapUntil: passed });
-  for (const id of three) await operator.logs(id, "missing volumes look the same");
-  const cause = /Cause: .*its bootstrapUntil has passed.*"bootstrapUntil": "([^"]+)"/;
+  for (const id of three) await operator.logs(id, "check the volumes first");
+  const cause = /Cause: .*`bootstrapUntil` time has passed.*"bootstrapUntil": "([^"]+)"/;
   // A node reports the cause a moment after it has logged it.
   const readHint = async () => {
     const diagnosis = await operator.run(three, "doctor", /./);
@@ -224,10 +226,10 @@ test("empty nodes bootstrap no cluster after bootstrapUntil, and print the line 
   const bootstrapUntil = await vi.waitFor(readHint, { timeout: 60_000, interval: 50 });
   const check = "config check ~/cluster.json";
   expect(await operator.site.quorate(check)).toContain(
-    "has passed: empty nodes bootstrap no cluster",
+    "has passed: empty nodes won't bootstrap",
   );
   expect(await operator.site.quorate(`${check} --bootstrap-until ${bootstrapUntil}`)).toContain(
-    "is in force",
+    "is active",
   );
 
   await operator.site.stop(three);

@@ -7,7 +7,7 @@ import { eventually } from "@quorate/testkit/eventually";
 import { type TcpTransport, tcpTransport } from "@quorate/transport-tcp";
 import { expect, test } from "vitest";
 
-const rejection = /has no data and bootstraps no cluster: n4 has the data of cluster/;
+const rejection = /can't bootstrap a cluster: node \W+n4\W+ has data from cluster/;
 
 test("initial members that lost their disks do not bootstrap a second cluster while a later member reports its data", async () => {
   const running = new Map<string, TcpTransport>();

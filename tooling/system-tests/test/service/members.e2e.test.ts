@@ -165,7 +165,7 @@ test.each(transports)(
     ] as const) {
       await lead(running, leader);
       await remove(running, next);
-      expect(await diagnosis(cluster, next, `${next} was removed from the cluster`)).toContain(
+      expect(await diagnosis(cluster, next, `"${next}" was removed from the cluster`)).toContain(
         "Stop this node",
       );
       expect(cluster.process(next)?.output).toContain('"msg":"removed"');
@@ -222,8 +222,8 @@ test("two of three initial voters bootstrap no cluster and name the missing node
 }, async () => {
   const { cluster, observer } = await prepareCluster(3);
   await Promise.all(["n1", "n2"].map((id) => cluster.start(id)));
-  await diagnosis(cluster, "n1", "bootstrapping a cluster requires all 3 voters");
-  await diagnosis(cluster, "n2", "No response: n3");
+  await diagnosis(cluster, "n1", "all 3 initial voters must be running");
+  await diagnosis(cluster, "n2", "No response from n3");
   await until({ what: "a line in the log", withinMs: 20_000, everyMs: 100 }, () =>
     /QUORATE_NOT_BOOTSTRAPPED/.test(cluster.process("n1")?.output ?? "") ? true : undefined,
   );

@@ -81,18 +81,18 @@ test.each(["file", "sqlite"] as const)(
     expect(asked).toMatchObject({
       exitCode: 2,
       stdout: "",
-      stderr: expect.stringContaining("ARE LOST"),
+      stderr: expect.stringContaining("WILL BE LOST"),
     });
-    expect(asked.stderr).toContain("Nothing was changed. Add --yes");
+    expect(asked.stderr).toContain("Nothing was changed. Add `--yes`");
     expect(existsSync(into)).toBe(false);
     const done = await quorate([...recover, "--yes"]);
     expect(done).toMatchObject({
       exitCode: 0,
-      stdout: expect.stringContaining("only member of the new cluster second"),
+      stdout: expect.stringContaining('only member of new cluster "second"'),
     });
     expect(contentOf(data), "the old directory").toEqual(before);
     expect((await quorate(recover)).stderr, "what the old directory holds").toBe(asked.stderr);
-    expect((await quorate([...recover, "--yes"])).stderr).toContain("is not empty");
+    expect((await quorate([...recover, "--yes"])).stderr).toContain("isn't an empty directory");
     expect(readdirSync(join(into, ".."))).toEqual(["n1"]);
 
     const { n3 } = entriesOf(cluster, "n1");
@@ -133,7 +133,7 @@ test("a saved snapshot becomes a new cluster with every write acknowledged befor
   const endpoints = cluster.urls.join(",");
   const saved = await quorate(["snapshot", "save", file, "--endpoints", endpoints]);
   expect(saved).toMatchObject({ exitCode: 0, stderr: "" });
-  expect(saved.stdout).toMatch(/holds the state after entry \d+ of cluster \w+, from http/);
+  expect(saved.stdout).toMatch(/state of cluster \w+ at index \d+, downloaded from http/);
   const lostToken = await lockToken(endpoints);
   for (const { id } of cluster.members) await cluster.kill(id);
 

@@ -91,7 +91,7 @@ async function addNodes(ids: readonly string[]): Promise<void> {
   await site.quorate(`tls init --config ${config} --directory ~/tls`);
   await site.start(ids, config);
   for (const id of ids) {
-    await changeMembers(`members add ${id} ${flagsOf(id)} --wait`, /a member already/);
+    await changeMembers(`members add ${id} ${flagsOf(id)} --wait`, /already a member/);
   }
   await site.quorate("members wait");
 }
@@ -111,7 +111,7 @@ async function removeLeader(): Promise<readonly string[]> {
     async () => JSON.parse(await site.quorate("members list -o json")).leader?.id,
     120_000,
   );
-  await changeMembers(`members remove ${leader}`, /not a member/);
+  await changeMembers(`members remove ${leader}`, /(not|isn't) a member/);
   await site.stop([leader]);
   return all.filter((id) => id !== leader);
 }
@@ -184,7 +184,7 @@ async function recoverWithoutMajority(ids: readonly string[]): Promise<void> {
   const ends = [];
   for (const id of survivors) {
     const [, index, term] =
-      /ends at index (\d+), term (\d+)/.exec(await site.quorate(recover(id), /Add --yes/)) ?? [];
+      /ends at index (\d+), term (\d+)/.exec(await site.quorate(recover(id), /Add `--yes`/)) ?? [];
     ends.push({ id, index: Number(index), term: Number(term) });
   }
   const newest = ends.toSorted((a, b) => b.term - a.term || b.index - a.index)[0]?.id ?? "";

@@ -95,7 +95,7 @@ test("a node that is removed while it is down learns of it, and follows when it 
     "it knows that it was removed",
     () => node.currentStatus().isRemoved || undefined,
   );
-  expect(node.explain()).toContain(`${removed} was removed from the cluster`);
+  expect(node.explain()).toContain(`"${removed}" was removed from the cluster`);
 
   await (await nodes.leader()).changeMembership([{ type: "addLearner", id: removed }]);
   await eventually("it follows again", () => node.currentStatus().leaderId);

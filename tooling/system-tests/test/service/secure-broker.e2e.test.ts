@@ -46,19 +46,19 @@ test("three nodes count, name a lost broker, and continue after it", { timeout }
   await site.quorate("members wait");
   expect(await site.quorate("counter add hits 5")).toMatch(/^5$/m);
   await broker.kill();
-  await untilLogged("n1 has no leader, because it has no broker");
+  await untilLogged("has no leader because it can't use the broker");
   await broker.restart();
   expect(await site.quorate("counter add hits 1")).toMatch(/^6$/m);
   expect(Object.values(site.logs).join("")).not.toMatch(secrets);
 });
 
 test.for([
-  ["its certificate is of an unknown authority", { ca: new Authority("Another").pem }],
+  ["signed by an unknown CA", { ca: new Authority("Another").pem }],
   ["rejected the login", { creds: new NatsAccounts().credentials() }],
-  ["permit this user to subscribe", { creds: accounts.credentials({ sub: { allow: ["x"] } }) }],
-  ["permit this user to publish", { creds: accounts.credentials({ pub: { allow: ["x"] } }) }],
-  ["does not contain the JWT and the seed", { creds: accounts.credentials().slice(0, -30) }],
-  ["tls.ca, for the NATS broker, is not in the format PEM", { ca: "" }],
+  ["allow this user to subscribe", { creds: accounts.credentials({ sub: { allow: ["x"] } }) }],
+  ["allow this user to publish", { creds: accounts.credentials({ pub: { allow: ["x"] } }) }],
+  ["doesn't contain a user JWT and seed", { creds: accounts.credentials().slice(0, -30) }],
+  ["`tls.ca` file isn't in PEM format", { ca: "" }],
 ] as const)("the output says: %s", { timeout }, async ([cause, files]) => {
   const { site, untilLogged } = await prepare(files);
   await site.quorate("start --config ~/cluster.json --id n1", new RegExp(cause));

@@ -18,7 +18,10 @@ export async function provideRclone(): Promise<string> {
   if (installed !== undefined && (await servesS3(installed))) return installed;
   const micromamba = await findInstalled("micromamba");
   if (micromamba === undefined) {
-    throw new Error("there is no S3 server. Install rclone 1.73 or later, or micromamba");
+    throw new Error(
+      "no S3 server is available. Install rclone 1.73 or later, or install micromamba so that " +
+        "it can be downloaded",
+    );
   }
   await mkdir(cache, { recursive: true });
   const work = await mkdtemp(join(cache, "download-"));

@@ -1,10 +1,11 @@
-// Members, callers and Raft. Raft is one log of committed entries, which members apply at their
-// own pace. A proposal may enter this log at any later time, in any order, or never.
+// Models the members, their clients and Raft. Raft is abstracted to a single log of committed
+// entries, which each member applies at its own pace. Proposals can be committed at any later time,
+// in any order, or not at all.
 module cluster {
   import replica.* from "./replica"
   import leader.* from "./leader"
 
-  // A step with its parameters, so that a program can repeat it with the real code.
+  // Records each step and its parameters, so that the run can be replayed against the real code.
   type Step =
     | Init
     | Submit({ member: str, attempt: Attempt })
@@ -22,10 +23,10 @@ module cluster {
     members: str -> Member,
     term: int,
     log: List[{ term: int, proposal: Proposal }],
-    proposals: Set[Proposal],  // may still enter the log
-    calls: Set[Call],          // every call so far; any of them may arrive again
+    proposals: Set[Proposal],  // proposals that could still be committed
+    calls: Set[Call],          // every call so far, since any of them can be redelivered
     attempts: int,
-    // What callers were told: these calls, and these attempts, have no effect.
+    // The calls and attempts that clients have been told had no effect.
     rejectedCalls: Set[Call],
     droppedAttempts: Set[int],
   }
@@ -44,13 +45,14 @@ module cluster {
 
   def member(id: str): Member = cluster.members.get(id)
 
-  // The cluster without the outputs of the previous step.
+  // The current cluster state, with the previous step's outputs cleared.
   val now: Cluster =
     { ...cluster, members: MEMBERS.mapBy(id => { ...member(id), released: [], proposed: [] }) }
 
   pure def setOf(list: List[a]): Set[a] = list.foldl(Set(), (found, each) => found.union(Set(each)))
 
-  // Changes one member, and passes its outputs to Raft and to the callers.
+  // Applies `rule` to one member, then hands its proposals to Raft and its responses to the
+  // clients.
   pure def update(c: Cluster, id: str, rule: Member => Member): Cluster =
     val m = rule(c.members.get(id))
     val responses = setOf(m.released)
@@ -67,7 +69,7 @@ module cluster {
 
   action become(step: Step, after: Cluster): bool = all { lastStep' = step, cluster' = after }
 
-  // A call arrives at a member: for the first time, as a repetition, or as a late duplicate.
+  // Delivers a call to a member. This can be the first attempt, a retry or a delayed duplicate.
   action submit(id: str, call: Call, acknowledged: int): bool =
     val attempt = { id: cluster.attempts + 1, call: call, acknowledged: acknowledged }
     val sent = { ...now, calls: cluster.calls.union(Set(call)), attempts: attempt.id }
@@ -82,7 +84,7 @@ module cluster {
     }),
   }
 
-  // Raft reports that it has rejected a proposal, or that the proposal has timed out.
+  // Raft reports that a proposal was either rejected or timed out.
   action failProposal(id: str, name: Name, isRejected: bool): bool =
     val rejected = cluster.proposals.filter(proposal => isRejected and proposal.name == name)
     val reported = { ...now, proposals: cluster.proposals.exclude(rejected) }
@@ -98,13 +100,14 @@ module cluster {
     member(id).applied < cluster.log.length(),
     val entry = cluster.log[member(id).applied]
     all {
-      // A leader steps down before it receives an entry of a later term.
+      // A leader always steps down before it sees an entry from a later term.
       member(id).phase == Follower or entry.term <= member(id).term,
       become(Apply({ member: id }), now.update(id, m => m.onEntry(entry.proposal, entry.term))),
     },
   }
 
-  // Any member may win, also the last leader. Another leader goes on until it steps down.
+  // Any member can win an election, including the previous leader. A deposed leader keeps acting as
+  // leader until it steps down.
   action elect(id: str): bool =
     val term = cluster.term + 1
     become(Elect({ member: id }), { ...now, term: term }.update(id, m => m.becomeLeader(term)))
@@ -114,12 +117,12 @@ module cluster {
     become(StepDown({ member: id }), now.update(id, becomeFollower)),
   }
 
-  // A member restarts from a snapshot of its committed state, or applies the whole log again.
+  // Restarts a member, either from a snapshot of its committed state or by replaying the whole log.
   action restart(id: str, hasSnapshot: bool): bool =
     pure def start(m) = if (hasSnapshot) started(m.committed, m.applied) else started(EMPTY, 0)
     become(Restart({ member: id, hasSnapshot: hasSnapshot }), now.update(id, start))
 
-  // A follower installs the snapshot of a member that has applied more.
+  // A follower installs a snapshot from a member that has applied more entries.
   action install(id: str, source: str): bool =
     val other = member(source)
     all {

@@ -1,28 +1,28 @@
-// The rules of one member, as functions: run, seal, apply and undo.
+// The four rules that each member follows (run, seal, apply and undo), written as pure functions.
 module leader {
   import replica.* from "./replica"
 
   type Response = { attempt: Attempt, completion: Completion, isDuplicate: bool }
 
-  // A barrier is an entry without effects. When it is applied, every earlier batch is applied or
-  // lost. A leader that ran calls before that would mostly make batches that are skipped.
+  // A barrier is a no-op entry. Once it's applied, every earlier batch has either been applied or
+  // lost. If the leader ran calls before then, most of the resulting batches would be skipped.
   type Content = Barrier | Effects(Batch)
   type Proposal = { name: Name, content: Content }
   type Phase = Follower | NeedsBarrier | AwaitsBarrier(Name) | Running
 
-  // The batch that the leader is filling, and the responses that wait for it.
+  // The batch that the leader is currently filling, and the responses that are waiting for it.
   type OpenBatch = { effects: List[Effect], acknowledged: str -> int, held: List[Response] }
 
   type Member = {
     committed: Replica,
-    applied: int,              // the number of log entries that it has applied
+    applied: int,              // the number of log entries applied so far
     phase: Phase,
-    term: int,                 // the latest term in which it was elected
-    counter: int,              // the number of its proposals in this term
-    queue: List[Attempt],      // attempts that wait for a barrier
+    term: int,                 // the last term in which this member was elected
+    counter: int,              // the number of proposals made in that term
+    queue: List[Attempt],      // attempts waiting for a barrier to be applied
     open: OpenBatch,
-    inFlight: List[Batch],     // the sealed batches on which the next call runs
-    // Its proposals without a result, and the responses that wait for each. An undo keeps them.
+    inFlight: List[Batch],     // sealed batches that the next call will build on
+    // Unresolved proposals and the responses waiting for each one. These survive an undo.
     awaited: Set[{ name: Name, held: List[Response] }],
     // The outputs of the current step.
     released: List[Response],
@@ -43,28 +43,28 @@ module leader {
   pure def effectsOf(state: Replica, call: Call): Set[Effect] =
     state.kept.filter(effect => effect.attempt.call == call)
 
-  // The state that commands see: the committed state with all pending writes.
+  // Commands see the committed state with all pending writes applied on top.
   pure def ahead(m: Member): Replica =
     val sealed = m.inFlight.foldl(m.committed, applyBatch)
     m.open.effects.foldl(sealed, applyEffect).acknowledge(m.open.acknowledged)
 
-  // The state that queries see. Pending writes may still be lost.
+  // Queries only see committed state, because pending writes could still be lost.
   pure def query(m: Member): Values = m.committed.values
 
-  // Every response waits for the open batch. Even a rejection or a repeated response may rest on a
-  // pending write that is lost.
+  // Holds a response until the open batch is resolved. Even rejections and responses to duplicates
+  // have to wait, because they might depend on a pending write that ends up being lost.
   pure def hold(m: Member, response: Response): Member =
     { ...m, open: { ...m.open, held: m.open.held.append(response) } }
 
-  // Rule 1, run: a call runs on top of the pending writes, unless it has run before.
+  // Rule 1 (run): execute the call on top of the pending writes, unless it has already run.
   pure def runCall(before: Member, attempt: Attempt): Member =
     val call = attempt.call
     val numbers = before.open.acknowledged.setBy(call.session, n => larger(n, attempt.acknowledged))
     val m = { ...before, open: { ...before.open, acknowledged: numbers } }
     val state = m.ahead()
     val earlier = state.effectsOf(call)
-    // The completion of an acknowledged call is no longer kept, so a late duplicate would run
-    // again.
+    // We no longer have the result of an acknowledged call, so without this check a delayed
+    // duplicate would run a second time.
     if (call.number < state.acknowledged.get(call.session))
       m.hold({ attempt: attempt, completion: Forgotten, isDuplicate: false })
     else if (earlier != Set())
@@ -79,8 +79,8 @@ module leader {
       val filled = { ...m, open: { ...m.open, effects: m.open.effects.append(effect) } }
       filled.hold({ attempt: attempt, completion: result.completion, isDuplicate: false })
 
-  // A name is never used again. With a mere count of applied batches, a batch that timed out could
-  // commit in place of its replacement.
+  // Batch names are never reused. If we simply counted applied batches, a batch that had timed out
+  // could commit in place of its replacement.
   pure def nextName(m: Member): Name = { term: m.term, counter: m.counter + 1 }
 
   pure def propose(m: Member, proposal: Proposal, held: List[Response]): Member = {
@@ -90,7 +90,7 @@ module leader {
     proposed: m.proposed.append(proposal),
   }
 
-  // Rule 2, seal: the open batch gets its name and that of its predecessor, and is proposed.
+  // Rule 2 (seal): name the open batch, record its predecessor, and propose it.
   pure def seal(m: Member): Member =
     if (m.open.held == [] or m.inFlight.length() == MAX_IN_FLIGHT) m
     else
@@ -110,11 +110,12 @@ module leader {
       { ...m, phase: AwaitsBarrier(name) }.propose({ name: name, content: Barrier }, [])
     else m
 
-  // Rule 4, undo: drops all pending writes. The calls of the open batch were never proposed, so
-  // they run again. The callers of a sealed batch go on waiting, because it may still commit.
+  // Rule 4 (undo): discard all pending writes. Calls in the open batch were never proposed, so they
+  // can safely run again. Calls in sealed batches keep waiting, because those batches could still
+  // commit.
   pure def dropPending(m: Member): Member =
-    // A repeated response includes the log position of the first response. The member learns that
-    // position only while the first response is pending, so it now lacks it.
+    // The response to a duplicate includes the log position of the original. The member can only
+    // learn that position while the original is pending, so after an undo the outcome is unknown.
     pure def afterUndo(response) =
       val isFirstPending =
         response.isDuplicate and m.committed.effectsOf(response.attempt.call) == Set()
@@ -130,7 +131,7 @@ module leader {
 
   pure def undo(m: Member): Member = if (m.phase == Running) m.dropPending().turn() else m
 
-  // Ends the wait for a proposal, and releases its responses, changed by `decide`.
+  // Stops waiting for a proposal and releases its responses, passing each one through `decide`.
   pure def release(m: Member, name: Name, decide: Response => Response): Member =
     val ended = m.awaited.filter(sent => sent.name == name)
     val responses = ended.fold([], (list, sent) => list.concat(sent.held.mapList(decide)))
@@ -140,8 +141,8 @@ module leader {
     val responses = m.queue.mapList(a => { attempt: a, completion: Dropped, isDuplicate: false })
     { ...m, queue: [], released: m.released.concat(responses) }
 
-  // Rule 3, apply: every member applies or skips a committed batch. The leader's pending writes
-  // remain valid only if this is the oldest of its batches in flight, and is not skipped.
+  // Rule 3 (apply): every member either applies or skips each committed batch. The leader can only
+  // keep its pending writes if the batch is applied and was the oldest one it had in flight.
   pure def onBatch(m: Member, batch: Batch, loggedInTerm: int): Member =
     pure def commit(member) =
       { ...member, committed: m.committed.applyBatch(batch) }
@@ -167,13 +168,13 @@ module leader {
     val queued = { ...m, queue: m.queue.append(attempt) }
     if (m.phase == Follower) queued.dropQueue() else queued.turn()
 
-  // A rejected proposal never commits. After a timeout, it still may.
+  // A rejected proposal will never commit, but one that timed out still might.
   pure def onProposalFailed(m: Member, name: Name, isRejected: bool): Member =
     val completion = if (isRejected) Dropped else Unknown
     val failed = m.release(name, response => { ...response, completion: completion })
-    // The next attempt that arrives causes another barrier.
+    // The next incoming attempt will trigger a new barrier.
     if (m.phase == AwaitsBarrier(name)) { ...failed, phase: NeedsBarrier }.dropQueue()
-    // Without this undo, the leader would build on a batch that may never commit.
+    // Undo here, or the leader would keep building on a batch that might never commit.
     else if (m.inFlight.select(batch => batch.name == name) != []) failed.undo()
     else failed
 

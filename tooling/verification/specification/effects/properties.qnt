@@ -1,4 +1,4 @@
-// The guarantees of the layer. Each one must hold after every step.
+// The call layer's guarantees. Each of these invariants must hold after every step.
 module properties {
   import replica.* from "./replica"
   import leader.* from "./leader"
@@ -6,7 +6,8 @@ module properties {
 
   type Serial = { values: Values, revision: int, completions: Set[(Call, Completion)] }
 
-  // One machine that runs a member's applied calls in order, with no batches and no faults.
+  // A reference implementation that runs a member's applied calls one at a time, without any
+  // batching or faults.
   pure def serialRun(m: Member): Serial =
     val start = { values: EMPTY.values, revision: 0, completions: Set() }
     m.committed.history.foldl(start, (state, attempt) =>
@@ -25,38 +26,40 @@ module properties {
 
   def everyMember(holds: Member => bool): bool = MEMBERS.forall(id => holds(member(id)))
 
-  // The committed state is the result of a serial run of the applied calls.
+  // The committed state matches the result of running the applied calls serially.
   val serialState = everyMember(m =>
     val serial = m.serialRun()
     m.committed.values == serial.values and m.committed.revision == serial.revision)
 
-  // No call is applied twice.
+  // No call is applied more than once.
   val atMostOnce = everyMember(m =>
     val history = m.committed.history
     history.indices().map(i => history[i].call).size() == history.length())
 
-  // A response is released only for an applied call, and is its result in the serial run.
+  // A result is only returned once its call has been applied, and it matches the serial run.
   val serialResults = everyMember(m => setOf(m.released).forall(response =>
     Set(Dropped, Forgotten, Unknown).contains(response.completion)
       or m.serialRun().completions.contains((response.attempt.call, response.completion))))
 
-  // A rejected call never succeeds, and a dropped attempt is never applied.
+  // A rejected call never succeeds later, and a dropped attempt is never applied.
   val noEffectIsTrue = everyMember(m => and {
     m.serialRun().completions.forall(((call, completion)) =>
       completion.isValue() implies not(cluster.rejectedCalls.contains(call))),
     m.committed.history.select(attempt => cluster.droppedAttempts.contains(attempt.id)) == [],
   })
 
-  // A query sees only the writes of applied calls.
+  // Queries only see writes from calls that have been applied.
   val noDirtyRead = everyMember(m => m.query() == m.serialRun().values)
 
-  // Members apply the same calls in the same order. After the same entries, their states are equal.
+  // All members apply the same calls in the same order, so members that have applied the same
+  // entries have identical state.
   val equalReplicas = everyMember(m => everyMember(other => and {
     m.applied == other.applied implies m.committed == other.committed,
     m.applied < other.applied implies m.committed.history.isPrefixOf(other.committed.history),
   }))
 
-  // A leader never builds on a batch whose result Raft has already reported. It could hang.
+  // A leader never builds on a batch whose outcome Raft has already reported, since it could end up
+  // waiting forever.
   val noHopelessWait = everyMember(m =>
     m.inFlight.select(batch => not(m.awaited.exists(sent => sent.name == batch.name))) == [])
 }

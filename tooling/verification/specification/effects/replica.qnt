@@ -1,31 +1,32 @@
-// The replicated state, and how a member applies a batch to it.
+// Defines the replicated state and how members apply batches to it.
 //
-// Read the files in this order: replica, leader, cluster, properties, runs.
+// The best order to read these files in is replica, leader, cluster, properties and then runs.
 module replica {
-  // The application has counters. Its responses show a wrong order, a lost write and a double run.
-  //   Add      adds one, and returns the new value
-  //   Take     subtracts one and returns the new value, but rejects if the value is 0
-  //   Throw    adds one, and then throws
-  //   Missing  is a command that the leader's release does not have
+  // The example application is a set of counters, so reordered calls, lost writes and double
+  // execution all show up in its responses.
+  //   Add      increments a counter and returns the new value
+  //   Take     decrements a counter and returns the new value, or rejects if it's already 0
+  //   Throw    increments a counter and then throws
+  //   Missing  is a command that doesn't exist in the leader's version of the application
   type Command = Add(str) | Take(str) | Throw(str) | Missing
   type Values = str -> int
 
   type Completion =
     | Value(int)
-    | Rejected | Failed | UnknownCommand // The call has no effect, and never will.
-    | Dropped                           // This attempt has no effect. Another attempt may have.
-    | Forgotten                         // The caller has acknowledged the number of this call.
-    | Unknown                           // This attempt may have taken effect, or may still do so.
+    | Rejected | Failed | UnknownCommand // The call had no effect, and never will.
+    | Dropped                           // This attempt had no effect, but another one might have.
+    | Forgotten                         // The client has already acknowledged this call.
+    | Unknown                           // This attempt might have taken effect, or still could.
 
-  // A session and a number identify a call.
+  // A call is identified by its session and sequence number.
   type Call = { session: str, number: int, command: Command }
 
-  // One arrival of a call at a member. With `acknowledged`, the caller states that it no longer
-  // waits for any call of the session with a lower number.
+  // A single delivery of a call to a member. `acknowledged` means that the client has stopped
+  // waiting for any lower-numbered calls in the session.
   type Attempt = { id: int, call: Call, acknowledged: int }
 
-  // The result of one run of a call. The real log has only the call's session and number, and not
-  // its command. The whole attempt is here for the properties.
+  // The result of executing a call. The real log only stores the call's session and number, not the
+  // command, but we keep the whole attempt so that the invariants can refer to it.
   type Effect = { attempt: Attempt, completion: Completion, writes: Values, revision: int }
 
   type Name = { term: int, counter: int }
@@ -33,11 +34,11 @@ module replica {
 
   type Replica = {
     values: Values,
-    revision: int,             // counts the calls that wrote
+    revision: int,             // the number of calls that have written something
     lastBatch: Name,
-    acknowledged: str -> int,  // for each session
-    kept: Set[Effect],         // the completions that a duplicate call may still ask for
-    history: List[Attempt],    // all applied runs; only the properties read it
+    acknowledged: str -> int,  // keyed by session
+    kept: Set[Effect],         // results that a duplicate call might still need
+    history: List[Attempt],    // every applied attempt (only used by the invariants)
   }
 
   pure val KEYS = Set("x", "y")
@@ -54,7 +55,7 @@ module replica {
 
   pure def larger(a: int, b: int): int = if (a > b) a else b
 
-  // The user's code. A command that does not succeed writes nothing.
+  // Stands in for the application's code. A command that fails doesn't write anything.
   pure def execute(values: Values, command: Command): { completion: Completion, writes: Values } =
     pure def write(key, value) = { completion: Value(value), writes: Map(key -> value) }
     pure def reject(completion) = { completion: completion, writes: Map() }
@@ -68,18 +69,18 @@ module replica {
   pure def overwrite(values: Values, writes: Values): Values =
     writes.keys().fold(values, (result, key) => result.set(key, writes.get(key)))
 
-  // Copies an effect. No command runs here.
+  // Applies a recorded effect without re-executing the command.
   pure def applyEffect(state: Replica, effect: Effect): Replica = {
     ...state,
     values: state.values.overwrite(effect.writes),
     revision: effect.revision,
-    // Rejections and errors are kept too. Otherwise a late duplicate could succeed after the caller
-    // was told that the call has no effect.
+    // Keep rejections and errors too. Otherwise a delayed duplicate could succeed after the client
+    // had been told that the call had no effect.
     kept: state.kept.union(Set(effect)),
     history: state.history.append(effect.attempt),
   }
 
-  // Discards the completions that the callers have acknowledged.
+  // Discards the results that clients have acknowledged.
   pure def acknowledge(state: Replica, numbers: str -> int): Replica =
     val highest = SESSIONS.mapBy(s => larger(state.acknowledged.get(s), numbers.get(s)))
     val kept = state.kept.filter(e => e.attempt.call.number >= highest.get(e.attempt.call.session))
@@ -89,8 +90,8 @@ module replica {
     val written = batch.effects.foldl(state, applyEffect)
     { ...written.acknowledge(batch.acknowledged), lastBatch: batch.name }
 
-  // A batch was computed on top of its predecessor. After any other batch, its values are wrong.
-  // A batch that reached the log in a later term than its own is skipped as well.
+  // A batch's values were computed on top of its predecessor, so they'd be wrong after any other
+  // batch. We also skip a batch that was logged in a later term than the one it was created in.
   pure def accepts(state: Replica, batch: Batch, loggedInTerm: int): bool =
     batch.predecessor == state.lastBatch and batch.name.term == loggedInTerm
 }

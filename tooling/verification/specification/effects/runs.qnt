@@ -1,5 +1,6 @@
-// Chooses the steps of random runs. Blind choices would mostly elect and restart, and rarely
-// commit. So faults are rare here, and most calls go to a leader. This file adds no rule.
+// Chooses the steps for random simulation, without adding any new rules. Uniformly random steps
+// would mostly be elections and restarts, and little would ever commit, so faults are made rare and
+// most calls are sent to a leader.
 module runs {
   import replica.* from "./replica"
   import leader.* from "./leader"
@@ -14,7 +15,7 @@ module runs {
   val leaders = MEMBERS.filter(id => member(id).phase != Follower)
   val running = MEMBERS.filter(id => member(id).phase == Running)
 
-  // One attempt in five acknowledges all earlier calls, even if they have no response yet.
+  // One in five attempts acknowledges all earlier calls, even those that haven't had a response.
   action send(targets: Set[str], call: Call): bool =
     nondet id = targets.oneOf()
     nondet die = 1.to(5).oneOf()
@@ -26,14 +27,15 @@ module runs {
     val number = cluster.calls.filter(call => call.session == session).size() + 1
     send(targets, { session: session, number: number, command: COMMANDS[command] })
 
-  // Commits the oldest proposal of the current term that has not failed, as Raft normally does.
+  // Commits the oldest outstanding proposal from the current term, which is what Raft normally
+  // does.
   action commitInOrder: bool =
     val awaited = MEMBERS.map(id => member(id).awaited.map(sent => sent.name)).flatten()
     val live = cluster.proposals.filter(p => p.name.term == cluster.term and p.name.in(awaited))
     nondet oldest = live.filter(p => live.forall(q => p.name.counter <= q.name.counter)).oneOf()
     commitProposal(oldest)
 
-  // `any` takes one of the possible steps. The die offers each fault only now and then.
+  // `any` picks one of the enabled steps. Each fault is only enabled for certain rolls of the die.
   action step =
     nondet die = 1.to(30).oneOf()
     nondet id = MEMBERS.oneOf()
@@ -54,7 +56,7 @@ module runs {
         die > 27 or (die > 15 and (member(id).phase == Running or member(id).queue != [])),
         nondet sent = member(id).awaited.oneOf() failProposal(id, sent.name, coin),
       },
-      // Without this, a run would end early whenever the die allows none of the other steps.
+      // A fallback so that the run doesn't end early when the roll doesn't enable any other step.
       all { running == Set() and cluster.proposals == Set(), newCall(leaders) },
     }
 }

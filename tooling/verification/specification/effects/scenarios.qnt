@@ -1,5 +1,6 @@
-// Short runs with one leader. Each shows why a rule is needed: without that rule, it violates a
-// property. A scenario is an initial action, as in `quint run --init lateBatch`.
+// Short scripted runs with a single leader. Each one shows why a rule is needed, because it
+// violates an invariant if that rule is removed. To run one, pass it as the initial action, as in
+// `quint run --init lateBatch`.
 module scenarios {
   import replica.* from "./replica"
   import leader.* from "./leader"
@@ -7,8 +8,8 @@ module scenarios {
   import properties.* from "./properties"
   export properties.*
 
-  // A move names a proposal by its number among all proposals so far, from 1. So a scenario still
-  // works if a planted mistake changes the names.
+  // Moves refer to proposals by the order they were made in (starting from 1), so that scenarios
+  // still work when an injected bug changes how batches are named.
   type Move =
     | Start
     | Send({ number: int, command: Command, acknowledged: int })
@@ -20,7 +21,7 @@ module scenarios {
   pure def send(number: int, command: Command): Move =
     Send({ number: number, command: command, acknowledged: 1 })
 
-  // Every scenario begins with an election. Proposal 1 is the leader's barrier.
+  // Every scenario starts with an election, so proposal 1 is always the leader's barrier.
   pure val BEGINNING = [Start, Log(1), ApplyEntry]
 
   var script: List[Move]
@@ -29,35 +30,35 @@ module scenarios {
   action play(moves: List[Move]): bool =
     all { init, script' = BEGINNING.concat(moves), proposed' = [] }
 
-  // The second value is computed from a write that is lost.
+  // The second call's value is computed from a write that ends up being lost.
   action lostPredecessor =
     play([send(1, Add("x")), send(2, Add("x")), Reject(2), Log(3), ApplyEntry])
 
-  // Batch 2 commits in place of batch 4, on which batch 5 builds. Proposal 3 is a barrier.
+  // Batch 5 builds on batch 4, but batch 2 commits in its place. Proposal 3 is a barrier.
   action lateBatch = play([
     send(1, Add("x")), TimeOut(2), Log(3), ApplyEntry,
     send(2, Add("y")), send(3, Add("y")), Log(2), ApplyEntry, Log(5), ApplyEntry,
   ])
 
-  // Call 3 is rejected because of call 2, whose batch is lost. Its retry succeeds.
+  // Call 3 is rejected because of call 2, but call 2's batch is lost, so retrying call 3 succeeds.
   action lostRejection = play([
     send(1, Add("x")), Log(2), ApplyEntry,
     send(2, Take("x")), send(3, Take("x")), Reject(3), Log(5), ApplyEntry,
     send(3, Take("x")), Log(6), ApplyEntry,
   ])
 
-  // A duplicate arrives before the first attempt is committed.
+  // A duplicate arrives before the original attempt has committed.
   action pendingDuplicate =
     play([send(1, Add("x")), send(1, Add("x")), Log(2), ApplyEntry, Log(3), ApplyEntry])
 
-  // The duplicate of a rejected call arrives when it would succeed.
+  // A duplicate of a rejected call arrives at a point where it would succeed.
   action rejectedDuplicate = play([
     send(1, Take("x")), Log(2), ApplyEntry,
     send(2, Add("x")), Log(3), ApplyEntry,
     send(1, Take("x")), Log(4), ApplyEntry,
   ])
 
-  // A duplicate arrives after its completion was discarded.
+  // A duplicate arrives after the original result has been discarded.
   action acknowledgedDuplicate = play([
     send(1, Add("x")), Log(2), ApplyEntry,
     Send({ number: 2, command: Add("y"), acknowledged: 2 }), Log(3), ApplyEntry,

@@ -1,25 +1,27 @@
-// Quorate's additions to the thesis. Each names the property of properties.qnt that it must keep.
+// Quorate's extensions to the Raft thesis. Each section names the invariant in properties.qnt that
+// it has to preserve.
 module additions {
   import state.* from "./state"
   import quorum.* from "./quorum"
 
-  // INCARNATIONS keep `lostDisksLoseNoCommit`.
-  // A server that lost its disk has forgotten its votes and entries, so it must not count.
+  // INCARNATIONS (preserves `lostDisksLoseNoCommit`)
+  // A server that loses its disk forgets its votes and log, so it must not count towards a quorum.
 
   pure def counts(c: Configuration, id: Id, incarnation: int): bool =
     not(c.incarnations.keys().contains(id)) or c.incarnations.get(id) == incarnation
 
   pure def isReplaced(s: Server): bool = not(s.log.configuration().counts(s.id, s.incarnation))
 
-  /// A readmitted learner must not campaign in place of its old disk, which may have won the term.
+  /// A readmitted learner must not campaign as its old incarnation, which might already have won
+  /// the same term.
   pure def isVotingDisk(s: Server, c: Configuration): bool =
     c.allVoters().contains(s.id) and c.counts(s.id, s.incarnation)
 
   pure def isFromCountedDisk(s: Server, m: Message): bool =
     s.log.configuration().counts(m.sender, m.incarnation)
 
-  /// The new disk returns as a learner. If it took over the vote in one step, a majority with the
-  /// old disk and a majority with the new disk could be disjoint.
+  /// A server with a new disk rejoins as a learner. If it got its vote back in a single step, a
+  /// majority containing the old disk might not overlap with one containing the new disk.
   pure def readmitted(c: Configuration, id: Id, incarnation: int): Configuration = {
     ...c,
     voters: c.voters.exclude(Set(id)),
@@ -27,8 +29,9 @@ module additions {
     incarnations: c.incarnations.put(id, incarnation),
   }
 
-  // BOOTSTRAPPING keeps `oneCluster`.
-  // An empty log records no incarnations, so its server cannot tell a new disk from a lost disk.
+  // BOOTSTRAPPING (preserves `oneCluster`)
+  // A server with an empty log doesn't know any incarnations, so it can't tell a brand-new disk
+  // from a replacement for a lost one.
 
   pure def isElectedBy(s: Server, ids: Set[Id]): bool =
     if (s.log == []) INITIAL_VOTERS.subseteq(ids) else s.log.configuration().isQuorum(ids)
@@ -40,48 +43,61 @@ module additions {
     if (t.lacksPermission()) t.becomeFollower() else t
   }
 
-  /// The disks that gave the pre-votes were all empty when the election began. A later disk may
-  /// replace one that has committed entries since.
+  /// The disks that granted pre-votes were all known to be empty when the election started. A newer
+  /// disk can't be trusted, because it might have replaced one that committed entries in the
+  /// meantime.
   pure def isFromLaterDisk(s: Server, m: Message): bool =
     s.log == [] and not(s.preVotes.keys().exists(id =>
       id == m.sender and s.preVotes.get(id) == m.incarnation))
 
-  /// A first leader that lost its disk must not win its term again, with another first entry.
+  /// If the first leader loses its disk, it must not win the same term again and write a different
+  /// first entry.
   pure def hasVotedForOtherDisk(s: Server, m: Message): bool =
     s.log == [] and s.votedFor != NOBODY and s.votedForDisk != m.incarnation
 
-  /// The first entry of a cluster records the disks that voted. Later terms begin with an empty
-  /// entry (thesis 6.4).
+  /// A cluster's first entry records the incarnations that voted for its leader. Every later term
+  /// starts with a no-op entry (thesis 6.4).
   pure def firstEntryOfTerm(s: Server): Content =
     if (s.log == []) Members({ ...BOOTSTRAP_ENTRY, incarnations: s.votes }) else Empty
 
-  // LEASES FOR READS are checked with SPIN (spin/models/leases.pml). No read here asks for one.
+  // READ LEASES are checked with SPIN (spin/models/leases.pml), so reads here never request one.
 
-  /// A new leader commits nothing for the length of a lease, which is less than a tick. Here that
-  /// time passes in the step of the election. The first leader of a cluster does not wait.
+  /// A new leader waits for one lease period, which is less than a tick, before committing
+  /// anything. We model this by advancing the clock as part of the election. A cluster's first
+  /// leader doesn't have to wait.
   pure def waitsForLeases(was: Server, s: Server): bool =
     s.role == Leader and was.role != Leader and was.log != []
 
-  // ADAPTIVE TIMING keeps `promisesAreKept`.
-  // Advice moves the election timer, but never to a time before the end of the promise.
+  // ADAPTIVE TIMING (preserves `promisesAreKept`)
+  // The election timer can be adjusted, but must never fire before the server's promise not to vote
+  // has expired.
 
-  /// Thesis 4.2.3: after each message of a leader, a server refuses to vote for one timeout.
+  /// After hearing from a leader, a server promises not to vote for one election timeout (thesis
+  /// 4.2.3).
   pure def promise(s: Server, now: int): Server =
     { ...s, promisedUntil: now + TIMEOUT.get(s.id) }
 
   pure def hearsLeader(s: Server, now: int): bool = s.role == Leader or now < s.promisedUntil
 
-  /// If the leader has announced a pause, the timer waits longer, but the promise does not grow.
+  /// A pause announced by the leader delays the election timer, but doesn't extend the promise.
   pure def restartTimer(s: Server): Server = { ...s, timerAt: s.promisedUntil + s.pause }
 
-  /// The connection to the leader has closed. The leader may still run, and reach the others.
+  /// Losing the connection to the leader doesn't cancel the promise, because the leader might still
+  /// be running and able to reach the other servers.
   pure def onDisconnect(s: Server): Server = { ...s, timerAt: s.promisedUntil }
 
-  // THE OTHER ADDITIONS only choose a time, a peer or a status, so they need no rule here.
-  // - Backoff, measured delays and slow disks move timers. Here a timer fires at any allowed time.
-  // - The leader's pace and commit notices choose heartbeats. Here a leader sends at any time.
-  // - A preferred or faster leader is chosen by a transfer. Here a leader hands over at any time.
-  // - The report of a removal changes the status, and turns pre-votes on. Here they are always on.
-  // The comparison checks the timers and the requests of the code against these bounds. Its runs
-  // contain no idle leader, no priorities, no automatic transfer and no report of a removal.
+  // THE OTHER EXTENSIONS only affect timing, the choice of peer or the reported status, so they
+  // don't need rules of their own:
+  // - Backoff, measured delays and slow disks adjust timers, which can already fire at any
+  //   permitted time in this model.
+  // - Leader pacing and commit notices decide when to send heartbeats, which can already be sent at
+  //   any time.
+  // - Moving to a preferred or faster leader uses a leadership transfer, which can already happen
+  //   at any time.
+  // - Telling a server it has been removed changes its status and enables pre-vote, which is always
+  //   on here.
+  //
+  // The comparison with the implementation checks that its timers and requests stay within these
+  // bounds. Those runs don't cover idle leaders, priorities, automatic transfers or removal
+  // reports.
 }

@@ -1,10 +1,9 @@
-// The servers, the network and the clock, and everything that can happen to them.
-// A message may arrive late, twice or never.
+// Models the servers, the network and the clock, and every event that can affect them. Messages can
+// be delayed, duplicated or lost.
 //
-// Not modelled: snapshots, the timeout of a read, leases for reads, clock drift, CheckQuorum, the
-// abort of a transfer, the time of automatic readmissions and promotions, initial voters with
-// different lists, restarts with other options, corrupted or restored disks, and whether the
-// cluster makes progress.
+// The following aren't modelled: snapshots, read timeouts, read leases, clock drift, CheckQuorum,
+// aborted transfers, the timing of automatic readmission and promotion, mismatched lists of initial
+// voters, restarts with different options, corrupted or restored disks, and liveness.
 module cluster {
   import state.* from "./state"
   import quorum.* from "./quorum"
@@ -18,30 +17,30 @@ module cluster {
   type Cluster = {
     servers: Id -> Server,
     network: Set[Message],
-    sent: Set[Message],     // by the last event
-    readCount: int,         // reads are numbered from 1, across all servers
-    confirmed: Set[Confirmed], // by the last event
+    sent: Set[Message],     // messages sent by the last event
+    readCount: int,         // reads are numbered from 1 across the whole cluster
+    confirmed: Set[Confirmed], // reads confirmed by the last event
     now: int,
   }
 
-  /// An event happens at one server.
+  /// Each event happens on a single server.
   type Event =
     | Receive(Message)
-    | ReceiveCopy(Message)  // the message stays in the network
+    | ReceiveCopy(Message)  // delivers a message but leaves it in the network
     | Timeout               // the election timer fires
-    | Campaign              // the application asks for an election
+    | Campaign              // the application requests an election
     | Propose(int)
-    | Read                  // a linearizable read begins
+    | Read                  // starts a linearizable read
     | Replicate({ peer: Id, prevIndex: int, lastIndex: int })
     | Heartbeat(int)        // announces a pause of this many ticks
     | Reconfigure(Change)
     | HandOver(Id)
     | Disconnect            // the connection to the leader closes
-    | Persist               // the oldest write completes
+    | Persist               // the oldest pending write completes
     | Restart
-    | Wipe                  // a restart with an empty disk
-    | Permit(bool)          // allows or forbids bootstrapping a cluster
-    | Wait(int)             // the clock of all servers advances
+    | Wipe                  // restarts with an empty disk
+    | Permit(bool)          // enables or disables bootstrapping
+    | Wait(int)             // advances every server's clock
 
   pure val NEW_CLUSTER: Cluster = {
     servers: IDS.mapBy(id => start(id, 1, EMPTY_DISK, true, 0)),
@@ -52,8 +51,9 @@ module cluster {
     now: 0,
   }
 
-  /// Thesis 3.3: a server first adopts a later term. Pre-votes and requests for votes decide that
-  /// in their own rules, and the messages of reads change no term.
+  /// A server adopts a higher term before handling a message (thesis 3.3). The exceptions are
+  /// pre-vote messages and vote requests, which have their own rules, and read messages, which
+  /// never change the term.
   pure def receive(s: Server, m: Message, now: int): Server = {
     val t = s.adoptTerm(m.term)
     match m.body {
@@ -90,14 +90,15 @@ module cluster {
       | HandOver(target) => s.mayHandOver(target)
       | Disconnect => s.role == Follower
       | Persist => s.writes != []
-      // An assumption: while a server may bootstrap a cluster, at most one disk is lost.
+      // We assume that at most one disk is lost while any server is still allowed to bootstrap.
       | Wipe => w.lostDisks() == 0 or IDS.forall(other => not(w.servers.get(other).mayBootstrap))
       | Permit(mayBootstrap) => not(mayBootstrap) or w.lostDisks() <= 1
       | _ => true
     }
   }
 
-  /// An assumption: a server never repeats the number of a request. The code starts at random.
+  /// We assume that request numbers are never reused after a restart. The implementation starts
+  /// from a random number instead.
   pure def restart(s: Server, incarnation: int, stored: Stored, now: int): Server =
     { ...start(s.id, incarnation, stored, s.mayBootstrap, now), lastRequest: s.lastRequest }
 
@@ -120,7 +121,8 @@ module cluster {
     | Wait(_) => s
   }
 
-  /// Returns the cluster after an event. The rules that need no event of their own follow at once.
+  /// Returns the cluster state after an event, including the effects of any rules that run
+  /// automatically after every event.
   pure def after(w: Cluster, id: Id, event: Event): Cluster = {
     val before = w.servers.get(id)
     val s = before.handle(event, w.readCount + 1, w.now)

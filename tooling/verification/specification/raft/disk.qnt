@@ -1,10 +1,10 @@
-// Persistence (thesis 3.8). Writes complete in order, and a crash loses those in progress.
+// Persistence (thesis 3.8). Writes complete in order, and any that are pending are lost in a crash.
 module disk {
   import state.* from "./state"
 
   pure val EMPTY_DISK: Stored = { term: 0, votedFor: NOBODY, log: [] }
 
-  /// Returns a server that has just started on the given disk.
+  /// Returns the state of a server that has just started from the given disk.
   pure def start(id: Id, incarnation: int, stored: Stored, mayBootstrap: bool, now: int): Server = {
     id: id, incarnation: incarnation, mayBootstrap: mayBootstrap,
     term: stored.term, votedFor: stored.votedFor, log: stored.log, disk: stored, writes: [],
@@ -15,7 +15,8 @@ module disk {
     lastRequest: 0, readEntry: { index: 0, term: 0 }, confirmed: Set(),
   }
 
-  /// These messages report state that a crash must not undo.
+  /// These messages can't be sent until pending writes finish, because the state they report has to
+  /// survive a crash.
   pure def waitsForDisk(m: Message): bool = match m.body {
     | VoteRequest(_) => true
     | VoteResponse(_) => true

@@ -1,10 +1,12 @@
-// Elections (thesis 3.4), with pre-votes (9.6), leader leases (4.2.3) and transfers (3.10).
+// Leader election (thesis 3.4), including pre-vote (9.6), leader leases (4.2.3) and leadership
+// transfer (3.10).
 module election {
   import state.* from "./state"
   import quorum.* from "./quorum"
   import additions.* from "./additions"
 
-  /// Thesis 4.2.2: a removed server may be needed until its removal is committed.
+  /// A removed server can still campaign, because the cluster might need it until the removal is
+  /// committed (thesis 4.2.2).
   pure def mayCampaign(s: Server): bool = and {
     s.role != Leader,
     s.configurationsInUse().exists(c => s.isVotingDisk(c)),
@@ -16,7 +18,8 @@ module election {
     { ...s, leader: NOBODY, votes: Map(s.id -> s.incarnation) }
       .sendToAll(s.log.configuration().allVoters(), request)
 
-  /// Thesis 9.6: a server first asks whether it could win, and changes no term.
+  /// Starts a pre-vote, which asks whether the server could win without changing anyone's term
+  /// (thesis 9.6).
   pure def campaign(s: Server): Server =
     if (s.mayCampaign()) { ...s, role: PreCandidate }.askVoters(PreVoteRequest(s.log.lastId()))
     else s
@@ -28,7 +31,8 @@ module election {
       votedFor: s.id, votedForDisk: s.incarnation,
     }.askVoters(VoteRequest({ last: s.log.lastId(), isTransfer: isTransfer }))
 
-  /// Thesis 3.6.1: the election restriction.
+  /// The election restriction: a candidate's log must be at least as up to date as the voter's
+  /// (thesis 3.6.1).
   pure def isUpToDate(candidate: EntryId, voter: EntryId): bool =
     candidate.term > voter.term or (candidate.term == voter.term and candidate.index >= voter.index)
 
@@ -46,7 +50,8 @@ module election {
     s: Server, m: Message, last: EntryId, isTransfer: bool, now: int
   ): Server = {
     pure def response(granted) = VoteResponse({ granted: granted, candidateDisk: m.incarnation })
-    // Thesis 4.2.3: a server that hears a leader neither adopts the term nor votes.
+    // A server that's hearing from a leader doesn't grant its vote or update its term (thesis
+    // 4.2.3).
     if (s.hearsLeader(now) and not(isTransfer)) s.send(m.sender, response(false))
     else {
       val voter = s.adoptTerm(m.term)
@@ -57,7 +62,7 @@ module election {
     }
   }
 
-  /// The latest response of each voter counts.
+  /// Only the most recent response from each voter counts.
   pure def countVote(s: Server, m: Message, granted: bool): Server =
     if (not(s.isFromCountedDisk(m))) s
     else if (granted) { ...s, votes: s.votes.put(m.sender, m.incarnation) }
@@ -68,26 +73,27 @@ module election {
     else if (s.role == PreCandidate and campaignTerm == s.term + 1) s.countVote(m, granted)
     else s
 
-  /// An earlier disk of this server may have won the term with a copy of the same vote.
+  /// Ignore votes cast for an earlier incarnation of this server, which might already have won the
+  /// term with them.
   pure def onVoteResponse(s: Server, m: Message, granted: bool, candidateDisk: int): Server =
     if (s.role != Candidate or m.term != s.term) s
     else if (candidateDisk != s.incarnation or s.isFromLaterDisk(m)) s
     else s.countVote(m, granted)
 
-  /// The first round of heartbeats begins at once. Here its messages are always lost.
+  /// A new leader immediately starts a heartbeat round. This model treats those messages as lost.
   pure def becomeLeader(s: Server, now: int): Server = {
     ...s.appendEntry(s.firstEntryOfTerm()),
     role: Leader, peers: IDS.mapBy(_ => NO_PROGRESS), rounds: [now],
   }
 
-  /// A candidate's own vote counts only when it is durable (thesis 3.8).
+  /// A candidate can't count its own vote until that vote is on disk (thesis 3.8).
   pure def tally(s: Server, now: int): Server =
     if (s.role == PreCandidate and s.isElectedBy(s.votes.keys())) s.startElection(false)
     else if (s.role == Candidate and s.disk.term == s.term and s.isElectedBy(s.votes.keys()))
       s.becomeLeader(now)
     else s
 
-  /// Thesis 3.10: the target of a transfer has the whole log.
+  /// Leadership can only be transferred to a voter that has the leader's entire log (thesis 3.10).
   pure def mayHandOver(s: Server, target: Id): bool = and {
     s.role == Leader,
     not(s.hasHandedOver),

@@ -1,4 +1,5 @@
-// Rare situations that the runs must reach. A property says little about a rule that never ran.
+// Coverage goals: rare situations that the runs are required to reach. An invariant tells us very
+// little about a rule that was never exercised.
 module goals {
   import state.* from "./state"
   import quorum.* from "./quorum"
@@ -23,7 +24,7 @@ module goals {
     | _ => 0
   }
 
-  /// The goals that a leader reaches by receiving a request for a read index.
+  /// The goals that can be reached when a leader receives a ReadIndex request.
   pure def goalsOfRequest(w: Cluster, s: Server, m: Message, request: int): str -> bool = {
     val c = s.log.configuration()
     val asker = w.servers.get(m.sender)
@@ -69,7 +70,7 @@ module goals {
   pure def reached(holdsFor: str -> bool): Set[str] =
     holdsFor.keys().filter(goal => holdsFor.get(goal))
 
-  /// Returns the goals that an event has reached by changing the server `was` into `s`.
+  /// Returns the goals reached by an event that changed a server's state from `was` to `s`.
   pure def goalsOf(w: Cluster, was: Server, event: Event, s: Server): Set[str] = {
     val c = s.log.configuration()
     val received = match event { | Receive(m) => Set(m) | ReceiveCopy(m) => Set(m) | _ => Set() }

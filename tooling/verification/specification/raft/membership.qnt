@@ -1,4 +1,5 @@
-// Membership changes (thesis, chapter 4): learners, single changes and joint consensus.
+// Membership changes (thesis chapter 4), covering learners, single-server changes and joint
+// consensus.
 module membership {
   import state.* from "./state"
   import quorum.* from "./quorum"
@@ -6,10 +7,11 @@ module membership {
 
   type Change =
     | AddLearner(Id)
-    | SetVoters(Set[Id])  // promotes learners, and removes the voters that are not in the set
+    | SetVoters(Set[Id])  // promotes any learners in the set, and removes voters not in it
     | Readmit({ id: Id, incarnation: int })
 
-  /// Thesis 4.1: one change at a time, and none before the leader has committed in its term.
+  /// Only one change can be in progress at a time, and the leader must first commit an entry in its
+  /// own term (thesis 4.1).
   pure def mayChange(s: Server): bool =
     s.hasCommittedInTerm() and not(s.isChanging()) and not(s.hasHandedOver)
 
@@ -19,7 +21,7 @@ module membership {
       | AddLearner(id) => not(c.members().contains(id))
       | SetVoters(voters) => and {
           voters != c.voters and voters != Set(),
-          // Thesis 4.2.1: a new voter has caught up as a learner.
+          // New voters must have caught up as learners first (thesis 4.2.1).
           voters.exclude(c.voters).forall(id =>
             c.learners.contains(id) and s.peers.get(id).matchIndex >= max(1, s.commitIndex)),
         }
@@ -32,7 +34,7 @@ module membership {
     { ...c, incarnations: ids.mapBy(id => c.incarnations.get(id)) }
   }
 
-  /// Thesis 4.3: a change of several voters passes through a joint configuration.
+  /// Changing more than one voter at a time requires a joint configuration (thesis 4.3).
   pure def withVoters(s: Server, voters: Set[Id]): Configuration = {
     val c = s.log.configuration()
     val promoted = voters.exclude(c.voters)
@@ -46,7 +48,8 @@ module membership {
     })
   }
 
-  /// Responses to earlier rounds belong to an earlier membership of this server.
+  /// Resets a peer's progress. Responses to earlier heartbeat rounds are ignored, because they date
+  /// from before it rejoined.
   pure def forget(s: Server, id: Id): Server =
     { ...s, peers: s.peers.set(id, { ...NO_PROGRESS, sinceRound: s.rounds.length() }) }
 
@@ -62,8 +65,8 @@ module membership {
     }
   }
 
-  /// Once its configuration is committed, a leader leaves a joint configuration (4.3). If it has
-  /// no vote, it steps down (4.2.2), and may tell any voter to campaign.
+  /// Once its configuration is committed, the leader moves out of joint consensus (thesis 4.3). If
+  /// it's no longer a voter, it steps down (4.2.2) and can tell any voter to start an election.
   pure def completeChange(s: Server): Server =
     if (s.role != Leader or s.isChanging() or not(s.hasCommittedInTerm())) s
     else {

@@ -1,6 +1,6 @@
-// Blind random events almost never elect a leader, so runs follow plans.
-// A plan only chooses among the events that cluster.qnt allows, and skips the others. So it can
-// attempt an attack that succeeds only if a rule is wrong.
+// Runs follow plans, because purely random events would almost never elect a leader. A plan can
+// only pick events that cluster.qnt allows, and any others are skipped. That lets a plan attempt an
+// attack that will only succeed if one of the rules is wrong.
 module plans {
   import state.* from "./state"
   import quorum.* from "./quorum"
@@ -9,23 +9,24 @@ module plans {
 
   type Cue =
     | At((Id, Event))
-    | Talk(Set[Id])     // these servers write and exchange messages until nothing is left
-    | Deliver((Id, Id)) // all messages from the first server reach the second
-    | Feed((Id, Id))    // the first server sends the entries that the second lacks
-    | Expire(Set[Id])   // time passes until the timers of these servers may fire
+    | Talk(Set[Id])     // these servers persist and exchange messages until they're all idle
+    | Deliver((Id, Id)) // delivers every message from the first server to the second
+    | Feed((Id, Id))    // the first server sends the entries that the second is missing
+    | Expire(Set[Id])   // advances the clock until these servers' election timers can fire
 
   pure def sharedLength(x: List[Entry], y: List[Entry]): int =
     range(1, x.length() + 1).select(index => y.holds(x.idAt(index))).length()
 
-  /// True if a majority has responded to a round that is younger than the leader's timeout.
+  /// True if a majority has responded to a heartbeat round within the leader's election timeout.
   pure def hearsMajority(s: Server, now: int): bool = {
     def isRecent(round: int): bool = round > 0 and now < s.rounds[round - 1] + TIMEOUT.get(s.id)
     s.log.configuration().isQuorum(IDS.filter(id => id == s.id or isRecent(s.peers.get(id).round)))
   }
 
-  /// Where the rules allow a vote or a campaign, the code may still decline: after an announced
-  /// pause, or while it stores a vote. And a leader that hears no majority may step down and vote.
-  /// Runs avoid these moments, because the code would have two correct results.
+  /// Filters out events for which the implementation would have two correct outcomes. It can
+  /// decline to vote or campaign even when the rules allow it, either during an announced pause or
+  /// while persisting a vote. Similarly, a leader that hasn't heard from a majority is free to step
+  /// down and vote.
   pure def hasOneResult(w: Cluster, id: Id, event: Event): bool = {
     val s = w.servers.get(id)
     val isVoteStored = s.disk.term == s.term and s.disk.votedFor == s.votedFor
@@ -48,7 +49,7 @@ module plans {
   pure def usable(w: Cluster, events: Set[(Id, Event)]): Set[(Id, Event)] =
     events.filter(e => w.isPossible(e._1, e._2) and w.hasOneResult(e._1, e._2))
 
-  /// The events that carry out a cue.
+  /// Returns the events that would carry out a cue in the current state.
   pure def eventsOf(w: Cluster, cue: Cue): Set[(Id, Event)] = w.usable(match cue {
     | At(event) => Set(event)
     | Talk(ids) =>
@@ -74,7 +75,7 @@ module plans {
     | _ => false
   }
 
-  /// Drops the first cues of a plan while they have no possible event.
+  /// Skips any cues at the start of a plan that don't have a possible event.
   pure def upcoming(w: Cluster, plan: List[Cue]): List[Cue] =
     plan.foldl([], (rest, cue) =>
       if (rest != [] or w.eventsOf(cue) != Set()) rest.append(cue) else rest)
@@ -83,10 +84,10 @@ module plans {
   pure def inOrder(ids: Set[Id]): List[Id] = ["a", "b", "c", "d"].select(id => ids.contains(id))
   pure def inTurn(plans: List[List[Cue]]): List[Cue] = plans.foldl([], (x, y) => x.concat(y))
 
-  /// The server campaigns, and reaches only `ids`.
+  /// The server campaigns, but its messages only reach the servers in `ids`.
   pure def elect(id: Id, ids: Set[Id]): List[Cue] = [Expire(ids), at(id, Timeout), Talk(ids)]
 
-  /// The leader replicates its log to `ids`.
+  /// The leader replicates its log to the servers in `ids`.
   pure def spread(id: Id, ids: Set[Id]): List[Cue] =
     ids.inOrder().foldl([], (cues, peer) => cues.append(Feed((id, peer)))).append(Talk(ids))
 

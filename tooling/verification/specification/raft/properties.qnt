@@ -1,4 +1,4 @@
-// The properties that must hold after every event.
+// The safety properties, all of which must hold after every event.
 module properties {
   import state.* from "./state"
   import quorum.* from "./quorum"
@@ -6,11 +6,11 @@ module properties {
   import election.* from "./election"
   import cluster.* from "./cluster"
 
-  /// Facts that the servers may forget. No rule reads them.
+  /// History variables record facts that the servers might forget. The rules never read them.
   type History = {
     leaders: Set[{ term: int, id: Id, incarnation: int }],
     commits: Set[{ term: int, log: List[Entry] }],  // the committed log of each leader
-    committedAtRead: List[int],  // for each read: the highest committed index when it began
+    committedAtRead: List[int],  // the highest committed index when each read started
   }
   pure val NO_HISTORY: History = { leaders: Set(), commits: Set(), committedAtRead: [] }
 
@@ -26,7 +26,8 @@ module properties {
 
   pure def lastCommitted(h: History): int = h.commits.fold(0, (n, c) => max(n, c.log.length()))
 
-  /// A leader may commit and step down in one event, so this takes both of its states.
+  /// Takes the server's state both before and after the event, because a leader can commit and step
+  /// down in a single event.
   pure def record(h: History, before: Server, event: Event, s: Server): History = {
     committedAtRead:
       if (event == Read) h.committedAtRead.append(h.lastCommitted()) else h.committedAtRead,
@@ -41,7 +42,7 @@ module properties {
 
   def isComplete(log: List[Entry]): bool = history.commits.forall(c => log.startsWith(c.log))
 
-  // Raft (thesis, figure 3.2).
+  // Raft's standard safety properties (thesis figure 3.2).
 
   val electionSafety = history.leaders.map(leader => leader.term).size() == history.leaders.size()
 
@@ -54,20 +55,22 @@ module properties {
   val leaderCompleteness = servers.forall(s => s.role == Leader implies
     history.commits.forall(c => c.term > s.term or s.log.startsWith(c.log)))
 
-  /// Every server commits a part of one log, which a leader has committed.
+  /// Every server's committed entries are a prefix of the same log, which was committed by a
+  /// leader.
   val stateMachineSafety = {
     val longest = history.commits.fold([], (log, c) => if (c.log.startsWith(log)) c.log else log)
     longest.isComplete() and servers.forall(s => longest.startsWith(s.committed()))
   }
 
-  /// Thesis 6.4: a read sees every entry that was committed anywhere before it began, and only
-  /// committed entries. Earlier writes and reads have seen no more than that.
+  /// A read sees every entry that was committed anywhere before it started, and never sees
+  /// uncommitted entries (thesis 6.4). That covers everything an earlier read or write could have
+  /// observed.
   val readsAreLinearizable = world.confirmed.forall(c =>
     history.committedAtRead[c.read - 1] <= c.index and c.index <= history.lastCommitted())
 
-  // The additions.
+  // Properties of Quorate's extensions.
 
-  /// True if the server would win an election after all servers have crashed and restarted.
+  /// True if the server could win an election after every server crashed and restarted.
   def couldWin(s: Server): bool = {
     val log = s.disk.log
     val c = log.configuration()
@@ -76,15 +79,16 @@ module properties {
     { ...s, log: log }.isElectedBy(voters.map(voter => voter.id))
   }
 
-  /// Whichever disks are lost, a server that could win has every committed entry.
+  /// No matter which disks are lost, any server that could win an election has every committed
+  /// entry.
   val lostDisksLoseNoCommit =
     servers.forall(s => s.disk.log == [] or s.disk.log.isComplete() or not(s.couldWin()))
 
-  /// Once an entry is committed, no initial voter with an empty log could bootstrap another
+  /// Once an entry has been committed, an initial voter with an empty log can't bootstrap a second
   /// cluster.
   val oneCluster = history.commits == Set() or servers.forall(s =>
     s.disk.log != [] or not(INITIAL_VOTERS.contains(s.id) and s.mayBootstrap and s.couldWin()))
 
-  /// No timer makes a server campaign while it has promised not to vote.
+  /// A server's election timer never fires while its promise not to vote is still in force.
   val promisesAreKept = servers.forall(s => s.promisedUntil <= s.timerAt)
 }

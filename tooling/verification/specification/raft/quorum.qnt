@@ -1,11 +1,12 @@
-// Which servers decide: the configuration in use, and its majorities (thesis, chapter 4).
+// Defines which configuration a server uses and what counts as a quorum (thesis chapter 4).
 module quorum {
   import state.* from "./state"
 
   pure val BOOTSTRAP_ENTRY: Configuration =
     { voters: INITIAL_VOTERS, outgoing: Set(), learners: Set(), incarnations: Map() }
 
-  /// Thesis 4.1: a server uses the latest configuration in its log, committed or not.
+  /// A server always uses the latest configuration in its log, even if it's uncommitted (thesis
+  /// 4.1).
   pure def configuration(log: List[Entry]): Configuration =
     log.foldl(BOOTSTRAP_ENTRY, (latest, entry) => match entry.content {
       | Members(c) => c
@@ -20,9 +21,9 @@ module quorum {
 
   pure def isChanging(s: Server): bool = s.uncommittedConfigurations() != Set()
 
-  /// The latest committed configuration and all later ones. Other servers may use any of them.
-  /// The first entry replaces `BOOTSTRAP_ENTRY` at once, because `BOOTSTRAP_ENTRY` lets every disk
-  /// count.
+  /// Returns the latest committed configuration and every later one, since other servers could be
+  /// using any of them. The first log entry supersedes `BOOTSTRAP_ENTRY` even before it's
+  /// committed, because `BOOTSTRAP_ENTRY` would let any incarnation count.
   pure def configurationsInUse(s: Server): Set[Configuration] = {
     val settled = s.log.slice(0, min(max(s.commitIndex, 1), s.log.length()))
     s.uncommittedConfigurations().union(Set(settled.configuration()))
@@ -34,7 +35,7 @@ module quorum {
   pure def isMajority(ids: Set[Id], voters: Set[Id]): bool =
     2 * ids.intersect(voters).size() > voters.size()
 
-  /// Thesis 4.3: a joint configuration needs a majority of the old and of the new voters.
+  /// A joint configuration requires separate majorities of the old and new voters (thesis 4.3).
   pure def isQuorum(c: Configuration, ids: Set[Id]): bool =
     ids.isMajority(c.voters) and (c.outgoing == Set() or ids.isMajority(c.outgoing))
 }

@@ -1,5 +1,5 @@
-// Linearizable reads (thesis 6.4). A read is confirmed with an index, and may then be served from
-// any state that has applied that index. These rules keep `readsAreLinearizable`.
+// Linearizable reads (thesis 6.4). Each read is confirmed with a read index, and can then be served
+// by any server that has applied that index. These rules preserve `readsAreLinearizable`.
 module reads {
   import state.* from "./state"
   import quorum.* from "./quorum"
@@ -12,11 +12,12 @@ module reads {
   pure def confirm(s: Server, numbers: Set[int], index: int): Server =
     { ...s, confirmed: s.confirmed.union(numbers.map(read => { read: read, index: index })) }
 
-  /// The index 0 rejects the request.
+  /// An index of 0 means that the request was rejected.
   pure def respond(s: Server, asker: Id, request: int, index: int): Server =
     s.send(asker, ReadResponse({ request: request, index: index }))
 
-  /// A read never joins a request that was sent, because the response may be older than the read.
+  /// A new read never piggybacks on a request that has already been sent, because the response
+  /// could predate the read.
   pure def beginRead(s: Server, read: int): Server =
     if (s.role == Leader) s.enqueue(s.id, read)
     else if (s.leader == NOBODY) s
@@ -25,9 +26,9 @@ module reads {
       { ...s, forwarded: { ...f, leader: s.leader, unsent: f.unsent.union(Set(read)) } }
     }
 
-  // AT THE LEADER
+  // LEADER
 
-  /// Before its first commit, a leader may not know all commits of its predecessor.
+  /// A new leader doesn't know how much its predecessor committed until it commits an entry itself.
   pure def hasReadIndex(s: Server): bool = s.hasCommittedInTerm()
 
   pure def confirmRounds(s: Server): Server =
@@ -39,7 +40,7 @@ module reads {
       else rest.respond(r.asker, r.number, r.index)
     })
 
-  /// A round covers the reads that have arrived before it.
+  /// A heartbeat round can only confirm reads that arrived before it started.
   pure def startRound(s: Server, pause: int, now: int): Server = {
     val t = s.sendHeartbeats(pause, now)
     val covered = s.queued.map(r =>
@@ -53,8 +54,9 @@ module reads {
       s.confirmRounds()
     else s
 
-  /// Not in the thesis. The sender was in this term after its reads began, and so is the leader.
-  /// If the two are a majority, no later leader had been elected when those reads began.
+  /// This optimization isn't in the thesis. The sender was still in this term after its reads
+  /// started, and the leader is in it too. If the two of them form a majority, no newer leader
+  /// could have been elected before those reads started.
   pure def isConfirmedByRequest(s: Server, m: Message): bool = and {
     m.term == s.term,
     s.isFromCountedDisk(m),
@@ -68,12 +70,13 @@ module reads {
       s.respond(m.sender, request, s.commitIndex)
     else s.enqueue(m.sender, request)
 
-  // AT A FOLLOWER
+  // FOLLOWER
 
   pure def sendRequest(s: Server, now: int): Server =
     { ...s, forwarded: { ...s.forwarded, sentAt: now } }.send(s.leader, ReadRequest(s.lastRequest))
 
-  /// One request is in flight at a time. A change of leader rejects all reads.
+  /// Only one request is in flight at a time. If the leader changes, all pending reads are
+  /// rejected.
   pure def forward(s: Server, now: int): Server = {
     val f = s.forwarded
     if (f.leader != s.leader) { ...s, forwarded: NOTHING_FORWARDED }
@@ -84,7 +87,7 @@ module reads {
     }.sendRequest(now)
   }
 
-  /// The request or its response may have been lost.
+  /// Resends the outstanding request after a heartbeat, in case it or its response was lost.
   pure def afterHeartbeatRequest(s: Server, m: Message, now: int): Server = {
     val f = s.forwarded
     val isDue = f.sent != Set() and now > f.sentAt
@@ -100,12 +103,13 @@ module reads {
     else { ...closed, readEntry: { index: index, term: m.term } }.confirm(s.forwarded.sent, index)
   }
 
-  /// A read index is a commit index, for a log that is a part of that leader's log.
+  /// A follower can use a read index as its commit index, as long as its log is a prefix of the log
+  /// of the leader that sent it.
   pure def commitReadIndex(s: Server): Server =
     if (s.log.lastId().term != s.readEntry.term) s
     else s.commitTo(min(s.readEntry.index, s.log.length()))
 
-  /// Follows every event.
+  /// Runs after every event.
   pure def serveReads(s: Server, now: int): Server = {
     val t = s.forward(now).commitReadIndex()
     if (t.queued != Set() and t.inRounds == Set() and t.hasReadIndex()) t.startRound(0, now) else t

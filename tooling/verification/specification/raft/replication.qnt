@@ -1,4 +1,4 @@
-// Log replication (thesis 3.5), heartbeats, and the commit rule (3.6.2).
+// Log replication (thesis 3.5), heartbeats and the commit rule (3.6.2).
 module replication {
   import state.* from "./state"
   import quorum.* from "./quorum"
@@ -6,7 +6,8 @@ module replication {
 
   pure def followers(s: Server): Set[Id] = s.log.configuration().members().exclude(Set(s.id))
 
-  /// A leader may send any part of its log at any time. That covers every kind of flow control.
+  /// The leader can send any part of its log at any time, which covers every possible flow control
+  /// policy.
   pure def sendAppend(s: Server, peer: Id, prevIndex: int, lastIndex: int): Server =
     s.send(peer, AppendRequest({
       prev: s.log.idAt(prevIndex),
@@ -14,7 +15,8 @@ module replication {
       commitIndex: s.commitIndex,
     }))
 
-  /// A heartbeat compares no logs, so it commits only entries that are known to match.
+  /// Heartbeats skip the log consistency check, so they can only commit entries that are already
+  /// known to match.
   pure def sendHeartbeats(s: Server, pause: int, now: int): Server =
     s.followers().fold({ ...s, rounds: s.rounds.append(now) }, (t, peer) => {
       val progress = s.peers.get(peer)
@@ -22,7 +24,8 @@ module replication {
         round: t.rounds.length(),
         commitIndex: min(s.commitIndex, progress.matchIndex),
         pause: pause,
-        // No rule here reads it. The code needs it to tell a corrupted disk from a new one.
+        // Unused in this model. The implementation needs it to tell a corrupted disk from a new
+        // one.
         matchIncarnation: progress.incarnation,
       }))
     })
@@ -40,7 +43,7 @@ module replication {
     else if (not(s.log.holds(prev))) s.follow(m, now).send(m.sender, AppendRejected(prev.index))
     else {
       val sent = s.log.slice(0, prev.index).concat(entries)
-      // Only a conflict truncates the log. A delayed request must not delete later entries.
+      // Only truncate the log on a conflict, so that a delayed request can't delete newer entries.
       val log = if (s.log.holds(sent.lastId())) s.log else sent
       { ...s.follow(m, now), log: log }
         .commitTo(min(commitIndex, sent.length()))
@@ -50,8 +53,9 @@ module replication {
   pure def onHeartbeatRequest(
     s: Server, m: Message, round: int, commitIndex: int, pause: int, now: int
   ): Server = {
-    // The leader may rely on entries that an earlier disk of this server has acknowledged. Only an
-    // entry of the leader's term shows that this log is a part of the leader's log.
+    // The leader's commit index might be based on acknowledgements from this server's previous
+    // disk. We only know that our log is a prefix of the leader's if it ends with an entry from the
+    // leader's term.
     val isVerified = s.log.lastId().term == m.term
     if (m.term < s.term) s.send(m.sender, HeartbeatResponse(0))
     else { ...s, pause: pause }.follow(m, now)
@@ -63,7 +67,8 @@ module replication {
     s.role == Leader and m.term == s.term and s.followers().contains(m.sender)
       and s.isFromCountedDisk(m)
 
-  /// A learner may have no recorded disk. The leader then expects the disk that responded last.
+  /// If the configuration doesn't record a learner's incarnation, the leader expects whichever one
+  /// responded most recently.
   pure def isFromExpectedDisk(s: Server, m: Message): bool =
     s.log.configuration().incarnations.keys().contains(m.sender)
       or s.peers.get(m.sender).incarnation == m.incarnation
@@ -71,7 +76,7 @@ module replication {
   pure def withProgress(s: Server, m: Message, progress: Progress): Server =
     { ...s, peers: s.peers.set(m.sender, { ...progress, incarnation: m.incarnation }) }
 
-  /// Responses may arrive out of order, so matchIndex never decreases.
+  /// Responses can arrive out of order, so never move matchIndex backwards.
   pure def onAppendAccepted(s: Server, m: Message, matchIndex: int): Server =
     if (not(s.awaits(m) and s.isFromExpectedDisk(m))) s
     else {
@@ -81,7 +86,8 @@ module replication {
 
   pure def lastRound(p: Progress): int = max(p.sinceRound, p.round)
 
-  /// Only the response to a new round shows that a learner has another disk now.
+  /// Only a response to a new round proves that a learner's disk has changed. Anything older could
+  /// be a delayed message from its previous disk.
   pure def onHeartbeatResponse(s: Server, m: Message, round: int): Server =
     if (not(s.awaits(m)) or round <= s.peers.get(m.sender).lastRound()) s
     else {
@@ -90,11 +96,12 @@ module replication {
       s.withProgress(m, { ...(if (s.isFromExpectedDisk(m)) known else restarted), round: round })
     }
 
-  /// Thesis 10.2.1: a leader writes in parallel with its followers, and counts only its disk.
+  /// The leader writes to disk in parallel with its followers, so it only counts itself once the
+  /// entry is durable (thesis 10.2.1).
   pure def hasStored(s: Server, id: Id, index: int): bool =
     if (id == s.id) s.disk.log.holds(s.log.idAt(index)) else s.peers.get(id).matchIndex >= index
 
-  /// Thesis 3.6.2: a leader counts replicas only for entries of its own term.
+  /// A leader only commits entries from its own term by counting replicas (thesis 3.6.2).
   pure def advanceCommit(s: Server): Server =
     if (s.role != Leader) s
     else range(s.commitIndex + 1, s.log.length() + 1).foldl(s, (t, index) => {

@@ -1,5 +1,6 @@
-// The state machine that Quint runs. `initStories` and `stepStories` tell all stories in one run.
-// `init` and `step` begin with any story, disturb it with accidents, and go on with random plans.
+// The top-level state machine that Quint runs. `initStories` and `stepStories` play every story in
+// sequence. `init` and `step` pick a story at random, disrupt it with unplanned events, and then
+// continue with random plans.
 module runs {
   import state.* from "./state"
   import quorum.* from "./quorum"
@@ -13,7 +14,7 @@ module runs {
 
   var story: int
   var plan: List[Cue]
-  /// The last step, for the comparison with the code.
+  /// Describes the last step, so that it can be replayed against the implementation.
   var report: { event: (Id, Event), goals: Set[str] }
 
   action begin(index: int): bool = all {
@@ -94,7 +95,7 @@ module runs {
   action step = {
     nondet dice = 1.to(12).oneOf()
     nondet id = IDS.oneOf()
-    // An accident during the first election would leave most stories without a cluster.
+    // Don't disrupt the first election, or most stories would never form a cluster.
     if (dice == 1 and history.leaders != Set()) {
       nondet e = world.accidents(id).oneOf()
       happen(e._1, e._2, plan)

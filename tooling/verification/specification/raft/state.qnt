@@ -1,26 +1,26 @@
-// The state of a server and the messages between servers (thesis, figure 3.1).
-// Each rule in the other files is a function from a server to that server after the rule.
+// Server state and message types (thesis figure 3.1). The rules in the other files are all
+// functions that take a server's state and return its new state.
 module state {
   type Id = str
   pure val NOBODY = ""
   pure val INITIAL_VOTERS = Set("a", "b", "c")
   pure val IDS = INITIAL_VOTERS.union(Set("d"))
 
-  /// The minimum election timeout in ticks of the clock. It differs between servers on purpose.
+  /// Each server's minimum election timeout, in ticks. The values deliberately differ.
   pure val TIMEOUT = Map("a" -> 3, "b" -> 2, "c" -> 4, "d" -> 2)
 
   type Configuration = {
     voters: Set[Id],
-    outgoing: Set[Id],        // the old voters of a joint configuration (4.3)
-    learners: Set[Id],        // members without a vote (4.2.1)
-    incarnations: Id -> int,  // the disk with which each member counts
+    outgoing: Set[Id],        // the old voters in a joint configuration (thesis 4.3)
+    learners: Set[Id],        // non-voting members (thesis 4.2.1)
+    incarnations: Id -> int,  // the incarnation (disk) that counts for each member
   }
   type Content = Empty | Command(int) | Members(Configuration)
   type Entry = { term: int, content: Content }
   type EntryId = { index: int, term: int }
 
   type Body =
-    | PreVoteRequest(EntryId)  // the last entry of the sender
+    | PreVoteRequest(EntryId)  // the sender's last log entry
     | PreVoteResponse({ campaignTerm: int, granted: bool })
     | VoteRequest({ last: EntryId, isTransfer: bool })
     | VoteResponse({ granted: bool, candidateDisk: int })
@@ -28,9 +28,9 @@ module state {
     | AppendAccepted(int)      // the last index that matches the leader's log
     | AppendRejected(int)      // the index of the request's `prev`
     | HeartbeatRequest({ round: int, commitIndex: int, pause: int, matchIncarnation: int })
-    | HeartbeatResponse(int)   // the round of the request
+    | HeartbeatResponse(int)   // the round being acknowledged
     | TimeoutNow
-    | ReadRequest(int)         // the number of the request
+    | ReadRequest(int)         // the request number
     | ReadResponse({ request: int, index: int })
   type Message = { sender: Id, receiver: Id, term: int, incarnation: int, body: Body }
 
@@ -38,7 +38,7 @@ module state {
   type Stored = { term: int, votedFor: Id, log: List[Entry] }
   type Write = { stored: Stored, waiting: Set[Message] }
   type Progress = { matchIndex: int, incarnation: int, sinceRound: int, round: int }
-  /// `number` names a read of the leader itself, or the request of a follower.
+  /// `number` identifies either one of the leader's own reads or a follower's request.
   type QueuedRead = { asker: Id, number: int }
   type RoundRead = { asker: Id, number: int, round: int, index: int }
   type Forwarded = { leader: Id, unsent: Set[int], sent: Set[int], sentAt: int }
@@ -46,30 +46,30 @@ module state {
 
   type Server = {
     id: Id,
-    incarnation: int,         // counts the disks of this server, from 1
-    mayBootstrap: bool,            // it may campaign with an empty log, to bootstrap a new cluster
+    incarnation: int,         // starts at 1, and goes up each time the disk is replaced
+    mayBootstrap: bool,            // whether it can campaign with an empty log to bootstrap
     term: int,
     votedFor: Id,
     log: List[Entry],
-    disk: Stored,             // the part of term, vote and log that survives a crash
-    writes: List[Write],      // in progress, the oldest first
+    disk: Stored,             // the durable term, vote and log, which survive a crash
+    writes: List[Write],      // pending writes, oldest first
     role: Role,
     commitIndex: int,
     votedForDisk: int,        // the incarnation of votedFor, or 0 after a restart
-    votes: Id -> int,         // of a candidate: the incarnation of each server that voted for it
-    preVotes: Id -> int,      // of a candidate: the same for its pre-votes
-    peers: Id -> Progress,    // of a leader
-    rounds: List[int],        // of a leader: when it sent each round of heartbeats
-    hasHandedOver: bool,      // of a leader: it has sent TimeoutNow in this term
-    promisedUntil: int,       // the server rejects votes before this time
-    pause: int,               // the pause that the last heartbeat has announced
-    timerAt: int,             // the election timer may fire at this time, or at any later time
-    queued: Set[QueuedRead],  // of a leader: the reads that no round covers yet
-    inRounds: Set[RoundRead], // of a leader: the reads that wait for the responses to a round
-    leader: Id,               // of a follower
-    forwarded: Forwarded,     // of a follower: the reads that wait for its leader
-    lastRequest: int,         // the number of the latest request for a read index
-    readEntry: EntryId,       // the entry at the latest read index from a leader
+    votes: Id -> int,         // candidate only: the incarnation of each server that voted for it
+    preVotes: Id -> int,      // candidate only: likewise for pre-votes
+    peers: Id -> Progress,    // leader only
+    rounds: List[int],        // leader only: when each heartbeat round was sent
+    hasHandedOver: bool,      // leader only: whether it has sent TimeoutNow in this term
+    promisedUntil: int,       // the server refuses to vote until this time
+    pause: int,               // the pause announced by the last heartbeat
+    timerAt: int,             // the earliest time that the election timer can fire
+    queued: Set[QueuedRead],  // leader only: reads waiting for a heartbeat round to start
+    inRounds: Set[RoundRead], // leader only: reads waiting for a heartbeat round to finish
+    leader: Id,               // follower only
+    forwarded: Forwarded,     // follower only: reads waiting for the leader
+    lastRequest: int,         // the number of the latest ReadIndex request
+    readEntry: EntryId,       // the entry at the latest read index received from a leader
     confirmed: Set[Confirmed],
     outbox: Set[Message],
   }
@@ -80,7 +80,7 @@ module state {
   pure def min(x: int, y: int): int = if (x < y) x else y
   pure def max(x: int, y: int): int = if (x > y) x else y
 
-  /// The log starts at index 1. Index 0 has the term 0.
+  /// Log indexes start at 1. Index 0 is treated as having term 0.
   pure def idAt(log: List[Entry], index: int): EntryId =
     { index: index, term: if (index == 0) 0 else log[index - 1].term }
 
@@ -109,7 +109,7 @@ module state {
     peers: Map(), rounds: [], hasHandedOver: false,
   }
 
-  /// Thesis 3.3: a server that sees a later term adopts it.
+  /// A server that sees a higher term adopts it and becomes a follower (thesis 3.3).
   pure def adoptTerm(s: Server, term: int): Server =
     if (term > s.term) { ...s.becomeFollower(), term: term, votedFor: NOBODY, leader: NOBODY }
     else s

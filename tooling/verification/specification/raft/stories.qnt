@@ -1,4 +1,5 @@
-// Plans that lead to rare states. Each begins with a new cluster, and uses the words of plans.qnt.
+// Stories are scripted runs that reach rare states. Each one starts from a new cluster and is built
+// from the helpers in plans.qnt.
 module stories {
   import state.* from "./state"
   import membership.* from "./membership"
@@ -13,7 +14,7 @@ module stories {
 
   pure def deliver(sender: Id, receiver: Id): Cue = Deliver((sender, receiver))
   pure def feed(sender: Id, receiver: Id): Cue = Feed((sender, receiver))
-  /// Delivers one message ahead of the others on its link.
+  /// Delivers a specific message ahead of any others between the same two servers.
   pure def arrive(sender: Id, disk: int, receiver: Id, term: int, body: Body): Cue = {
     val m = { sender: sender, receiver: receiver, term: term, incarnation: disk, body: body }
     at(receiver, Receive(m))
@@ -31,7 +32,7 @@ module stories {
     BOOTSTRAPPED, act("a", Reconfigure(AddLearner("d")), IDS), beat("a", IDS), spread("a", Set("a", "d")),
   ])
 
-  /// All initial voters have voted for "a", but their votes are still in the network.
+  /// Every initial voter has voted for "a", but the votes haven't been delivered yet.
   pure val FIRST_VOTES = [
     Expire(IDS), at("a", Timeout), deliver("a", "b"), deliver("a", "c"), deliver("b", "a"),
     deliver("c", "a"), at("a", Persist), deliver("a", "b"), deliver("a", "c"), Talk(BC),

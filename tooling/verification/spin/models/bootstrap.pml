@@ -1,26 +1,28 @@
-// The first election: packages/core/src/additions/bootstrap.ts, rule 1, and the comparisons of
-// stores. Three empty initial voters run the rules of stores.h.
+// Models a cluster's first election, covering rule 1 and the incarnation checks in
+// packages/core/src/additions/bootstrap.ts. Three initial voters start with empty disks and follow
+// the rules in stores.h.
 //
-// Properties, although initial voters lose their disks at any moment, the first leader too:
-// - While a majority of the initial voters keep their disks, a term has at most one leader, and no
-//   committed entry is lost.
-// - If a majority lose their disks, they may bootstrap a new cluster. Once it has committed, the
-//   old cluster never commits again.
+// Properties, given that any initial voter (including the first leader) can lose its disk at any
+// time:
+// - As long as a majority of the initial voters keep their disks, each term has at most one leader
+//   and committed entries are never lost.
+// - If a majority lose their disks, they may bootstrap a new cluster. Once the new cluster has
+//   committed an entry, the old one never commits again.
 //
 // Assumptions:
-// - The initial voters list each other. initial-voters.pml has other lists.
-// - Two clusters do not use the same term. After a majority have lost their disks, they can. Only
-//   the cluster id of the node tells their entries apart then, and it is not modelled.
-// - The caller never forbids the first election (rule 2), which could only remove states.
+// - The initial voters all list each other. See initial-voters.pml for other cases.
+// - Two clusters never use the same term. In reality they can after a majority lose their disks,
+//   and then only the cluster ID (which isn't modelled) distinguishes their entries.
+// - The caller never forbids the first election (rule 2), since that could only remove states.
 //
 // Bounds: three servers, MAX_TERM terms, MAX_WIPES lost disks, and MAX_PROPOSALS commands and
-// changes, besides the first entry of each term.
+// membership changes, not counting the first entry of each term.
 
 #define MAY_BOOTSTRAP true
 #include "stores.h"
 
-// A candidate with an empty log needs the vote of every initial voter, from the store of its
-// pre-vote.
+// A candidate with an empty log needs a vote from every initial voter, and each vote must come from
+// the same incarnation that granted the pre-vote.
 #define hasInitialVoter(id) \
   (id == s || (votes(term[s], s) & vote(id, storeIn(initialVoterStores[s], id))) != 0)
 #define hasAllInitialVoters \

@@ -1,24 +1,26 @@
-// The claim of one ticket: packages/raft/src/witness/claims.ts.
+// Models the protocol for claiming a single ticket (packages/raft/src/witness/claims.ts).
 //
-// Property: at most one process wins, although calls to the archive are late or lost, processes
-// stop at any step, and the archive is emptied. A call that has failed may take effect at any later
-// time, and so may a duplicate of a call that has succeeded.
+// Property: at most one process wins, even if archive requests are delayed or lost, processes stop
+// at any point, or the archive is emptied. A failed request can still take effect at any later
+// time, as can a duplicate of a successful one.
 //
-// Assumptions, each with a planted mistake that shows its need:
-// - A listing shows every mark that exists from its request to its response. It may miss any other.
-// - An emptying deletes `open` first, and deletes no mark during a listing that has seen `open`.
-// - `open` is not stored again after the archive was emptied.
+// Assumptions, each of which has an injected bug to show that it's needed:
+// - A listing includes every mark that exists for its whole duration. It might miss any others.
+// - Emptying the archive deletes `open` first, and doesn't delete any marks during a listing that
+//   has already seen `open`.
+// - `open` is never recreated after the archive has been emptied.
 //
-// Bounds: MAX_PROCESSES processes, with MAX_ATTEMPTS marks each, both at most 3. P2 has the store
-// of P0: it is P0 after a restart, or runs on a copy of its disk.
+// Bounds: MAX_PROCESSES processes with MAX_ATTEMPTS marks each (both at most 3). P2 shares P0's
+// store, so it represents either P0 after a restart or a process running on a copy of its disk.
 //
-// Any process may delete its marks between its attempts, and may retry at once. The code does both
-// less often, which only ends ties. It also lists before it marks, and must see its own mark.
-// Both only prevent wins, so they are left out.
+// In this model, any process can delete its marks between attempts and retry immediately. The
+// implementation is more restrained about both, but that only serves to break ties. It also lists
+// before writing a mark, and requires its own mark to be listed. Those checks can only prevent a
+// win, so they're left out.
 
 #include "common.h"
 
-// The folder is a set of objects: three marks for each process, and `open`.
+// The ticket's directory is a bit set of objects: three marks per process, plus `open`.
 #define OPEN only(9)
 #define nameOf(process) (planted(MARKS_NAME_THE_STORE) -> (process) % 2 : (process))
 #define ownMarks (7 << 3 * nameOf(p))
@@ -29,11 +31,11 @@ short sentPuts, sentDeletes;
 mtype = { idle, marking, listing, sawFree, sawTaken, winner }
 mtype phase[3] = idle;
 byte attempts[3];
-short rivals[3]; // the marks of other processes that have existed since the listing began
-byte sawOpen; // the processes whose listing in progress began with `open`
-bool wasFree[3]; // an earlier listing, which only planted mistakes use
+short rivals[3]; // other processes' marks that have existed since the listing started
+byte sawOpen; // the processes whose current listing saw `open` when it started
+bool wasFree[3]; // the result of an earlier listing (only used by injected bugs)
 
-byte p, object; // the arguments of the action
+byte p, object; // the current action's arguments
 hidden byte i;
 
 #define isOpen ((folder & OPEN) != 0 || planted(IGNORES_OPEN))
@@ -107,7 +109,8 @@ inline processStep() {
   fi
 }
 
-// A leader that has left the ticket deletes `open`. An emptying then deletes the marks too.
+// A leader deletes `open` once it has stopped using the ticket. After that, emptying the archive
+// can delete the marks too.
 #define isClosed ((folder & OPEN) == 0 || planted(EMPTIES_MARKS_FIRST))
 #define mayVanish \
   (only(object) == OPEN || (isClosed && (sawOpen == 0 || planted(EMPTIES_DURING_LISTING))))

@@ -1,64 +1,66 @@
-// Effects that are computed ahead of the commit: packages/node/src/calls.
+// Models how the leader computes effects before they're committed (packages/node/src/calls).
 //
-// The model has one member in detail. Other leaders appear as batches of theirs in the log. Raft
-// appears as its contract: all members apply the same entries in the same order. A proposal may be
-// rejected, or lost, or committed at any later time and in any order, also after its outcome was
-// reported as unknown.
+// Only one member is modelled in detail, and other leaders are represented by their batches in the
+// log. Raft is reduced to its guarantee that all members apply the same entries in the same order.
+// A proposal can be rejected, lost, or committed at any later time and in any order, even after its
+// outcome has been reported as unknown.
 //
-// The state is the set of calls that have written. A call responds with the state that it has seen.
-// It writes if that set has an even size, and is rejected otherwise, like a call that takes a lock.
+// The application state is the set of calls that have written, and each call returns the state that
+// it saw. A call writes if the set has an even size and is rejected otherwise, much like trying to
+// acquire a lock.
 //
 // Properties:
-// - A batch takes effect only on the state from which it was computed.
-// - A call is decided at most once, however often it is retried.
-// - A caller receives only the response that is committed for its call.
-// - A call whose caller was told "no effect" never takes effect.
+// - A batch is only ever applied to the state it was computed from.
+// - A call's outcome is decided at most once, no matter how often it's retried.
+// - A client only ever receives the committed response for its call.
+// - If a client is told that a call had no effect, the call never takes effect.
 //
 // Assumptions:
-// - The calls belong to one session, which does not expire.
-// - A batch is one entry. The barrier is left out, and so is the record that starts a retry: they
-//   only hold calls back, or reject them with a response like any other.
+// - All calls belong to a single session, which never expires.
+// - Each batch is a single entry. Barriers and the record that starts a retry are left out, because
+//   they only delay calls or reject them with an ordinary response.
 //
-// Bounds: MAX_CALLS calls, at most 3, with any number of duplicates. MAX_BATCHES batches of this
-// member, at most 5, and MAX_FOREIGN batches of other leaders.
+// Bounds: MAX_CALLS calls (at most 3) with any number of duplicates, MAX_BATCHES batches from this
+// member (at most 5), and MAX_FOREIGN batches from other leaders.
 
 #include "common.h"
 
-#define NONE 8 // no response: every response is a set of calls
+#define NONE 8 // means no response, since real responses are bit sets of calls (0 to 7)
 #define isEven(set) ((has(set, 0) + has(set, 1) + has(set, 2)) % 2 == 0)
 
-// The state of a member: committed-state.ts.
+// A member's state (see committed-state.ts).
 typedef Contents {
   byte written;
   byte response[3] = NONE;
   byte acknowledgedBelow
 }
 Contents committed;
-byte lastBatch; // a name: own batches have 1 to MAX_BATCHES, and foreign ones follow
-byte applied; // the number of applied batches, which only a mistake uses
+byte lastBatch; // our batches are named 1 to MAX_BATCHES, and other leaders' come after that
+byte applied; // the number of batches applied (only used by an injected bug)
 
-// The batches of this member, by name. The open batch has the name `open`.
+// This member's batches, indexed by name. `open` is the name of the batch being filled.
 typedef Batch {
   byte predecessor;
-  byte seen; // the state from which it was computed
-  byte ran; // the calls that it decides
-  byte held; // the callers that wait for it
+  byte seen; // the state that the batch was computed from
+  byte ran; // the calls whose outcome it decides
+  byte held; // the clients that are waiting for it
   byte heldResponse[3];
   Contents after
 }
 Batch batch[7];
 byte open = 1;
-byte proposed; // the set of batches that may still be committed
+byte proposed; // the set of batches that could still be committed
 byte inFlight; // the set of sealed batches in the pipeline
 byte foreign;
 #define pending batch[open].after
 #define isOldestInFlight(name) ((inFlight & -inFlight) == only(name))
 
-// The callers: outgoing-call.ts. `truth` is the committed decision, which no rule reads.
+// Client state (see outgoing-call.ts). `truth` holds each call's committed outcome, and is only
+// used to check the properties.
 byte truth[3] = NONE;
 byte responded, inDoubt, toldNoEffect; // sets of calls
 
-byte call, name; // the arguments of the action
+byte call, name; // the current action's arguments
 hidden byte i, result, waiting;
 
 inline copy(from, to) {
@@ -67,7 +69,7 @@ inline copy(from, to) {
   for (i : 0 .. 2) { to.response[i] = from.response[i] }
 }
 
-// Forgets a batch, so that states do not differ by what no longer matters.
+// Resets a batch, so that SPIN doesn't distinguish states by values that no longer matter.
 inline clear(b) {
   batch[b].predecessor = 0;
   batch[b].seen = 0;
@@ -77,7 +79,7 @@ inline clear(b) {
   copy(batch[0].after, batch[b].after)
 }
 
-// `Leader.undo`. The callers of sealed batches go on waiting.
+// Models `Leader.undo`. Clients keep waiting for any batches that have already been sealed.
 inline undo() {
   inFlight = 0;
   clear(open);
@@ -97,7 +99,7 @@ inline decide(c, value) {
   truth[c] = value
 }
 
-// Deduplicator: an acknowledged result is discarded, and its number is rejected.
+// Models the deduplicator, which discards acknowledged results and rejects their call numbers.
 inline acknowledge(state) {
   do
   :: state.acknowledgedBelow < MAX_CALLS && has(responded, state.acknowledgedBelow) ->
@@ -115,7 +117,8 @@ inline execute(state) {
   when(isEven(result) || !planted(FORGETS_REJECTIONS), state.response[call] = result)
 }
 
-// `Pipeline.run`. A request may be a late duplicate of a call that has its response already.
+// Models `Pipeline.run`. The request could be a delayed duplicate of a call that has already been
+// answered.
 inline runCall() {
   result = (planted(IGNORES_PENDING_RESULTS) -> committed.response[call] : pending.response[call]);
   if
@@ -148,7 +151,7 @@ inline seal() {
   batch[open].seen = pending.written
 }
 
-// `BatchProposer`: the proposal has failed for certain, or its outcome is unknown.
+// Models `BatchProposer` when a proposal has definitely failed or its outcome is unknown.
 inline fail(isUnknown) {
   printf("the proposal of batch %d fails, and may still commit: %d\n", name, isUnknown);
   when(isUnknown && !planted(UNKNOWN_MEANS_NO_EFFECT), inDoubt = inDoubt | batch[name].held);
@@ -160,7 +163,7 @@ inline fail(isUnknown) {
 #define accepts(b) (batch[b].predecessor == (planted(COUNTS_BATCHES) -> applied : lastBatch) \
   || planted(IGNORES_PREDECESSOR))
 
-// `CallLayer.#applyFragment`
+// Models `CallLayer.#applyFragment`.
 inline apply() {
   if
   :: accepts(name) ->
@@ -187,7 +190,7 @@ inline apply() {
   clear(name)
 }
 
-// Another leader runs the call, and this member applies that batch. Its response may be lost.
+// Another leader runs the call and this member applies the batch. The response might be lost.
 inline applyForeign() {
   printf("another leader commits call %d\n", call);
   foreign++;

@@ -1,20 +1,20 @@
-// Incarnations and readmission: packages/core/src/additions/incarnations.ts. The rules are in
-// stores.h.
+// Models incarnations and readmission (packages/core/src/additions/incarnations.ts), using the
+// rules in stores.h.
 //
-// Properties, although servers lose their disks, and with them their terms, votes and entries:
-// - A term has at most one leader.
-// - A new leader has all committed entries, and no leader commits other entries in their place.
-// - A follower applies only committed entries.
+// Properties, given that servers can lose their disks along with their term, vote and log:
+// - Each term has at most one leader.
+// - A new leader has every committed entry, and no leader commits different entries in their place.
+// - Followers only apply committed entries.
 //
 // Assumptions:
-// - A new store has a new incarnation, and the old store never runs again.
-// - The cluster has bootstrapped: all three servers have the first entry.
-// - The only changes of the members are readmissions and promotions.
+// - Every new store gets a new incarnation, and the old store is never used again.
+// - The cluster has already bootstrapped, and all three servers have the first entry.
+// - The only membership changes are readmissions and promotions.
 //
 // Bounds: three servers, MAX_TERM terms, MAX_WIPES lost disks, and MAX_PROPOSALS commands and
-// changes, besides the first entry of each term.
+// membership changes, not counting the first entry of each term.
 
-// A server with an empty log would need the votes of all three. bootstrap.pml covers that.
+// A server with an empty log would need all three votes, and bootstrap.pml covers that case.
 #define MAY_BOOTSTRAP false
 #include "stores.h"
 

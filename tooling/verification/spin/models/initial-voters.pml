@@ -1,21 +1,21 @@
-// The lists of initial voters: packages/core/src/additions/bootstrap.ts, rule 3.
+// Models the initial voter lists (rule 3 in packages/core/src/additions/bootstrap.ts).
 //
-// A member with an empty disk bootstraps a new cluster if all servers on its list are empty too.
-// The model follows the list of one member, S0, through changes of the voters. The lists of the
-// other members could only forbid further changes.
+// A member with an empty disk bootstraps a new cluster if every server on its list is also empty.
+// This model tracks one member's list (S0's) as the voters change. Adding the other members' lists
+// could only rule out more changes.
 //
-// Property: whenever all servers on the list are empty, the old cluster cannot commit. The voters
-// that still have their recorded store are no majority, neither of the committed configuration nor
-// of a proposed one. So two clusters never commit side by side.
+// Property: whenever every server on the list is empty, the old cluster can't commit, so two
+// clusters never commit at the same time. In other words, the voters that still have their recorded
+// store don't form a majority of either the committed or the proposed configuration.
 //
 // Assumptions:
-// - The list does not change, and the leader knows it. It names a majority of the first voters.
-// - S0 is a member from the beginning, and stays one. The leader checks neither the list of a
-//   removed server, nor that of a new learner before the voters change.
-// - One change is proposed at a time. A joint configuration needs both of its majorities, so it can
-//   commit only if the committed and the proposed configuration can.
+// - The list never changes, is known to the leader, and includes a majority of the original voters.
+// - S0 is a member throughout. The leader doesn't check a removed server's list, and doesn't check
+//   a new learner's list until the voters change.
+// - Only one change is proposed at a time. A joint configuration needs both majorities, so it can
+//   only commit if both the committed and proposed configurations can.
 //
-// Bounds: MAX_SERVERS servers, at most 7. Any number of changes and lost disks.
+// Bounds: MAX_SERVERS servers (at most 7), with any number of membership changes and lost disks.
 
 #include "common.h"
 
@@ -24,22 +24,22 @@
 #define isMajority(set, all) (2 * size((set) & (all)) > size(all))
 
 byte list;
-byte voters, promised; // the committed voters, and the learners that are due to become voters
-byte proposed, proposedPromised; // the same in a change that is not committed, or 0
-byte wiped; // the servers whose present store is not recorded, and has no log
+byte voters, promised; // the committed voters, and the learners waiting to be promoted
+byte proposed, proposedPromised; // likewise for the uncommitted change, or 0 if there's none
+byte wiped; // servers whose current store is empty and isn't recorded in the configuration
 
-byte s, target; // the arguments of the action
+byte s, target; // the current action's arguments
 
 #define listsTooFew(all) (!isMajority(list, all))
 #define omitsMajority(all) isMajority(~list, all)
 
-// `Bootstrap.membersThatListTooFewAfter`
+// Models `Bootstrap.membersThatListTooFewAfter`.
 #define eventualVoters (target | promised)
 #define isTooShort (listsTooFew(target) && listsTooFew(eventualVoters))
 #define omitsTooMany (omitsMajority(target) && !planted(TRUSTS_PROMISED_VOTERS))
 #define mayChange (!(isTooShort || omitsTooMany) || planted(IGNORES_LISTS))
 
-// `Bootstrap.#unsafeAfterReadmission`
+// Models `Bootstrap.#unsafeAfterReadmission`.
 #define mayReadmit (!omitsMajority(voters & ~only(s)) || omitsMajority(voters) \
   || planted(READMITS_ANY_INITIAL_VOTER))
 
@@ -78,7 +78,7 @@ inline commit() {
 active proctype cluster() {
   atomic {
     readSettings();
-    // Only the length of the list matters, because the servers are alike.
+    // The servers are interchangeable, so only the length of the list matters.
     select(s : 1 .. MAX_SERVERS);
     list = only(s) - 1;
     s = 0;

@@ -1,63 +1,66 @@
-// Leases for reads: packages/core/src/additions/read-leases.ts, and the confirmation of a read in
-// rules/reads.ts. The numbers of the rules are those of read-leases.ts.
+// Models read leases (packages/core/src/additions/read-leases.ts) and read confirmation
+// (rules/reads.ts). Rule numbers refer to read-leases.ts.
 //
-// Property: a read under a lease sees every committed entry, whichever leader has committed it.
+// Property: a read served under a lease sees every committed entry, no matter which leader
+// committed it.
 //
-// The search follows one leadership, that of S0, and one holder: S0 itself, or the follower S1.
-// Other holders could only delay a commit. Entry 1 is the first entry of S0's term, and also stands
-// for all that earlier leaders have committed.
+// The model follows a single term led by S0, with a single leaseholder that's either S0 itself or
+// the follower S1. Additional holders could only delay commits. Entry 1 is the first entry of S0's
+// term, and also stands in for everything committed by earlier leaders.
 //
 // Assumptions:
-// - While the holder's clock advances by one tick, no other clock advances by more than two. That
-//   is a `maxClockDrift` of 0.5.
-// - Two processes never choose the same `holderId`, or the same number for a request.
-// - A clone neither votes nor completes a majority. Raft itself would not survive that.
-// - The only initial voter of a cluster does not lose its disk. It would bootstrap another cluster.
+// - No clock advances by more than two ticks for each tick of the holder's clock, which corresponds
+//   to a `maxClockDrift` of 0.5.
+// - Two processes never pick the same `holderId` or request number.
+// - A cloned node never votes or completes a majority, since that would break Raft itself.
+// - A cluster's sole initial voter never loses its disk, since it would bootstrap a new cluster.
 //
-// The model allows more than the code. Any server may campaign and vote at any time, which covers
-// transfers and the election after a restart. Slow and distant followers get leases too. Messages
-// arrive late, twice or never. Another process with the id S1 may ask for a lease and acknowledge
-// any entry at any time: it is a clone, or has run before a restart or the loss of a disk.
+// The model is more permissive than the implementation. Any server can campaign or vote at any
+// time, which covers leadership transfers and elections after a restart. Slow and distant followers
+// can get leases too, and messages can be delayed, duplicated or lost. A second process with the ID
+// S1 can request a lease or acknowledge any entry at any time. It represents either a clone, or the
+// process that was running before a restart or disk loss.
 //
-// Bounds: three servers, MAX_ENTRIES entries of S0, MAX_CHANGES changes of the members among them,
-// and MAX_WIPES lost disks. S0 stores its entries at once, and a lost disk never votes again after
-// the first election. Time, restarts and later elections have no bound.
+// Bounds: three servers, MAX_ENTRIES entries from S0 (including up to MAX_CHANGES membership
+// changes), and MAX_WIPES lost disks. S0 persists its entries immediately, and a server that loses
+// its disk never votes again after the first election. Time, restarts and later elections are
+// unbounded.
 
 #include "common.h"
 
-#define LEASE 4 // the ticks for which a leader waits
+#define LEASE 4 // how long a leader waits for a lease to expire, in ticks
 #define USABLE (planted(IGNORES_DRIFT) -> LEASE : LEASE / 2)
 #define ALL 7
 
-// The log of S0, with the configuration at each index. Index 0 has the initial voters.
+// S0's log, along with the configuration at each index. Index 0 holds the initial voters.
 byte lastIndex = 1, commitIndex, configurationIndex;
 byte voters[6], outgoing[6];
 bit isRemoved; // S1 is neither a voter nor a learner
 bit isLeading = true;
 
-byte stored[3]; // the part of that log on the present disk of each server
-byte acknowledged[3]; // the same for the disk that the configuration records
+byte stored[3]; // how much of S0's log is on each server's current disk
+byte acknowledged[3]; // likewise for the disk that's recorded in the configuration
 byte inLaterTerm, lost; // sets of servers
 
-// The holder, and its latest request.
+// The leaseholder and its latest request.
 byte holder;
-bit isHolderElected; // it leads a later term
+bit isHolderElected; // the holder has become leader in a later term
 byte leaseLeft, leaseIndex;
 bit isAsking;
 byte requestAge;
-byte confirmers; // the servers that were in S0's term after the holder had asked
-byte response; // its `leaseIndex`, or 0
+byte confirmers; // the servers that were still in S0's term after the request was made
+byte response; // the response's `leaseIndex`, or 0 if there's no response yet
 
-// The grant of S0 for the id S1.
+// S0's record of the lease that it granted to node ID S1.
 byte grantLeft, grantIndex;
-bit isGrantForHolder; // it has the holder's `holderId`
+bit isGrantForHolder; // the grant's `holderId` matches the holder's
 
-// The later leader whose wait ends first.
+// Of the leaders in later terms, the one that finishes waiting first.
 bit hasSuccessor, hasSuccessorCommitted;
 byte waitLeft;
 
 byte changes, wipes;
-byte s, index, set; // the arguments of the action
+byte s, index, set; // the current action's arguments
 
 #define countDown(ticks, by) ticks = (ticks > by -> ticks - by : 0)
 #define sizeOf(set) (has(set, 0) + has(set, 1) + has(set, 2))
@@ -68,8 +71,8 @@ byte s, index, set; // the arguments of the action
 #define isVoter(server, at) has(voters[at] | outgoing[at], server)
 #define isLearner (!isRemoved && !isVoter(1, lastIndex))
 
-// One tick of the holder's clock. The other clocks advance as far as they can: a leader whose wait
-// ends earlier can only do more.
+// Advances the holder's clock by one tick. The other clocks run as fast as possible, which is the
+// worst case because a leader that stops waiting sooner can only do more.
 inline tick() {
   printf("a tick passes\n");
   countDown(leaseLeft, 1);
@@ -79,7 +82,7 @@ inline tick() {
   when(requestAge == USABLE, closeRequest())
 }
 
-// The holder
+// The leaseholder
 
 inline ask() {
   printf("S%d asks for a lease\n", holder);
@@ -96,7 +99,7 @@ inline closeRequest() {
   response = 0
 }
 
-// Rule 1. `HeldLease.take`
+// Models `HeldLease.take` (rule 1).
 inline takeLease() {
   printf("S%d takes a lease with index %d\n", holder, response);
   goal(a_late_response_gives_a_lease, requestAge > 0);
@@ -108,11 +111,11 @@ inline takeLease() {
 #define mayTakeLease (response > 0 \
   && (!has(inLaterTerm, holder) || planted(TAKES_LEASE_OF_EARLIER_TERM)))
 
-// Rule 4. `HeldLease.current`. A follower may know no commit index at all.
+// Models `HeldLease.current` (rule 4). A follower might not know any commit index at all.
 #define ownIndex (holder == 0 -> commitIndex : \
   (isHolderElected || planted(IGNORES_STORED_ENTRIES) -> 0 : stored[1]))
 
-// `isOnlyVoter`
+// Models `isOnlyVoter`.
 #define isSettled (!isJoint && configurationIndex <= commitIndex)
 #define hasEndlessLease (holder == 0 && isLeading && voters[lastIndex] == only(0) \
   && (isSettled || planted(ENDLESS_DURING_CHANGE)) \
@@ -120,14 +123,15 @@ inline takeLease() {
 
 // The leader
 
-// A round of heartbeats, or `isConfirmedByRequest`.
+// Leadership is confirmed either by a heartbeat round or by `isConfirmedByRequest`.
 #define isConfirmed (isAsking && commitIndex > 0 && (isQuorum(confirmers, lastIndex) \
   || (planted(NEW_VOTERS_CONFIRM) && isMajority(confirmers, voters[lastIndex]))))
 
 #define mayGrant(isForHolder) (holder == 1 && commitIndex > 0 && !isRemoved \
   && (grantLeft == 0 || isGrantForHolder == isForHolder || planted(GRANTS_TO_TWO_PROCESSES)))
 
-// `GrantedLeases.grant`. `index` is the matchIndex of S1, which any process may have raised.
+// Models `GrantedLeases.grant`. `index` is S1's matchIndex, which could have been advanced by any
+// process using that ID.
 inline grant(isForHolder) {
   printf("S0 grants a lease at matchIndex %d (to the holder: %d)\n", index, isForHolder);
   when(grantLeft == 0, grantIndex = index);
@@ -143,7 +147,7 @@ inline respond() {
   response = (planted(LEASE_OMITS_MATCH) -> commitIndex : max(commitIndex, grantIndex))
 }
 
-// `GrantedLeases.onAcknowledged`
+// Models `GrantedLeases.onAcknowledged`.
 inline onAcknowledged(isFromHolder) {
   printf("S0 receives an acknowledgement of %d (from the holder: %d)\n", index, isFromHolder);
   goal(a_clone_acknowledges_what_the_holder_lacks,
@@ -155,7 +159,7 @@ inline onAcknowledged(isFromHolder) {
 #define isOnMajority \
   isQuorum(hasAcknowledged(0) | hasAcknowledged(1) | hasAcknowledged(2), lastIndex)
 
-// Rule 3. `GrantedLeases.limitCommit`
+// Models `GrantedLeases.limitCommit` (rule 3).
 #define waitsForHolder (grantLeft > 0 && grantIndex < index \
   && !(planted(WAITS_ONLY_FOR_VOTERS) && isLearner))
 
@@ -185,7 +189,8 @@ inline append() {
 #define isCommittedConfiguration (commitIndex > 0 && configurationIndex <= commitIndex)
 #define mayChange (mayAppend && isCommittedConfiguration && !isJoint && changes < MAX_CHANGES)
 
-// Makes `set` the voters. If S1 is not among them, it is a learner or is removed.
+// Changes the voters to `set`. If that doesn't include S1, it either becomes a learner or is
+// removed.
 inline changeMembers(removes) {
   changes++;
   append();
@@ -220,7 +225,8 @@ inline adoptTerm() {
   when(s == holder && !planted(KEEPS_LEASE_IN_NEW_ROLE), leaseLeft = 0)
 }
 
-// A candidate with an empty log needs all initial voters, and cannot tell which disks are new.
+// A candidate with an empty log needs a vote from every initial voter, and can't tell which disks
+// have been replaced.
 #define voteOf(server) (stored[server] <= stored[s] -> only(server) : 0)
 #define votes (inLaterTerm & (voteOf(0) | voteOf(1) | voteOf(2)))
 #define winsFirstElection (isSubset(voters[0], votes) \
@@ -228,7 +234,7 @@ inline adoptTerm() {
 #define wins (has(inLaterTerm, s) && (stored[s] == 0 -> winsFirstElection : \
   !has(lost, s) && isQuorum(votes & ~lost, stored[s])))
 
-// Rule 2. The constructor of `GrantedLeases`
+// Models the `GrantedLeases` constructor (rule 2).
 inline elect() {
   printf("S%d is elected with %d entries\n", s, stored[s]);
   goal(a_leader_is_elected_during_the_lease_of_a_leader, leaseLeft > 0 && holder == 0);
@@ -271,7 +277,7 @@ inline checkReads() {
   goal(a_deposed_leader_still_leads, isLeading && hasSuccessorCommitted)
 }
 
-// States that differ only in values that no rule will read are one state.
+// Resets values that will never be read again, so that SPIN treats equivalent states as one.
 inline forgetUnused() {
   when(!isLeading, grantLeft = 0; confirmers = 0);
   when(grantLeft == 0, grantIndex = 0; isGrantForHolder = false);
@@ -310,7 +316,7 @@ active proctype cluster() {
        if
        :: action(index > commitIndex && isOnMajority, commit())
        :: action(isConfirmed && mayGrant(true), respond())
-       :: action(mayGrant(true), grant(true)) // for a late copy of an earlier request
+       :: action(mayGrant(true), grant(true)) // in response to a delayed duplicate request
        :: action(mayGrant(false), grant(false))
        :: action(grantLeft > 0 && index > grantIndex && index <= stored[1], onAcknowledged(true))
        :: action(grantLeft > 0 && index > grantIndex, onAcknowledged(false))

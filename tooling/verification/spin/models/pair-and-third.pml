@@ -1,8 +1,9 @@
-// A pair with a witness, and a third server. The rules are in pair.h.
+// Models a two-node cluster with a witness, plus a third server. The rules are defined in pair.h.
 //
-// The properties, assumptions and bounds are those of pair.pml. A leader may change the voters to
-// any set of the three servers: a pair grows to three voters, three shrink to a pair, or a voter is
-// replaced. The cluster begins as a pair with a ticket, or with three voters.
+// The properties, assumptions and bounds are the same as in pair.pml. The leader can change the
+// voters to any subset of the three servers, which covers growing from two voters to three,
+// shrinking from three to two, and replacing a voter. The cluster starts either as a pair with a
+// ticket or with three voters.
 
 #define SERVERS 3
 #include "pair.h"

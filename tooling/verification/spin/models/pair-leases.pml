@@ -1,23 +1,27 @@
-// Leases in a pair with a witness: packages/core/src/additions/read-leases.ts on top of pair.h.
+// Models read leases (packages/core/src/additions/read-leases.ts) in a two-node cluster with a
+// witness, building on the rules in pair.h.
 //
-// Property, besides those of pair.pml: a read under a lease sees every committed entry, although
-// the winner of a ticket commits without the holder. So does a read of the only voter.
+// In addition to the properties in pair.pml, this checks that a lease read sees every committed
+// entry, even though the ticket's winner can commit without the lease holder. It checks the same
+// for reads served by a sole voter.
 //
-// Assumptions, besides those of pair.pml: a lease that was requested before a wait began has
-// expired when that wait ends. leases.pml checks this with drifting clocks. Here a lease expires at
-// any moment, and all waits for it end at once.
+// In addition to the assumptions in pair.pml, we assume that a lease requested before a leader
+// starts waiting has expired by the time the wait ends. leases.pml verifies this with drifting
+// clocks. In this model, a lease can expire at any moment, which immediately ends every wait for
+// it.
 //
-// Bounds: those of pair.pml, and one lease at a time. Further leases could only delay commits.
+// The bounds are the same as in pair.pml. Only one lease exists at a time, because additional
+// leases could only delay commits.
 
 #define SERVERS 2
 
 mtype = { requested, received, granted, held }
-mtype lease; // 0 if there is none
+mtype lease; // 0 if there's no lease
 byte holder, grantor, leaseTerm, leaseEntry;
-byte confirmations; // bit 2 * id + store: it was in the grantor's term after the request
-byte newLeaders; // elected since the request
+byte confirmations; // bit 2 * id + store: that store confirmed the grantor's term after the request
+byte newLeaders; // the servers elected since the lease was requested
 
-// Rules 2 and 3 of the leases.
+// Rules 2 and 3 in read-leases.ts.
 #define waitsAsNewLeader (has(newLeaders, s) && !(planted(WINNER_DOES_NOT_WAIT) && won[s] != 0))
 #define hasGranted ((lease == granted || lease == held) && leaseTerm == term[s] && holder != s)
 #define waitsForHolder (hasGranted && response(s, holder, has(wiped, holder)) < choice \
@@ -30,7 +34,7 @@ byte newLeaders; // elected since the request
   when((lease == held && holder == s) || (lease == received && grantor == s), endLease())
 
 inline endLease() {
-  printf("the lease of S%d ends\n", holder);
+  printf("S%d's lease ends\n", holder);
   lease = 0;
   holder = 0;
   grantor = 0;
@@ -53,7 +57,7 @@ inline request() {
   confirmations = thisStore
 }
 
-// rules/reads.ts. A request of the leader's term counts as a confirmation.
+// See rules/reads.ts. A request sent in the leader's term also counts as a confirmation.
 inline receiveRequest() {
   printf("S%d receives the request\n", s);
   lease = received;
@@ -63,7 +67,7 @@ inline receiveRequest() {
 }
 
 inline confirm() {
-  printf("S%d responds to a heartbeat of term %d\n", s, leaseTerm);
+  printf("S%d responds to a heartbeat in term %d\n", s, leaseTerm);
   follow(leaseTerm);
   confirmations = confirmations | thisStore
 }
@@ -92,14 +96,14 @@ inline leaseStep() {
   fi
 }
 
-// Rule 4 of the leases: the last entry that the holder applies before it reads.
+// Rule 4 in read-leases.ts: the holder must apply entries up to this one before serving a read.
 #define applied (role[holder] == leader -> commit[holder] : last[holder])
 #define isOnlyVoter \
   (role[s] == leader && votersIn(latest) == only(s) && outgoingIn(latest) == 0 \
     && commit[s] == last[s])
 
 inline checkReads() {
-  when(lease != 0 && term[holder] == 0, endLease()); // A request does not outlive its store.
+  when(lease != 0 && term[holder] == 0, endLease()); // Losing the disk also cancels the request.
   check(lease_read_is_current,
     lease != held || committed <= leaseEntry || isInLog(committed, applied));
   for (s : 0 .. 1) {

@@ -1,16 +1,19 @@
-// Two servers and a witness. The rules are in pair.h.
+// Models a two-node cluster with a witness. The rules are defined in pair.h.
 //
-// Properties, although servers restart, lose their disks, and change between one and two voters:
-// - A term has at most one leader.
-// - A new leader has all committed entries, and no leader commits other entries in their place.
+// These properties must hold even when servers restart or lose their disks, and when the cluster
+// switches between one and two voters:
+// - There's at most one leader per term.
+// - A new leader has every committed entry, and no leader commits different entries in their place.
 //
 // Assumptions:
-// - At most one process wins a ticket.
-// - A new store has a new incarnation. No server runs on an older copy of its store.
-// - The cluster has bootstrapped. It begins with one voter, or as a pair with or without a ticket.
+// - At most one process wins each ticket.
+// - A new store always gets a new incarnation, and no server runs on an older copy of its store.
+// - The cluster has already bootstrapped. It starts either with one voter, or as a pair with or
+//   without a ticket.
 //
-// Bounds: MAX_TERM terms, MAX_WIPES servers that lose their disk once, and MAX_CHANGES entries with
-// a configuration. A change through a joint configuration takes two. Restarts are not limited.
+// Bounds: MAX_TERM terms, MAX_WIPES servers that each lose their disk once, and MAX_CHANGES
+// configuration entries. A change that goes through a joint configuration uses two entries. The
+// number of restarts is unlimited.
 
 #define SERVERS 2
 #include "pair.h"

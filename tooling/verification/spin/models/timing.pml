@@ -1,45 +1,48 @@
-// Adaptive timing: packages/core/src/additions/adaptive-timeouts.ts, and every other rule that
-// moves the election deadline of a follower or candidate.
+// Models adaptive timeouts (packages/core/src/additions/adaptive-timeouts.ts), along with every
+// other rule that changes a follower's or candidate's election deadline.
 //
-// Properties of one server, whatever the others send and whenever its timer fires:
-// - It never campaigns or votes within the minimum election timeout after a message of a leader,
-//   except in a transfer or after a restart. This promise keeps a working leader in office.
-// - While it follows a leader and stays connected, its timer does not end a pause that the leader
-//   has announced.
+// These properties must hold for a single server, regardless of what the other servers send and
+// when its timer fires:
+// - The server never campaigns or votes within the minimum election timeout of hearing from a
+//   leader, except during a leadership transfer or after a restart. This promise prevents a healthy
+//   leader from being deposed.
+// - As long as the server is following a leader and stays connected, its timer doesn't cut short a
+//   pause that the leader has announced.
 //
 // Assumptions:
-// - The clock is monotonic, and the leader lease is on.
-// - The measured delays and the backoff may have any value up to their bound at any time, so the
-//   model does not say how they are measured.
+// - The clock is monotonic, and the leader lease is enabled.
+// - The measured delays and the backoff can take any value up to their bound at any time, so the
+//   model doesn't cover how they're measured.
 //
-// Bounds: a heartbeat interval of one tick, election timeouts from MIN_TIMEOUT ticks to twice as
-// many, and announced pauses and extensions up to MAX_EXTENSION ticks. Time has no bound.
+// Bounds: the heartbeat interval is one tick, election timeouts range from MIN_TIMEOUT to 2 *
+// MIN_TIMEOUT ticks, and announced pauses and extensions last up to MAX_EXTENSION ticks. Time is
+// unbounded.
 
 #include "common.h"
 
 #define HEARTBEAT 1
 #define MAX_TIMEOUT (2 * MIN_TIMEOUT)
-// All times are relative to now. Longer times than these make no difference to any rule.
+// Times are relative to now, and are capped at these values because no rule looks any further.
 #define LONG_AGO (MAX_TIMEOUT + MAX_EXTENSION)
 #define VERY_LATE (HEARTBEAT + 1)
 
-byte silence; // the ticks since `leaderContactAt`
-short deadline; // the ticks until `electionDeadline`
+byte silence; // ticks since `leaderContactAt`
+short deadline; // ticks until `electionDeadline`
 bit hasLeader;
 bit isTimerFromContact; // `electionTimerStarted` equals `leaderContactAt`
 byte announced;
 bit isDisconnected, hasResumed, hasYielded;
 bit isCandidate;
-bit isTold; // the caller has asked for a campaign since the timer started
+bit isTold; // the application has requested a campaign since the timer started
 
-byte drawn, extension; // the arguments of the action
+byte drawn, extension; // the current action's arguments
 
 #define promiseLeft (MIN_TIMEOUT - silence)
 #define announcedGrace (isDisconnected -> 0 : announced)
 #define grace (hasLeader -> announcedGrace : 0)
 
-// `Server.restartElectionTimer` and `AdaptiveTimeouts.extend`. `extension` stands for the measured
-// delays, the backoff and the server's turn.
+// Models `Server.restartElectionTimer` and `AdaptiveTimeouts.extend`. `extension` combines the
+// measured delays, the backoff and the wait for this server's turn to campaign.
 inline restartTimer() {
   deadline = (grace > 0 -> MIN_TIMEOUT : drawn) + extension;
   when(!planted(IGNORES_ANNOUNCEMENT), deadline = deadline + grace);
@@ -50,7 +53,7 @@ inline restartTimer() {
 
 inline hearLeader(pause) {
   announced = pause;
-  printf("it hears a leader, with an announced pause of %d ticks\n", announced);
+  printf("the server hears from a leader that announces a pause of %d ticks\n", announced);
   silence = 0;
   hasLeader = true;
   isDisconnected = false;
@@ -64,9 +67,9 @@ inline endCampaign() {
   hasYielded = false
 }
 
-// `Server.adoptTerm` leaves the timer alone.
+// Models `Server.adoptTerm`, which doesn't reset the election timer.
 inline adoptTerm() {
-  printf("it adopts a later term\n");
+  printf("the server adopts a later term\n");
   hasLeader = false;
   endCampaign()
 }
@@ -79,16 +82,16 @@ inline becomeCandidate() {
 }
 
 inline campaign() {
-  printf("it campaigns after a silence of %d ticks\n", silence);
+  printf("the server campaigns after %d ticks of silence\n", silence);
   check(promise_is_kept, promiseLeft <= 0);
   becomeCandidate()
 }
 
-// `onTick` and `tryDeferElection`
+// Models `onTick` and `tryDeferElection`.
 inline onTimer() {
   if
   :: -deadline > HEARTBEAT && hasLeader && !hasResumed && !isDisconnected ->
-    printf("its timer is late, so it waits again\n");
+    printf("the server's timer fired late, so it waits again\n");
     goal(a_paused_server_waits_again, true);
     hasResumed = true;
     restartTimer()
@@ -100,9 +103,9 @@ inline onTimer() {
   fi
 }
 
-// `campaignEarly`. The caller's wish overrides an announced pause.
+// Models `campaignEarly`. An explicit request to campaign overrides an announced pause.
 inline campaignEarly() {
-  printf("it is told to campaign\n");
+  printf("the server is told to campaign\n");
   if
   :: promiseLeft > 0 && !planted(CAMPAIGNS_WHEN_TOLD) ->
     deadline = promiseLeft;
@@ -111,7 +114,7 @@ inline campaignEarly() {
   fi
 }
 
-// `onLeaderDisconnected`. The first turn is a fraction of a tick, which is rounded down.
+// Models `onLeaderDisconnected`. The first server's turn comes in under a tick, so it rounds to 0.
 inline onDisconnect() {
   printf("the connection to the leader closes\n");
   isDisconnected = true;
@@ -121,29 +124,29 @@ inline onDisconnect() {
   deadline = deadline + extension
 }
 
-// `onCandidateBehind`
+// Models `onCandidateBehind`.
 #define usualTimeout (planted(BEHIND_ENDS_PROMISE) -> 0 : MAX_TIMEOUT)
 #define usualLeft (usualTimeout + (planted(BEHIND_ENDS_PAUSE) -> 0 : announcedGrace) - silence)
 
 inline onCandidateBehind() {
-  printf("it rejects a candidate whose log is behind\n");
+  printf("the server rejects a candidate whose log is behind\n");
   goal(an_extension_is_dropped, deadline > max(0, usualLeft));
   deadline = min(deadline, max(0, usualLeft))
 }
 
-// `hasActiveLeader` and `grantVote`
+// Models `hasActiveLeader` and `grantVote`.
 #define rejectsVotes (planted(DISCONNECT_FREES_THE_VOTE) && isDisconnected -> false : \
   promiseLeft + grace > 0)
 
 inline grantVote() {
-  printf("it votes after a silence of %d ticks\n", silence);
+  printf("the server votes after %d ticks of silence\n", silence);
   check(promise_is_kept, promiseLeft <= 0);
   restartTimer()
 }
 
-// A restart forgets the last leader, and so ends the promise.
+// A restarted server forgets its last leader, so its promise not to vote no longer applies.
 inline restart() {
-  printf("it restarts\n");
+  printf("the server restarts\n");
   silence = LONG_AGO;
   announced = 0;
   hasLeader = false;
@@ -177,10 +180,12 @@ active proctype server() {
        :: action(announced < MAX_EXTENSION, hearLeader(announced + 1))
        :: action(hasLeader && !isDisconnected, onDisconnect())
        :: action(!rejectsVotes, grantVote())
-       :: action(true, printf("it votes in a transfer\n"); adoptTerm(); restartTimer())
-       :: action(true, printf("it receives timeoutNow\n"); becomeCandidate())
+       :: action(true, printf("the server votes in a leadership transfer\n");
+            adoptTerm(); restartTimer())
+       :: action(true, printf("the server receives timeoutNow\n"); becomeCandidate())
        :: action(isCandidate && !hasYielded,
-            printf("it yields to a rival\n"); hasYielded = true; deadline = deadline + extension)
+            printf("the server yields to a rival\n");
+            hasYielded = true; deadline = deadline + extension)
        :: action(true, restart())
        fi
     fi;

@@ -45,7 +45,9 @@ export function accountFor(
     }
   }
   for (const description of unmatched) {
-    account.problems.push(`listed as equivalent, but caught or gone: ${description}`);
+    account.problems.push(
+      `listed as equivalent, but is now caught or no longer exists: ${description}`,
+    );
   }
   return account;
 }

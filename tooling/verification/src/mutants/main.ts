@@ -13,15 +13,22 @@ import { mutate } from "./stryker.ts";
 import { type Target, targets } from "./targets.ts";
 
 const command = new Command("pnpm mutants")
-  .description("Makes small changes to the sources, and checks that a test catches each.")
-  .argument("[prefix...]", 'selects sources: "core", "effects/leader", "core/rules/commit.ts"')
-  .option("--processes <count>", "the number of test processes", String(availableParallelism()))
+  .description("Makes small changes to the source code and checks that the tests catch each one.")
+  .argument(
+    "[prefix...]",
+    'files to mutate, such as "core", "effects/leader" or "core/rules/commit.ts"',
+  )
+  .option(
+    "--processes <count>",
+    "number of test processes to run in parallel",
+    String(availableParallelism()),
+  )
   .showHelpAfterError()
   .parse();
 const prefixes = command.args;
 const concurrency = Number(command.opts<{ processes: string }>().processes);
 if (!Number.isInteger(concurrency) || concurrency < 1) {
-  command.error("error: --processes needs a whole number from 1.");
+  command.error("error: `--processes` must be a positive integer.");
 }
 process.chdir(root);
 
@@ -29,7 +36,7 @@ const sources = Object.entries(targets).flatMap(([name, target]) => sourcesOf(na
 const unknown = prefixes.find((prefix) => !sources.some(({ name }) => name.startsWith(prefix)));
 if (unknown !== undefined) {
   const aliases = Object.entries(targets).map(([name, { folder }]) => `"${name}" for ${folder}`);
-  command.error(`error: No source begins with "${unknown}". Write ${aliases.join(", and ")}.`);
+  command.error(`error: no source file starts with "${unknown}". Use ${aliases.join(", or ")}.`);
 }
 
 const selected = sources.filter(
@@ -40,10 +47,12 @@ for (const [name, target] of Object.entries(targets)) {
   const files = selected.filter((source) => source.target === target);
   if (files.length === 0) continue;
   const paths = files.map(({ path }) => path);
-  console.error(`Mutating ${name}. The results follow when all its mutants have run.`);
+  console.error(
+    `Mutating "${name}". Results will be printed once all of its mutants have been tested.`,
+  );
   const mutants = await mutate(paths, target, { concurrency }).catch(stop);
   const accounts = files.map((file) => report(file, mutants));
-  console.log(`In total for ${name}: ${summary(accounts)}`);
+  console.log(`Total for "${name}": ${summary(accounts)}`);
 }
 
 type Source = { readonly name: string; readonly path: string; readonly target: Target };
@@ -71,13 +80,15 @@ function summary(accounts: readonly Account[]): string {
   const equivalent = sum((account) => account.equivalent);
   const open = sum(({ problems }) => problems.length);
   const percent = ((100 * caught) / Math.max(1, caught + equivalent + open)).toFixed(1);
-  const share = `${percent} %, ${stopped} by a timeout or crash`;
-  return `${caught} caught (${share}), ${equivalent} equivalent, ${open} open`;
+  const share = `${percent}%, ${stopped} by timeout or crash`;
+  return `${caught} caught (${share}), ${equivalent} equivalent, ${open} unresolved`;
 }
 
 /** Prints only a summary, because Stryker has already logged details such as which tests failed. */
 function stop(error: unknown): never {
   const reason = error instanceof Error ? error.message : String(error);
-  console.error(`Stryker has stopped: ${reason}\nAll tests must pass before it can run mutants.`);
+  console.error(
+    `Stryker failed: ${reason}\nAll tests must pass before you can run mutation testing.`,
+  );
   process.exit(1);
 }

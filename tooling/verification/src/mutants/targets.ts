@@ -23,12 +23,12 @@ export const targets: Readonly<Record<string, Target>> = {
     tests: ["packages/core/test/**/*.test.ts"],
     omittedTests: ["packages/core/test/**/*.search.test.ts"],
     omittedTitles: [
-      "numbers that are possible, but that no correct server sends",
-      "P23 a tail of ten thousand entries",
-      "P83 does not cause an election every ten timeouts",
-      "P83 waits twice as long after each failed offer",
-      "offers again soon when the configuration has changed",
-      "S30 every combination of the protections",
+      "well-formed values that no correct server would send",
+      "P23 skipping 10,000 conflicting entries",
+      "P83 doesn't force an election every ten timeouts",
+      "P83 doubles its wait after each failed transfer",
+      "retries a transfer sooner after a configuration change",
+      "S30 every combination of pre-vote, leader lease and CheckQuorum",
     ],
   },
   effects: {

@@ -47,7 +47,11 @@ export async function findDifference<State>(
       const lines = await differencesAfterStep(system, state, comparison.expected(state));
       if (lines.length === 0) continue;
       const steps = describeSteps(comparison, states.slice(0, at + 1));
-      return [`Run ${run + 1} differs after these steps:`, steps, ...lines].join("\n");
+      return [
+        `In run ${run + 1}, the code diverged from the specification after these steps:`,
+        steps,
+        ...lines,
+      ].join("\n");
     }
   }
   return undefined;
@@ -95,7 +99,7 @@ async function differencesAfterStep<State>(
     await system.perform(state);
     return differences("", expected, system.view());
   } catch (error) {
-    return [`The code throws ${inspect(error)}`];
+    return [`The code threw ${inspect(error)}`];
   }
 }
 
@@ -105,7 +109,7 @@ function differences(path: string, expected: unknown, found: unknown): string[] 
   const parts = differencesOfParts(path, expected, found);
   if (parts.length > 0) return parts;
   return [
-    `At ${path || "the top"}:`,
+    `At ${path || "the top level"}:`,
     `  specification: ${show(expected)}`,
     `  code:          ${show(found)}`,
   ];

@@ -24,10 +24,10 @@ const longForms = new Map([
 
 const names = [...longForms.keys()];
 const command = new Command("pnpm specification")
-  .description("Samples runs of the specifications, and compares the code with each run.")
-  .addArgument(new Argument("[name...]", "the specifications to run, or all").choices(names))
-  .option("--first <seed>", "the first seed", wholeNumber, 1)
-  .option("--seeds <count>", "the number of seeds (default: enough for a few minutes)", wholeNumber)
+  .description("Generates random runs from the specifications and checks the code against them.")
+  .addArgument(new Argument("[name...]", "specifications to run (default: all)").choices(names))
+  .option("--first <seed>", "first seed to use", wholeNumber, 1)
+  .option("--seeds <count>", "number of seeds (default: enough for a few minutes)", wholeNumber)
   .showHelpAfterError()
   .parse();
 
@@ -67,7 +67,9 @@ async function runSeeds<State>(
   console.log(`${name}: ${figures.join(", ")}, goals reached ${reached} of ${goals.size}`);
   console.log(`  steps  goal\n${describeGoals(goals)}`);
   if (reached < goals.size) {
-    console.log("A goal that no step has reached fails this check. Try more --seeds.");
+    console.log(
+      "The check failed because some goals were never reached. Try increasing `--seeds`.",
+    );
   }
   return total.violations === 0 && total.differences === 0 && reached === goals.size;
 }
@@ -84,5 +86,5 @@ function* simulations<State>(
 
 function wholeNumber(text: string): number {
   if (/^[1-9]\d*$/.test(text)) return Number(text);
-  throw new InvalidArgumentError("Pass a whole number from 1.");
+  throw new InvalidArgumentError("Expected a positive integer.");
 }

@@ -53,8 +53,8 @@ export function copyWithMistake(folder: string, mistake: Mistake): Disposable & 
 function withMistake(text: string, { file, correct, wrong }: Mistake): string {
   const parts = text.split(correct);
   if (parts.length !== 2) {
-    const found = `${file} contains "${correct}" ${parts.length - 1} times, and not once`;
-    throw new Error(`${found}. Adapt the planted mistake to that file.`);
+    const found = `expected "${correct}" to occur once in "${file}", but found it ${parts.length - 1} times`;
+    throw new Error(`${found}. Update the injected bug to match the file.`);
   }
   return parts.join(wrong);
 }

@@ -43,7 +43,7 @@ export function simulate<State>(simulation: Simulation): Simulated<State> {
 
   const violated = violatedIn(output, simulation.invariants);
   if (quint.status !== 0 && violated.length === 0) {
-    throw new Error(`Quint could not simulate ${simulation.file}:\n${output.slice(-4000)}`);
+    throw new Error(`Quint failed to simulate "${simulation.file}":\n${output.slice(-4000)}`);
   }
   const files = readdirSync(folder.path).toSorted();
   const traces = files.map((file) => readTrace(join(folder.path, file)) as State[]);

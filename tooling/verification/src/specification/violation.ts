@@ -34,5 +34,5 @@ export async function findsViolation(simulation: Simulation): Promise<boolean> {
   const { msg, stage } = result.value;
   if (stage.status === "violation") return true;
   const explanations = stage.errors.map(({ explanation }) => explanation);
-  throw new Error([`Quint could not simulate ${file}: ${msg}`, ...explanations].join("\n"));
+  throw new Error([`Quint failed to simulate "${file}": ${msg}`, ...explanations].join("\n"));
 }

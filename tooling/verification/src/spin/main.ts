@@ -10,9 +10,9 @@ import { Verifier } from "./verifier.ts";
 const names = models.map(({ name }) => name);
 const { args } = new Command("pnpm spin")
   .description(
-    "Searches every state of the models in tooling/verification/spin, at their long bounds.",
+    "Exhaustively checks the models in tooling/verification/spin, using their large bounds.",
   )
-  .addArgument(new Argument("[model...]", "the models to search, or all").choices(names))
+  .addArgument(new Argument("[model...]", "models to check (default: all)").choices(names))
   .showHelpAfterError()
   .parse();
 const chosen = models.filter(({ name }) => args.length === 0 || args.includes(name));

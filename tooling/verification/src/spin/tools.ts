@@ -24,8 +24,8 @@ export async function provideTools(): Promise<Tools> {
   try {
     return { spin: (await provideProgram(spin)).path, ...(await provideCompiler()) };
   } catch (cause) {
-    const hint = "Debian and Ubuntu: apt-get install spin gcc libc6-dev";
-    throw new Error(`spin or gcc is not installed (${hint}), and could not be downloaded`, {
+    const hint = "on Debian or Ubuntu, run `apt-get install spin gcc libc6-dev`";
+    throw new Error(`spin or gcc isn't installed and couldn't be downloaded; ${hint}`, {
       cause,
     });
   }

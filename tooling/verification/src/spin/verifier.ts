@@ -67,7 +67,7 @@ export class Verifier implements Disposable {
     const states = Number(/(\S+) states, stored/.exec(output)?.[1]);
     const violated = /^violated: (\w+)/m.exec(output)?.[1];
     if (violated === undefined && !isComplete(output)) {
-      throw new Error(`the search of ${this.#name} is not complete:\n${output}`);
+      throw new Error(`the search of model "${this.#name}" did not complete:\n${output}`);
     }
     const source = await readFile(join(this.#folder.path, "model.pml"), "utf8");
     const goals = source.match(/(?<="reached: " ")\w+/g) ?? [];

@@ -25,10 +25,10 @@ test("a goal that the bounds exclude is reported", async () => {
 test("a trail tells the steps to a violation", async () => {
   const trail = await verifier.trail({ ...bounds, DISCONNECT_FREES_THE_VOTE: 1 });
   expect(trail.split("\n")).toEqual([
-    "it restarts",
-    "it hears a leader, with an announced pause of 0 ticks",
+    "the server restarts",
+    "the server hears from a leader that announces a pause of 0 ticks",
     "the connection to the leader closes",
-    "it votes after a silence of 0 ticks",
+    "the server votes after 0 ticks of silence",
     "violated: promise_is_kept",
   ]);
 });

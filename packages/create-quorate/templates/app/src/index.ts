@@ -10,7 +10,7 @@ import * as v from "valibot";
 // Types aren't enforced at run time and other clients can send anything, so `checked` validates
 // each input against this schema before the command runs.
 const booking = v.strictObject({
-  seat: v.pipe(v.string(), v.regex(/^[\dA-Z]{1,8}$/, "must be 1 to 8 digits or capital letters")),
+  seat: v.pipe(v.string(), v.regex(/^[\dA-Z]{1,8}$/, "must be 1 to 8 digits or uppercase letters")),
   guest: v.pipe(v.string(), v.trim(), v.nonEmpty(), v.maxLength(100)),
 });
 

@@ -25,7 +25,7 @@ for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => void stop()
 node.signal.addEventListener("abort", () => exitUnlessStopping(node.signal.reason));
 
 await once(server, "listening").catch(exitWith);
-console.log(`listening at http://${HOST}:${PORT}, with the cluster page at ${node.adminUrl}`);
+console.log(`listening at http://${HOST}:${PORT}; the dashboard is at ${node.adminUrl}`);
 await node.ready().then(() => console.log("ready"), exitUnlessStopping);
 
 async function stop(): Promise<void> {

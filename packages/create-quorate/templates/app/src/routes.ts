@@ -48,7 +48,10 @@ async function book(node: Node, request: IncomingMessage): Promise<Reply> {
     if (sizeBytes <= MAX_BODY_BYTES) chunks.push(chunk);
   }
   if (sizeBytes > MAX_BODY_BYTES) {
-    return { status: 413, body: { message: `the body has more than ${MAX_BODY_BYTES} bytes` } };
+    return {
+      status: 413,
+      body: { message: `the request body is larger than ${MAX_BODY_BYTES} bytes` },
+    };
   }
   const seat = await node.call.seats.book(JSON.parse(Buffer.concat(chunks).toString()));
   return { status: 201, body: { seat } };
@@ -56,13 +59,13 @@ async function book(node: Node, request: IncomingMessage): Promise<Reply> {
 
 function failure(error: unknown): Reply {
   if (error instanceof SyntaxError) {
-    return { status: 400, body: { message: "the body is not JSON" } };
+    return { status: 400, body: { message: "the request body isn't valid JSON" } };
   }
   const rejected = rejectionOf<typeof state>(error);
   if (rejected !== undefined) return { status: 409, body: rejected };
   if (!isQuorateError(error)) {
     console.error(error);
-    return { status: 500, body: { message: "see the log of the server" } };
+    return { status: 500, body: { message: "internal error; see the server log" } };
   }
   // Pass the outcome on to the client. If it's "unknown", the booking may have succeeded despite
   // the error.

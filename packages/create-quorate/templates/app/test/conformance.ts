@@ -23,7 +23,7 @@ await test("a seat can be booked only once", async (t) => {
   assert.equal(await read.seats.guest("1"), "Ada");
 });
 
-await test("a booking with wrong input is rejected", async (t) => {
+await test("a booking with invalid input is rejected", async (t) => {
   const { call, read } = await startInMemory(t);
   const invalid = { code: "QUORATE_INPUT_INVALID" };
   await assert.rejects(call.seats.book({ seat: "../1", guest: "Ada" }), invalid);

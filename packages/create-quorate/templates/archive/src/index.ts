@@ -29,7 +29,7 @@ export function flatArchive(directory: string): Archive {
     name: directory,
     // This stops the archive from being used as the witness for a two-node cluster. Remove it if
     // your store guarantees that a new object immediately appears in listings on every host.
-    whyNoWitness: "a directory that two machines share may cache its listings",
+    whyNoWitness: "a directory that's shared between hosts may return cached listings",
     async put(key, chunks, { signal }) {
       const path = pathOf(key);
       // Wrap the errors from each file operation separately, so that an error thrown by `chunks`

@@ -23,7 +23,7 @@ function write(envelope: Envelope): Uint8Array {
 function read(bytes: Uint8Array): unknown {
   const text = utf8.decode(bytes);
   if (!text.startsWith(`[${version},`) || !text.endsWith("]")) {
-    throw decodeFailed(`is not a list of version ${version}`);
+    throw decodeFailed(`expected a JSON array that starts with version ${version}`);
   }
   return JSON.parse(text, readBytes)[1];
 }

@@ -30,7 +30,7 @@ async function run(): Promise<void> {
   // The `admin` option serves the dashboard and the API used by the `quorate` CLI. It listens on
   // QUORATE_ADMIN, which defaults to 127.0.0.1:8101.
   const db = await openDatabase({ admin: {}, signal: stopping.signal });
-  console.log(`starting, with the cluster page at ${db.node.adminUrl}`);
+  console.log(`starting; the dashboard is at ${db.node.adminUrl}`);
   await db.ready();
   // A failed node doesn't recover on its own, so exit and let the platform restart the process.
   const onFailure = (): void => exitWith(db.node.signal.reason);

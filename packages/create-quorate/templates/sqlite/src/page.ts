@@ -26,7 +26,7 @@ export const page = `<!doctype html>
     };
     events.onerror = () => {
       status.textContent = "Reconnecting… The list may be out of date.";
-      // An EventSource would give up after an error of a load balancer, such as 502.
+      // Reconnect manually, because EventSource gives up on a load balancer error such as a 502.
       events.close();
       setTimeout(connect, 1000);
     };

@@ -13,7 +13,7 @@ import { book, findBooking, quorateErrorOf, watchBookings } from "./index.ts";
 import { page } from "./page.ts";
 
 const newBooking = v.strictObject({
-  seat: v.pipe(v.string(), v.regex(/^[\dA-Z]{1,8}$/, "must be 1 to 8 digits or capital letters")),
+  seat: v.pipe(v.string(), v.regex(/^[\dA-Z]{1,8}$/, "must be 1 to 8 digits or uppercase letters")),
   guest: v.pipe(v.string(), v.trim(), v.nonEmpty(), v.maxLength(100)),
 });
 const checkedBooking = validator("json", (body, c) => {
@@ -65,7 +65,7 @@ export function routes(db: Database, orm: LibSQLDatabase): Hono {
     const failure = quorateErrorOf(error);
     if (failure === undefined || failure.code.startsWith("SQLITE_")) {
       console.error(error);
-      return c.json({ message: "see the log of the server" }, 500);
+      return c.json({ message: "internal error; see the server log" }, 500);
     }
     // Pass the outcome on to the client. If it's "unknown", the booking may have succeeded despite
     // the error.

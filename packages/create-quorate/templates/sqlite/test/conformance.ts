@@ -18,7 +18,7 @@ await test("a seat can be booked only once", async () => {
   assert.equal((await findBooking(orm, "2"))?.guest, "Ada");
 });
 
-await test("a guest gets four seats, even if more bookings arrive at once", async () => {
+await test("a guest can't book more than four seats, even with concurrent requests", async () => {
   const seats = ["3A", "3B", "3C", "3D", "3E", "3F"];
   const results = await Promise.all(seats.map((seat) => book(orm, { seat, guest: "Cy" })));
   assert.equal(results.filter((result) => result === "BOOKED").length, 4);

@@ -26,7 +26,7 @@ export function journal(
   readonly storage: LogStorage;
   readonly snapshots: { readonly store: SnapshotStore };
 } {
-  check(optionsSchema, { name: "options", value: options, hint: "Correct or remove it." });
+  check(optionsSchema, { name: "options", value: options, hint: "Fix or remove this option." });
   return {
     storage: journalLogStorage(directory),
     snapshots: { store: journalSnapshotStore(join(directory, "snapshot")) },

@@ -141,7 +141,7 @@ function parseLine(bytes: Buffer, position: number): readonly LogChange[] {
   const line = bytes.toString();
   const json = line.slice(line.indexOf(" ") + 1);
   if (line !== `${checksumOf(json)} ${json}`) {
-    const message = `Line ${position + 1} of the journal does not match its checksum.`;
+    const message = `Checksum mismatch on line ${position + 1} of the journal.`;
     throw new QuorateError({ code: "QUORATE_LOG_CORRUPT", message });
   }
   // The cast is safe because the checksum shows that `lineOf` wrote this line.

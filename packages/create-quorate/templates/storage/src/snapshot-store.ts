@@ -86,7 +86,7 @@ async function readSnapshot(path: string): Promise<Snapshot | undefined> {
   if (file === undefined) return undefined;
   const body = file.subarray(CHECKSUM_BYTES);
   if (file.toString("latin1", 0, CHECKSUM_BYTES) !== checksumOf(body)) {
-    const message = `The snapshot in ${path} does not match its checksum.`;
+    const message = `Checksum mismatch in snapshot file "${path}".`;
     throw new QuorateError({ code: "QUORATE_SNAPSHOT_CORRUPT", message });
   }
   const lineEnd = body.indexOf("\n");

@@ -41,7 +41,7 @@ export function readFrames(
       messageBytes = bytes.readUInt32BE();
       if (messageBytes === 0 || messageBytes > MAX_MESSAGE_BYTES) {
         socket.destroy();
-        receiver.onGarbage(`a frame cannot have ${messageBytes} bytes`);
+        receiver.onGarbage(`invalid frame length of ${messageBytes} bytes`);
       }
     }
   });

@@ -24,7 +24,10 @@ export function sockets(options: SocketsOptions): (address: string) => Transport
   const create = (address: string): Transport => {
     const listen = parseHostPort(address);
     if (listen === undefined) {
-      throw invalid(`"${address}" is not host:port`, "Give this node an address in members.");
+      throw invalid(
+        `address "${address}" isn't in host:port format`,
+        "Set this node's address in the `members` option.",
+      );
     }
     return socketTransport({ ...options, listen });
   };
@@ -38,11 +41,11 @@ export function sockets(options: SocketsOptions): (address: string) => Transport
  * `QUORATE_OPTIONS_INVALID` if the options are invalid.
  */
 export function socketTransport(options: SocketTransportOptions): Transport {
-  check(optionsSchema, { name: "", value: options, hint: "See the README of PACKAGE_NAME." });
+  check(optionsSchema, { name: "", value: options, hint: "See the PACKAGE_NAME README." });
   if (!isLoopback(options.listen.host) && options.insecure !== true) {
     throw invalid(
-      `any device that reaches ${options.listen.host} could read and change the data`,
-      "Listen at 127.0.0.1, or set insecure: true in a network that you trust.",
+      `anyone who can reach "${options.listen.host}" would be able to read and modify the data`,
+      "Listen on 127.0.0.1, or set `insecure: true` if you trust the network.",
     );
   }
   const origin = { meta: import.meta, file: "index", export: "socketTransport", options };

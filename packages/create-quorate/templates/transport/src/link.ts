@@ -36,7 +36,7 @@ export class Link {
   dial(): void {
     const target = parseHostPort(this.address ?? "");
     if (target === undefined) {
-      this.#reportFailure("the address is not host:port");
+      this.#reportFailure("the address isn't in host:port format");
       return;
     }
     const socket = connect({ ...target, ...socketOptions, timeout: CONNECT_TIMEOUT_MS });
@@ -45,7 +45,7 @@ export class Link {
     // An unhandled `error` event would crash the process. Just record the cause here, since a
     // `close` event always follows.
     socket.on("error", (error) => (cause = error.message));
-    socket.on("timeout", () => socket.destroy(new Error("the attempt to connect timed out")));
+    socket.on("timeout", () => socket.destroy(new Error("the connection attempt timed out")));
     socket.on("connect", () => {
       socket.setTimeout(0);
       this.#report({ type: "peerConnected", peer: this.#peer });
@@ -82,7 +82,8 @@ export class Link {
 
   #reportFailure(cause: string): void {
     const type = this.#lastEvent === "peerConnected" ? "peerDisconnected" : "peerUnreachable";
-    const detail = printable(`${this.#peer} at ${this.address ?? "no address"}: ${cause}`);
+    const address = this.address ?? "an unknown address";
+    const detail = printable(`node "${this.#peer}" at ${address}: ${cause}`);
     this.#report({ type, peer: this.#peer, code: "QUORATE_PEER_UNREACHABLE", detail });
   }
 

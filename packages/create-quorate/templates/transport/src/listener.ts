@@ -45,8 +45,8 @@ export class Listener {
     await this.#listening.catch((cause: unknown) => {
       throw new QuorateError({
         code: codeOf(cause) === "EADDRINUSE" ? "QUORATE_ADDRESS_IN_USE" : "QUORATE_OPTIONS_INVALID",
-        message: `cannot listen at ${formatHostPort(address)}: ${messageOf(cause)}`,
-        hint: "Give this node a free port, at an address of this machine.",
+        message: `can't listen on ${formatHostPort(address)}: ${messageOf(cause)}`,
+        hint: "Choose a free port and an address that belongs to this host.",
         cause,
       });
     });
@@ -91,10 +91,10 @@ export class Listener {
     // Check the cluster and the recipient, but accept unknown senders, because a node that's
     // joining isn't in anyone's peer list yet.
     if (clusterName !== identity.clusterName) {
-      const detail = `a message of the cluster ${clusterName}`;
+      const detail = `a message from cluster "${clusterName}"`;
       this.#reportGarbage({ from, code: "QUORATE_CLUSTER_MISMATCH", detail });
     } else if (message.to !== identity.nodeId) {
-      const detail = `a message for the node ${message.to}`;
+      const detail = `a message addressed to node "${message.to}"`;
       this.#reportGarbage({ from, code: "QUORATE_NODE_MISMATCH", detail });
     } else {
       this.#receiver.onMessage(message, incarnation);

@@ -24,15 +24,15 @@ type Props = Navigation & {
 
 const texts = translated(
   {
-    ofLeader: (node: string) => `Read-only. This is the copy of ${node}, the leader.`,
+    ofLeader: (node: string) => `Read-only data from the leader, ${node}.`,
     ofFollower: (node: string, leader: string) =>
-      `Read-only. This is the copy of ${node}, which may be behind the leader ${leader}.`,
+      `Read-only data from ${node}, which may be behind the leader, ${leader}.`,
     noLeader: (node: string) =>
-      `${node} has no leader, so its copy may be stale. Other nodes may have newer data.`,
+      `${node} has no leader, so this data may be stale. Other nodes may have newer data.`,
     behind: (node: string) =>
-      `${node} has not applied the whole log yet. Missing data may still exist.`,
-    noContact: (node: string) => `No contact with ${node}. The data on this page may be stale.`,
-    ownFacts: (node: string) => `These facts are about ${node}. Each node has its own page.`,
+      `${node} hasn't applied the whole log yet. Missing data may still exist.`,
+    noContact: (node: string) => `Can't reach ${node}, so this data may be stale.`,
+    ownFacts: (node: string) => `Details for ${node}. Each node has its own dashboard.`,
     absent: "This cluster has no data of this kind.",
   },
   {

@@ -39,14 +39,14 @@ const tones = {
 
 const texts = translated(
   {
-    columns: ["Job", "State", "Latest due time", "Last finished run", "Latest incomplete runs"],
-    empty: "No job has started yet.",
+    columns: ["Job", "State", "Last due", "Last finished run", "Recent incomplete runs"],
+    empty: "No jobs have started yet.",
     idle: "idle",
     running: "running",
     succeeded: "succeeded",
     missed: "missed",
     interrupted: "interrupted",
-    blocked: "blocked by a due time in the future",
+    blocked: "blocked by a future due time",
     failed: "failed",
   },
   {

@@ -13,8 +13,8 @@ const texts = translated(
     previous: "Previous",
     next: "Next",
     loading: "Loading …",
-    noMatch: "No name begins with this prefix.",
-    pastEnd: "This page has no entries any more.",
+    noMatch: "No matches for this prefix.",
+    pastEnd: "This page is now empty.",
     unknown: "Not known yet.",
   },
   {

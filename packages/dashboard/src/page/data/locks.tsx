@@ -22,8 +22,8 @@ const MAX_SHOWN_WAITERS = 10;
 
 const texts = translated(
   {
-    columns: ["Lock", "Holder", "Fencing token", "Lease ends in", "Queue"],
-    empty: "No lock is held.",
+    columns: ["Lock", "Holder", "Fencing token", "Expires in", "Queue"],
+    empty: "No locks are held.",
     revoked: "revoked",
     noToken: "not collected yet",
     more: (count: number) => `and ${formatNumber(count)} more`,

@@ -6,10 +6,10 @@ import { ResponseError } from "../requests.ts";
 
 const texts = translated(
   {
-    noResponse: "The node does not respond.",
-    forbidden: "You may not see this data.",
-    unknownUser: "The application does not recognize you.",
-    failed: "The request has failed.",
+    noResponse: "The node isn't responding.",
+    forbidden: "You don't have access to this data.",
+    unknownUser: "The application doesn't recognize you.",
+    failed: "The request failed.",
   },
   {
     noResponse: "节点没有响应。",

@@ -26,15 +26,15 @@ const TIMEOUT_MS = 30_000;
 const texts = translated(
   {
     needsAdmin: (role: string) =>
-      `SQL needs the role admin, and your token has the role ${role}. ` +
-      "Open this page in a new tab to enter another token.",
+      `SQL requires the admin role, but your token has the ${role} role. Open this page in a ` +
+      "new tab to enter another token.",
     statement: "Statement",
     run: "Run",
     running: "Running …",
-    limits: "Ctrl+Enter runs it too. A statement can only read, for at most one second.",
+    limits: "Or press Ctrl+Enter. Statements are read-only and limited to one second.",
     result: "Result",
     rows: (count: number) => formatCount(count, "row"),
-    firstRows: (count: number) => `Only the first ${formatCount(count, "row")}`,
+    firstRows: (count: number) => `First ${formatCount(count, "row")} only`,
   },
   {
     needsAdmin: (role) =>

@@ -27,8 +27,8 @@ const texts = translated(
     empty: "This table is empty.",
     tooLarge: "too large to show",
     hidden: (count: number) =>
-      `The application hides ${formatCount(count, "table")} from you: ` +
-      "its option authorize must allow the action changes.",
+      `${formatCount(count, "table")} hidden: the application's \`authorize\` option must ` +
+      "allow the `changes` action.",
   },
   {
     columns: ["键", "值", "大小", "剩余有效期"],

@@ -84,7 +84,7 @@ export class ClientRequests {
     // Keep clients away from the other engines, which assume that every request comes from a
     // trusted node.
     const { engine } = request;
-    const message = `clients can call only tables, but the request is for the engine ${engine}`;
+    const message = `clients can only call the tables engine, but this request is for engine ${engine}`;
     return new QuorateError({ code: "QUORATE_INPUT_INVALID", reason: "malformedBytes", message });
   }
 }

@@ -167,7 +167,8 @@ export class Forwarder {
       const reader = new Decoder(response);
       replies = submissions.map(() => readReply(reader));
     } catch (error) {
-      const failure = isQuorateError(error) && error.retryable ? error : unreadable(to);
+      const failure =
+        isQuorateError(error) && error.retryable ? error : unreadable(`leader "${to}"`);
       // A "busy" reply proves that the leader is alive, so the poison guard shouldn't suspect these
       // requests of crashing it.
       const hasResponded = failure.details["isPeerBusy"] === true;
@@ -283,7 +284,7 @@ function writeReply(reply: Reply, { payloadBytes }: MessageLimits): void {
 function readReply(reader: Decoder): Reply {
   const kind = reader.byte();
   if (kind === kinds.failure) return readFailure(reader.block());
-  if (kind === kinds.readFromLog) return outcomeUnknown("this node has not received the result");
+  if (kind === kinds.readFromLog) return outcomeUnknown("this node hasn't received the result yet");
   return {
     index: reader.wholeNumber(0),
     term: reader.wholeNumber(1),
@@ -305,5 +306,5 @@ function readFailure(bytes: Uint8Array): QuorateError {
 }
 
 function unreadable(from: string): QuorateError {
-  return outcomeUnknown(`${from} has sent no readable response`);
+  return outcomeUnknown(`no valid response was received from ${from}`);
 }

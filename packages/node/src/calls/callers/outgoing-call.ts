@@ -209,7 +209,7 @@ class Attempt implements ForwardedSubmission {
 function withOutcome(cause: QuorateError, outcome: Outcome): QuorateError {
   if (cause.outcome === outcome) return cause;
   if (cause.code === "QUORATE_PROPOSAL_TIMEOUT") {
-    const message = "no leader responded in time; the call has no effect";
+    const message = "no leader responded in time; the call had no effect";
     return new QuorateError({ code: "QUORATE_NO_LEADER", message, cause });
   }
   if (outcome === "unknown" && cause.retryable) return outcomeUnknown(cause.message);

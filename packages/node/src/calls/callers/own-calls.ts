@@ -100,7 +100,7 @@ export class OwnCalls implements CallOwner {
     if (signal?.aborted === true) throw aborted(signal.reason, "none");
     const { maxCalls, maxBytes } = this.#dependencies;
     const isFull = this.#calls.size >= maxCalls || this.#sizeBytes >= maxBytes;
-    if (isFull && !holdsLock(task)) throw busy("calls of this node");
+    if (isFull && !holdsLock(task)) throw busy("calls from this node");
     const startMs = this.#dependencies.clock.now();
     // Start a new session if the old one has been idle for more than half its timeout. Otherwise it
     // might expire while this call is in flight, leaving the outcome unknown.
@@ -260,7 +260,7 @@ export class OwnCalls implements CallOwner {
   #onWindowFull(call: OutgoingCall, full: CallerSession): void {
     call.dropNumber();
     if (this.#calls.size > full.maxInFlight / 2 && !holdsLock(call.task)) {
-      call.reject(busy("calls of this node"));
+      call.reject(busy("calls from this node"));
       return;
     }
     this.#session = undefined;
@@ -363,7 +363,9 @@ function stillQueued(timeoutMs: number): QuorateError {
   return new QuorateError({
     code: "QUORATE_BUSY",
     reason: "stillQueued",
-    message: `the call has waited behind other work for ${timeoutMs} ms, and has no effect`,
-    hint: "retry; if this lasts, look for a long transaction, a slow command or a slow disk",
+    message: `the call timed out after ${timeoutMs} ms while queued behind other work; it had no effect`,
+    hint:
+      "retry the call; if this keeps happening, check for a long-running transaction, a slow " +
+      "command or a slow disk",
   });
 }

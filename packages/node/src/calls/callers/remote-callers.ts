@@ -124,7 +124,9 @@ export class RemoteRequest implements Submission {
     this.isCancelled = true;
     // The outcome has to be `unknown`, because the request may already have run and be waiting to
     // commit.
-    this.onFailure(outcomeUnknown("the leader lost contact with the caller while the call waited"));
+    this.onFailure(
+      outcomeUnknown("the leader lost contact with the caller while the call was pending"),
+    );
   }
 
   #reply(reply: Reply): void {

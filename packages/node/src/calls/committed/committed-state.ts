@@ -71,7 +71,7 @@ export class CommittedState<E extends CopyingEngine = Engine> {
       if (section.length === 0) continue;
       const engine = this.engines[number];
       if (engine === undefined && number === DATABASE) throw databaseFound("log");
-      if (engine === undefined) throw versionUnknown(`effects for the engine ${number}`);
+      if (engine === undefined) throw versionUnknown(`effects for engine ${number}`);
       // Apply the sections in order, waiting for any earlier engine that's asynchronous.
       const applied = applying?.then(() => engine.apply(section)) ?? engine.apply(section);
       if (applied instanceof Promise) applying = applied;

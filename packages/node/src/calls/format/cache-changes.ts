@@ -153,7 +153,7 @@ export function readResult(reader: Decoder): CachedResult {
   if (completion === undefined) {
     return { requestHash, completion, clearedStarts: reader.wholeNumber(0), index: 0, term: 0 };
   }
-  if (!(completion instanceof Uint8Array)) reader.fail("a completion expected");
+  if (!(completion instanceof Uint8Array)) reader.fail("expected a completion");
   return { requestHash, completion, index: 0, term: 0 };
 }
 

@@ -79,7 +79,7 @@ export function decodeEntry(bytes: Uint8Array): LayerEntry | undefined {
  * read.
  */
 export function versionUnknown(found: string): QuorateError {
-  const message = `the data of the cluster has ${found}, which this version of Quorate cannot read`;
+  const message = `the cluster's data contains ${found}, which this version of Quorate can't read`;
   return new QuorateError({ code: "QUORATE_VERSION_MISMATCH", reason: "log", message });
 }
 
@@ -88,7 +88,7 @@ export function versionUnknown(found: string): QuorateError {
  * engine.
  */
 export function databaseFound(place: "log" | "snapshot"): QuorateError {
-  const message = `the ${place} contains a SQLite database, but this node was started without it`;
+  const message = `the ${place} contains a SQLite database, but this node was started without one`;
   return new QuorateError({ code: "QUORATE_STORAGE_MISMATCH", reason: "database", message });
 }
 

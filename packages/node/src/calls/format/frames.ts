@@ -26,7 +26,7 @@ export function* framed(section: number, chunks: Iterable<Uint8Array>): Generato
 export function snapshotCorrupt(problem: string, cause?: unknown): QuorateError {
   return new QuorateError({
     code: "QUORATE_SNAPSHOT_CORRUPT",
-    message: `the snapshot of the state cannot be read: ${problem}`,
+    message: `failed to read the state snapshot: ${problem}`,
     cause,
   });
 }
@@ -64,7 +64,9 @@ export class FrameReader {
   async *chunks(section: number): AsyncGenerator<Uint8Array> {
     while ((await this.nextSection()) === section && this.#header !== undefined) {
       const length = new DataView(this.#header.buffer).getUint32(1);
-      if (length > MAX_CHUNK_BYTES) throw snapshotCorrupt(`a chunk has ${length} bytes`);
+      if (length > MAX_CHUNK_BYTES) {
+        throw snapshotCorrupt(`a chunk has an invalid length of ${length} bytes`);
+      }
       this.#header = undefined;
       yield await this.#read(length);
     }
@@ -78,7 +80,7 @@ export class FrameReader {
     const bytes = new Uint8Array(length);
     let filled = 0;
     while (filled < length) {
-      if (!(await this.#hasMore())) throw snapshotCorrupt("it ends within a chunk");
+      if (!(await this.#hasMore())) throw snapshotCorrupt("the data ends in the middle of a chunk");
       const taken = this.#unread.subarray(0, length - filled);
       bytes.set(taken, filled);
       filled += taken.length;

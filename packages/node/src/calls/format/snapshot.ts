@@ -106,7 +106,7 @@ async function loadSections(
 ): Promise<void> {
   if (await frames.startsWith(DATABASE_PREFIX)) throw databaseFound("snapshot");
   if ((await frames.nextSection()) !== sections.position) {
-    throw snapshotCorrupt("it was not written for a replicated state with tables");
+    throw snapshotCorrupt("it wasn't written by a node that uses replicated tables");
   }
   state.results = new ResultCache();
   state.assembler.discard();
@@ -119,7 +119,7 @@ async function loadSections(
     await engine.restore(frames.chunks(sections.firstEngine + number));
   }
   const unknown = await frames.nextSection();
-  if (unknown !== undefined) throw versionUnknown(`a snapshot with the section ${unknown}`);
+  if (unknown !== undefined) throw versionUnknown(`snapshot section ${unknown}`);
 }
 
 function encodePosition(state: CommittedState): Uint8Array {
@@ -133,7 +133,7 @@ function encodePosition(state: CommittedState): Uint8Array {
 function loadPosition(state: CommittedState<CopyingEngine>, chunk: Uint8Array): void {
   const reader = new Decoder(chunk);
   const format = reader.string();
-  if (format !== FORMAT) throw versionUnknown(`a snapshot in the format "${format}"`);
+  if (format !== FORMAT) throw versionUnknown(`a snapshot in format "${format}"`);
   state.lastBatch = readName(reader);
   state.revision = reader.wholeNumber(0);
   state.elapsedMs = reader.wholeNumber(0);
@@ -145,7 +145,7 @@ function loadPosition(state: CommittedState<CopyingEngine>, chunk: Uint8Array): 
 
 function decodeFragment(chunk: Uint8Array): Fragment {
   const entry = decodeEntry(chunk);
-  if (entry?.type !== "fragment") throw snapshotCorrupt("a fragment of a batch is corrupted");
+  if (entry?.type !== "fragment") throw snapshotCorrupt("a batch fragment is corrupted");
   return entry;
 }
 
@@ -188,7 +188,7 @@ function loadResults(results: ResultCache, chunk: Uint8Array): void {
       session.acknowledgedBelow = reader.wholeNumber(1);
     } else if (kind === records.sessionResult) {
       const session = results.sessions.get(reader.wholeNumber(1));
-      if (session === undefined) reader.fail("a result without its session");
+      if (session === undefined) reader.fail("found a result for an unknown session");
       results.save(session, reader.wholeNumber(1), readPlacedResult(reader));
     } else if (kind === records.keyedResult) {
       results.keys.add({
@@ -199,7 +199,7 @@ function loadResults(results: ResultCache, chunk: Uint8Array): void {
         isReplaced: false,
       });
     } else {
-      reader.fail(`unknown kind of record ${kind}`);
+      reader.fail(`unknown record kind ${kind}`);
     }
   }
 }

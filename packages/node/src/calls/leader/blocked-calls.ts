@@ -54,7 +54,7 @@ export class BlockedCalls {
     // Report an unknown outcome, since a rejection would promise that the call had no effect. If
     // the transport duplicated the message, the caller only knows about one attempt, and the call
     // is still going to run.
-    earlier.onFailure(outcomeUnknown("a later attempt of the call waits in its place"));
+    earlier.onFailure(outcomeUnknown("this attempt was superseded by a retry of the same call"));
   }
 
   /** Removes and returns the oldest call, unless it's still blocked. */

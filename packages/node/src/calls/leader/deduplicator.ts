@@ -93,7 +93,7 @@ export class Deduplicator {
     // twice.
     const { maxResultBytes } = this.#limits;
     if (this.#sizeBytes >= maxResultBytes && !this.#unblocksAcknowledgement(requestId)) {
-      const message = `the results that are kept for retries fill ${maxResultBytes} bytes`;
+      const message = `the cache of results kept for retries is full (\`maxResultBytes\` is ${maxResultBytes})`;
       return rejected("QUORATE_BUSY", message, { maxResultBytes });
     }
     return requestId === undefined ? byKey : byId;
@@ -124,7 +124,11 @@ export class Deduplicator {
     const pending = this.#changes.reduce((sum, { opened }) => sum + opened.length, 0);
     const limit = isForClient ? maxSessions : maxSessions + RESERVED_SESSIONS;
     if (this.#committed.sessions.size + pending >= limit) {
-      return rejectedWith("QUORATE_BUSY", `${maxSessions} sessions are open`, { maxSessions });
+      return rejectedWith(
+        "QUORATE_BUSY",
+        `too many open sessions (\`maxSessions\` is ${maxSessions})`,
+        { maxSessions },
+      );
     }
     // Session IDs are guessable, so each session also gets a random secret. Otherwise an attacker
     // could read another session's results, or use up its sequence numbers so that its calls never
@@ -208,12 +212,14 @@ export class Deduplicator {
     // Acknowledged results have been evicted from the cache, so a late duplicate would look like a
     // new call and run again unless we reject it here.
     if (sequence < acknowledgedBelow) {
-      const message = `the result of call ${sequence} was acknowledged and is no longer kept`;
+      const message = `the result of call ${sequence} has already been acknowledged and discarded`;
       return rejected("QUORATE_RESULT_DISCARDED", message, { sequence });
     }
     const { maxInFlight } = session.opened;
     if (sequence - acknowledgedBelow >= maxInFlight) {
-      const message = `call ${sequence} is ${maxInFlight} or more ahead of the oldest open call`;
+      const message =
+        `too many calls in flight: call ${sequence} is at least ${maxInFlight} ahead of the ` +
+        "session's oldest unacknowledged call";
       return rejected("QUORATE_BUSY", message, { reason: "sessionWindow", maxInFlight });
     }
     return compare(result ?? session.results.get(sequence), requestHash, false);
@@ -246,8 +252,16 @@ function compare(result: CachedResult | undefined, requestHash: number, isByKey:
   if (result === undefined) return unknownCall;
   if (result.requestHash !== requestHash) {
     const code = "QUORATE_KEY_REUSED";
-    if (!isByKey) return rejected(code, "the number in the session belongs to another request");
-    const completion = rejectedWith(code, "the idempotency key belongs to another request");
+    if (!isByKey) {
+      return rejected(
+        code,
+        "this sequence number was already used for a different request in the same session",
+      );
+    }
+    const completion = rejectedWith(
+      code,
+      "this idempotency key was already used for a different request",
+    );
     return { type: "keyTaken", completion, requestHash };
   }
   if (result.completion === undefined) return { type: "new", started: result };
@@ -272,6 +286,6 @@ function rejected(
 }
 
 function sessionUnknown({ session }: SessionName): Completion {
-  const message = `session ${session} was closed, or was not used for too long`;
+  const message = `session ${session} was closed or expired due to inactivity`;
   return rejectedWith("QUORATE_SESSION_UNKNOWN", message, { session });
 }

@@ -344,7 +344,7 @@ export class Leader {
     try {
       pipeline.runRestore(restoredAt, this.#now());
     } catch (cause) {
-      const message = `onRestore threw an error, so writes are rejected: ${messageOf(cause)}`;
+      const message = `writes are disabled because \`onRestore\` threw an error: ${messageOf(cause)}`;
       const error = new QuorateError({
         code: "QUORATE_COMMAND_FAILED",
         reason: "onRestore",
@@ -372,6 +372,6 @@ export class Leader {
  */
 function withoutEffect(cause: QuorateError): QuorateError {
   if (cause.outcome === "none") return cause;
-  const message = `the call did not run, because the leader cannot commit: ${cause.message}`;
+  const message = `the call was not run because the leader is unable to commit: ${cause.message}`;
   return new QuorateError({ code: "QUORATE_NO_LEADER", message, cause });
 }

@@ -405,7 +405,7 @@ function isAnonymous({ requestId, key }: CallRequest): boolean {
 function engineUnknown({ engine }: CallRequest): Completion {
   return rejectedWith(
     "QUORATE_INPUT_INVALID",
-    `the leader has no engine with the number ${engine}`,
+    `the leader doesn't have an engine with number ${engine}`,
     { reason: "malformedBytes" },
   );
 }

@@ -135,7 +135,9 @@ export class WaitingCallers {
       // decoded from the log instead, so the index is set on the decoded copy and never on `first`.
       // Make the caller retry, which will find that copy in the cache.
       if (index === 0) {
-        submission.onFailure(outcomeUnknown("the leader changed before it resent the result"));
+        submission.onFailure(
+          outcomeUnknown("leadership changed before the original result could be resent"),
+        );
         continue;
       }
       submission.onResult({ index, term, completion, replayed: first !== undefined });
@@ -159,6 +161,6 @@ export class WaitingCallers {
 }
 
 function dropped(): QuorateError {
-  const message = "the call has run on writes that the log did not take, so it has no effect";
+  const message = "the call had no effect because it depended on writes that were never committed";
   return new QuorateError({ code: "QUORATE_PROPOSAL_DROPPED", message });
 }

@@ -61,14 +61,14 @@ export class QueryGuard {
     throw new QuorateError({
       code: "QUORATE_POISON_COMMAND",
       message:
-        `the query ${call.path} was retried after a node did not respond, ` +
-        `and did not end within ${TIME_LIMIT_MS} ms`,
-      hint: "look for an endless loop in the query, or read fewer records",
+        `query "${call.path}" was retried after a node failed to respond, and the retry didn't ` +
+        `finish within ${TIME_LIMIT_MS} ms`,
+      hint: "check the query for an infinite loop, or make it read fewer records",
     });
   }
 
   #report({ path }: Call, durationMs: number): void {
     const work = { kind: "read", name: path } as const;
-    this.#parts.onIncident?.(blockIncident("this node", { work, durationMs, isHang: false }));
+    this.#parts.onIncident?.(blockIncident(undefined, { work, durationMs, isHang: false }));
   }
 }

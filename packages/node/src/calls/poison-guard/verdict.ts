@@ -58,14 +58,16 @@ export function verdictOn(request: CallRequest, evidence: Evidence): Verdict {
 export function earlyRejection(): Completion {
   return rejectedWith(
     "QUORATE_BUSY",
-    "the previous leader has begun the call, and may still respond",
+    "the previous leader started this call and may still respond",
     { reason: "earlierLeader" },
   );
 }
 
 export function poisonRejection(hasTimedOut: boolean): Completion {
   const message = hasTimedOut
-    ? `the call was retried after its leader was lost, and did not end within ${TIME_LIMIT_MS} ms`
-    : "the call was retried after its leader was lost, and the next leader was lost with it too";
+    ? "the call was retried after its leader failed, and the retry didn't finish within " +
+      `${TIME_LIMIT_MS} ms`
+    : "the call was retried after its leader failed, and the next leader also failed while " +
+      "running it";
   return rejectedWith("QUORATE_POISON_COMMAND", message);
 }

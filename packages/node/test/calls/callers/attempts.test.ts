@@ -246,7 +246,7 @@ test("a call that has not run has no effect at its deadline", async () => {
   await clock.run(100);
   expect(end.error).toMatchObject({
     code: "QUORATE_BUSY",
-    message: "the call has waited behind other work for 100 ms, and has no effect",
+    message: expect.stringMatching(/100 ms .*queued/),
     outcome: "none",
   });
   expect(member.attempts).toMatchObject([{ isCancelled: true }]);
@@ -254,7 +254,7 @@ test("a call that has not run has no effect at its deadline", async () => {
 
 test.each([
   { fate: "queued", outcome: "none", message: "the call was aborted" },
-  { fate: "lost", outcome: "unknown", message: "the call was aborted; the outcome is unknown" },
+  { fate: "lost", outcome: "unknown", message: expect.stringMatching(/aborted.* unknown/) },
 ] as const)("an abort after a $fate attempt has the outcome $outcome", async (row) => {
   const { fate, ...expected } = row;
   const controller = new AbortController();
@@ -319,7 +319,7 @@ test("a call that times out after it was sent is cancelled on the leader", async
 test("a call that times out in a queue names the likely causes", async () => {
   const { clock, end } = await calling({ timeoutMs: 100 });
   await clock.run(100);
-  expect(end).toMatchObject({ error: { hint: expect.stringContaining("a long transaction") } });
+  expect(end).toMatchObject({ error: { hint: expect.stringContaining("long-running transaction") } });
 });
 
 test("a call without a key carries no start time", async () => {

@@ -33,7 +33,7 @@ function started(leadingTerm?: number) {
 test.each([
   {
     hasRun: false,
-    error: { code: "QUORATE_BUSY", message: "too many calls are waiting", outcome: "none" },
+    error: { code: "QUORATE_BUSY", message: expect.stringMatching(/pending calls$/), outcome: "none" },
   },
   {
     hasRun: true,

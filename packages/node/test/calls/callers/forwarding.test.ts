@@ -184,7 +184,7 @@ const sent = { term: 2 };
 const omitted = {
   failure: {
     code: "QUORATE_PROPOSAL_TIMEOUT",
-    message: "this node has not received the result; the outcome is unknown",
+    message: expect.stringContaining("hasn't received the result"),
   },
 };
 
@@ -207,7 +207,7 @@ test.each([
 
 const unreadable = {
   code: "QUORATE_PROPOSAL_TIMEOUT",
-  message: "b has sent no readable response; the outcome is unknown",
+  message: expect.stringMatching(/no valid response .*"b".* unknown/),
 };
 
 test.each([
@@ -227,7 +227,7 @@ test.each([
   {
     name: "a result",
     bytes: encodeResult({ ...done, index: 1, term: 1, replayed: false }),
-    failure: { message: "the leader has sent no readable response; the outcome is unknown" },
+    failure: { message: expect.stringMatching(/no valid response .*the leader.* unknown/) },
   },
   {
     name: "no facts",

@@ -15,7 +15,7 @@ import {
 
 const opening = { type: "openSession" };
 const sessionUnknown = rejected("QUORATE_SESSION_UNKNOWN");
-const busy = { code: "QUORATE_BUSY", message: "too many calls of this node are waiting" };
+const busy = { code: "QUORATE_BUSY", message: expect.stringContaining("calls from this node") };
 
 function keep(acknowledgedBelow: number) {
   return { type: "keepSession", session: 1, secret: "s", acknowledgedBelow };

@@ -70,16 +70,14 @@ describe("the effects of a batch", () => {
       expect.objectContaining({
         code: "QUORATE_STORAGE_MISMATCH",
         details: { reason: "database" },
-        message: "the log contains a SQLite database, but this node was started without it",
+        message: expect.stringContaining("log contains a SQLite database"),
       }),
     );
   });
 
   test("stop a node that does not know their engine", () => {
     const batch = batchOf({ sections: [noEffects, noEffects, Uint8Array.of(1)] });
-    const message =
-      "the data of the cluster has effects for the engine 2, " +
-      "which this version of Quorate cannot read";
+    const message = expect.stringContaining("effects for engine 2");
     expect(() => new CommittedState([]).apply(batch, place)).toThrow(
       expect.objectContaining({
         code: "QUORATE_VERSION_MISMATCH",

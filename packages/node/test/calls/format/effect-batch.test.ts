@@ -59,7 +59,7 @@ test("a completion that is not bytes is malformed", () => {
     expect.objectContaining({
       code: "QUORATE_INPUT_INVALID",
       details: { reason: "malformedBytes" },
-      message: "byte 2 of 2: a completion expected",
+      message: expect.stringContaining("byte 2 of 2: expected a completion"),
     }),
   );
 });

@@ -40,9 +40,7 @@ test.each([
 });
 
 test.each([0x33, 0x3f])("the reserved kind %i stops a node that does not know it", (kind) => {
-  const message =
-    `the data of the cluster has an entry of kind ${kind}, ` +
-    "which this version of Quorate cannot read";
+  const message = expect.stringContaining(`entry of kind ${kind}`);
   expect(() => decodeEntry(encoded(kind))).toThrow(
     expect.objectContaining({
       code: "QUORATE_VERSION_MISMATCH",

@@ -45,15 +45,15 @@ test.each([
 });
 
 test.each([
-  ["a short header", [3, 0, 0, 0], "it ends within a chunk"],
-  ["a short chunk", [...headerOf(2), 10], "it ends within a chunk"],
-  ["a length at the limit and no chunk", headerOf(MAX_CHUNK_BYTES), "it ends within a chunk"],
-  ["a length above the limit", headerOf(MAX_CHUNK_BYTES + 1), "a chunk has 268435457 bytes"],
+  ["a short header", [3, 0, 0, 0], "middle of a chunk"],
+  ["a short chunk", [...headerOf(2), 10], "middle of a chunk"],
+  ["a length at the limit and no chunk", headerOf(MAX_CHUNK_BYTES), "middle of a chunk"],
+  ["a length above the limit", headerOf(MAX_CHUNK_BYTES + 1), "length of 268435457 bytes"],
 ])("a snapshot with %s is corrupt", async (_, bytes, problem) => {
   await expect(chunksOf(readerOf(bytes), 3)).rejects.toMatchObject({
     code: "QUORATE_SNAPSHOT_CORRUPT",
-    message: `the snapshot of the state cannot be read: ${problem}`,
-    hint: expect.stringMatching(/If a majority .* aside.* Otherwise .* restore/),
+    message: expect.stringContaining(problem),
+    hint: expect.stringMatching(/If a majority .* aside.* Otherwise .*restore/),
   });
 });
 

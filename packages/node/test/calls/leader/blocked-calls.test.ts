@@ -28,7 +28,7 @@ test("a later attempt takes over the waiting request, and the earlier attempt en
   expect(taken?.request).toBe(earlier.request);
   expect(taken?.isCancelled).toBe(true);
   expect(earlier.errors.map(({ message }) => message)).toEqual([
-    "a later attempt of the call waits in its place; the outcome is unknown",
+    expect.stringMatching(/superseded.* outcome is unknown/),
   ]);
 });
 

@@ -1,22 +1,18 @@
 // How a leader tells new calls from duplicates, and when it opens and ends sessions.
 import type { StateLimits } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
-import { type RequestId, rejectedWith } from "@quorate/state/protocol";
+import type { RequestId } from "@quorate/state/protocol";
 import { seededRandom } from "@quorate/testkit/random";
 import { describe, expect, test } from "vitest";
 import { ResultCache } from "../../../src/calls/committed/result-cache.ts";
 import { Deduplicator } from "../../../src/calls/leader/deduplicator.ts";
 import { cachedResult, sessionOf } from "../../support/batch-parts.ts";
-import { callOf } from "../../support/leader-parts.ts";
+import { callOf, rejectionMatching } from "../../support/leader-parts.ts";
 
 const name = { session: 1, secret: "s" };
 const isNew = { type: "new", started: undefined };
 const done = { type: "ok", value: undefined };
-const unknown = rejectedWith(
-  "QUORATE_SESSION_UNKNOWN",
-  "session 1 was closed, or was not used for too long",
-  { session: 1 },
-);
+const unknown = rejectionMatching("QUORATE_SESSION_UNKNOWN", /session 1 /, { session: 1 });
 
 function requestIdOf(sequence: number, acknowledgedBelow = 1): RequestId {
   return { ...name, sequence, acknowledgedBelow };
@@ -45,8 +41,8 @@ function started(limits: Partial<StateLimits> = {}) {
   };
 }
 
-function rejected(...reason: Parameters<typeof rejectedWith>) {
-  return { type: "rejected", completion: rejectedWith(...reason) };
+function rejected(...reason: Parameters<typeof rejectionMatching>) {
+  return { type: "rejected", completion: rejectionMatching(...reason) };
 }
 
 describe("a call with a request id", () => {
@@ -73,14 +69,14 @@ describe("a call with a request id", () => {
     const { deduplicator, lookUp } = started();
     deduplicator.saveById(requestIdOf(1), cachedResult(1));
     expect(lookUp(requestIdOf(1), 8)).toEqual(
-      rejected("QUORATE_KEY_REUSED", "the number in the session belongs to another request"),
+      rejected("QUORATE_KEY_REUSED", /sequence number/),
     );
   });
 
   test("is rejected if its result was acknowledged", () => {
     const { deduplicator, lookUp } = started();
     expect(deduplicator.keepSession(name, 3)).toEqual(done);
-    const message = "the result of call 2 was acknowledged and is no longer kept";
+    const message = /call 2 .*acknowledged/;
     expect(lookUp(requestIdOf(2))).toEqual(
       rejected("QUORATE_RESULT_DISCARDED", message, { sequence: 2 }),
     );
@@ -88,7 +84,7 @@ describe("a call with a request id", () => {
 
   test("must be within the window of its session", () => {
     const { lookUp } = started();
-    const message = "call 5 is 4 or more ahead of the oldest open call";
+    const message = /call 5 .* 4 ahead/;
     expect([lookUp(requestIdOf(4)), lookUp(requestIdOf(5))]).toEqual([
       isNew,
       rejected("QUORATE_BUSY", message, { reason: "sessionWindow", maxInFlight: 4 }),
@@ -102,10 +98,7 @@ describe("a call with a key", () => {
     deduplicator.saveByKey("k", cachedResult(1));
     expect(deduplicator.lookUp(callOf(1, { key: "k" }), 8, 0)).toEqual({
       type: "keyTaken",
-      completion: rejectedWith(
-        "QUORATE_KEY_REUSED",
-        "the idempotency key belongs to another request",
-      ),
+      completion: rejectionMatching("QUORATE_KEY_REUSED", /idempotency key/),
       requestHash: 8,
     });
   });
@@ -123,7 +116,7 @@ describe("a call with a key", () => {
 
 describe("a full cache", () => {
   const limits = { maxResultBytes: 1000 };
-  const message = "the results that are kept for retries fill 1000 bytes";
+  const message = /maxResultBytes.* 1000/;
   const isFull = rejected("QUORATE_BUSY", message, limits);
 
   test.each([
@@ -188,7 +181,7 @@ describe("a session", () => {
     expect(open()).toMatchObject({ value: { session: 2 } });
     deduplicator.seal();
     expect(open()).toMatchObject({ value: { session: 3 } });
-    expect(open()).toEqual(rejectedWith("QUORATE_BUSY", "3 sessions are open", { maxSessions: 3 }));
+    expect(open()).toEqual(rejectionMatching("QUORATE_BUSY", /maxSessions.* 3/, { maxSessions: 3 }));
   });
 
   test("is unknown as soon as it is closed", () => {

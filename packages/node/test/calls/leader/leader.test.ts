@@ -8,7 +8,7 @@ import { add, ScriptedLog } from "../../support/scripted-log.ts";
 
 type Options = Parameters<ScriptedLog["add"]>[0];
 
-const busy = { code: "QUORATE_BUSY", message: "too many calls are waiting" };
+const busy = { code: "QUORATE_BUSY", message: expect.stringMatching(/pending calls$/) };
 const retry = { key: "k", isRetry: true };
 
 /** Returns a leader whose barrier is proposed, but not committed. */
@@ -92,7 +92,7 @@ describe("a barrier", () => {
       {
         code: "QUORATE_NO_LEADER",
         outcome: "none",
-        message: "the call did not run, because the leader cannot commit: rejected by the test",
+        message: expect.stringMatching(/unable to commit: rejected by the test$/),
         cause: { code: "QUORATE_PROPOSAL_TIMEOUT" },
       },
     ]);
@@ -121,7 +121,7 @@ test("if `onRestore` throws, the leader drops its writes and reports its rejecti
   expect(leader.layer.rejection).toMatchObject({
     code: "QUORATE_COMMAND_FAILED",
     details: { reason: "onRestore" },
-    message: "onRestore threw an error, so writes are rejected: oops",
+    message: expect.stringMatching(/onRestore.*: oops$/),
   });
 });
 

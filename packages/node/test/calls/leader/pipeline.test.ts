@@ -1,7 +1,7 @@
 // How a leader runs requests, and what its batches contain.
 import { VirtualClock } from "@quorate/memory";
 import { Encoder, resolveLimits } from "@quorate/state/internal";
-import { type CallRequest, decodeCompletion, rejectedWith, TABLES } from "@quorate/state/protocol";
+import { type CallRequest, decodeCompletion, TABLES } from "@quorate/state/protocol";
 import { seededRandom } from "@quorate/testkit/random";
 import { describe, expect, test } from "vitest";
 import { CommittedState } from "../../../src/calls/committed/committed-state.ts";
@@ -10,7 +10,7 @@ import { hashOfRequest } from "../../../src/calls/leader/request-hash.ts";
 import { type GuardOptions, PoisonGuard } from "../../../src/calls/poison-guard/poison-guard.ts";
 import { CLEARING_MS } from "../../../src/calls/poison-guard/verdict.ts";
 import { sessionOf } from "../../support/batch-parts.ts";
-import { callOf, RecordedEngine, RecordedSubmission } from "../../support/leader-parts.ts";
+import { callOf, RecordedEngine, RecordedSubmission, rejectionMatching } from "../../support/leader-parts.ts";
 
 const KiB = 1024;
 const requestId = { session: 1, secret: "s", sequence: 1, acknowledgedBelow: 1 };
@@ -97,7 +97,7 @@ describe("a call", () => {
     const { run, sealCompletions } = started();
     run(callOf(1, { engine: 2 }));
     expect(sealCompletions()).toEqual([
-      rejectedWith("QUORATE_INPUT_INVALID", "the leader has no engine with the number 2", {
+      rejectionMatching("QUORATE_INPUT_INVALID", /engine .*number 2/, {
         reason: "malformedBytes",
       }),
     ]);
@@ -257,18 +257,16 @@ describe("a retry", () => {
     commitStart(1);
     expect(run(retry)).toBe("interrupted");
     pipeline.run(new RecordedSubmission(retry), 0);
-    const message =
-      "the call was retried after its leader was lost, and did not end within 1000 ms";
-    expect(sealCompletions()).toEqual([rejectedWith("QUORATE_POISON_COMMAND", message)]);
+    const message = /within 1000 ms/;
+    expect(sealCompletions()).toEqual([rejectionMatching("QUORATE_POISON_COMMAND", message)]);
   });
 
   test("is abandoned if the leader that started it was lost too", () => {
     const { run, sealCompletions, commitStart } = started();
     commitStart(0);
     run(retry);
-    const message =
-      "the call was retried after its leader was lost, and the next leader was lost with it too";
-    expect(sealCompletions()).toEqual([rejectedWith("QUORATE_POISON_COMMAND", message)]);
+    const message = /next leader also failed/;
+    expect(sealCompletions()).toEqual([rejectionMatching("QUORATE_POISON_COMMAND", message)]);
   });
 });
 

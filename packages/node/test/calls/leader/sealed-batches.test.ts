@@ -16,7 +16,7 @@ const batch = batchOf({ sections: [new Uint8Array(250)] });
 const entryBytes = encodeEffectBatch(batch, 100)[0]?.length ?? 0;
 const dropped = {
   code: "QUORATE_PROPOSAL_DROPPED",
-  message: "the call has run on writes that the log did not take, so it has no effect",
+  message: expect.stringContaining("writes that were never committed"),
 };
 
 /** Sends `batch` with one caller. Half of `maxUncommittedBytes` may be in flight. */
@@ -117,7 +117,7 @@ describe("the callers of a batch", () => {
     expect(submission).toMatchObject({
       results: [],
       errors: [
-        { message: "the leader changed before it resent the result; the outcome is unknown" },
+        { message: expect.stringMatching(/could be resent.* outcome is unknown/) },
       ],
     });
   });

@@ -109,7 +109,7 @@ test("a retry that overtakes the report of its previous leader is not rejected a
   const second = await log.addLeader();
   expect(await second.call(add(1), retry)).toMatchObject({
     code: "QUORATE_BUSY",
-    message: expect.stringContaining("the previous leader has begun the call"),
+    message: expect.stringContaining("previous leader started"),
   });
   expect(await second.call(add(1), { ...retry, clearedStarts: 1 })).toMatchObject({ value: 1 });
 });

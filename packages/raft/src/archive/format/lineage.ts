@@ -45,18 +45,18 @@ export function forksOf(clusters: readonly Cluster[]): readonly Fork[] {
     if (ancestry === undefined || parent === undefined) continue;
     if (parent.endIndex <= ancestry.parentEndIndex) continue;
     const problem =
-      `cluster ${parent.clusterId} reaches index ${parent.endIndex}, ` +
-      `but cluster ${clusterId} has replaced it at index ${ancestry.parentEndIndex}`;
+      `cluster ${parent.clusterId} continued to index ${parent.endIndex}, although cluster ` +
+      `${clusterId} replaced it at index ${ancestry.parentEndIndex}`;
     forks.push({ clusterId, problem });
   }
   const [firstId, ...otherIds] = headsOf(clusters).map(({ clusterId }) => clusterId);
   for (const clusterId of otherIds) {
-    const problem = `neither of the clusters ${firstId} and ${clusterId} continues the other`;
+    const problem = `clusters ${firstId} and ${clusterId} both exist, but neither was restored from the other`;
     forks.push({ clusterId, problem });
   }
   return forks;
 }
 
 export function describeForks(archiveName: string, forks: readonly Fork[]): string {
-  return `the archive ${archiveName} has a fork: ${forks.map(({ problem }) => problem).join("; ")}`;
+  return `archive "${archiveName}" has a fork: ${forks.map(({ problem }) => problem).join("; ")}`;
 }

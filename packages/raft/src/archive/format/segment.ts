@@ -46,7 +46,11 @@ export async function readSegment(archive: Archive, segment: Listed): Promise<re
     offset = end;
   }
   if (offset === body.length && entries.at(-1)?.index === index) return entries;
-  throw corruptObject(archive, key, `it does not have the entries ${firstIndex} to ${index}`);
+  throw corruptObject(
+    archive,
+    key,
+    `it should contain entries ${firstIndex} to ${index}, but doesn't`,
+  );
 }
 
 export function isSameEntry(one: Entry, other: Entry): boolean {

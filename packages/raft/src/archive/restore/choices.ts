@@ -77,7 +77,7 @@ export function notRestorable(
   choices: readonly ArchivePeriod[],
 ): QuorateError {
   const lines = choices.map((choice) => `\n  ${describeChoice(choice)}`);
-  const message = lines.length === 0 ? problem : `${problem}. The choices are:${lines.join("")}`;
+  const message = lines.length === 0 ? problem : `${problem}. You can restore to:${lines.join("")}`;
   return new QuorateError({
     code: "QUORATE_NOT_RESTORABLE",
     reason,
@@ -104,15 +104,16 @@ export function describeLostStart(clusterId: string): string {
 
 export function describeDivergence(clusterId: string, divergence: Divergence): string {
   return (
-    `cluster ${clusterId} has two histories after index ${divergence.index}: ` +
-    `the objects that end in ${divergence.writers.join(" contradict those that end in ")}`
+    `cluster ${clusterId} has two conflicting histories after index ${divergence.index}: ` +
+    "objects with keys ending in " +
+    `"${divergence.writers.join('" conflict with those ending in "')}"`
   );
 }
 
 export function describeLoss({ last, afterLoss }: Period): string | undefined {
   if (afterLoss === undefined) return undefined;
   const range = `${last.index + 1} to ${afterLoss.firstIndex - 1}`;
-  return `the entries ${range} of cluster ${last.clusterId} are missing: an object was lost`;
+  return `entries ${range} of cluster ${last.clusterId} are missing because an object was lost`;
 }
 
 /** Returns true if the error was caused by a missing or corrupted object. */

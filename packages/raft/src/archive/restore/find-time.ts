@@ -53,7 +53,10 @@ export async function findTime(excerpt: Excerpt, atMs: number): Promise<number> 
   const [found] = candidates;
   if (found === undefined) throw await outside("before the first recorded time in");
   if (candidates.length > 1 || (points[0]?.timeMs ?? 0) > atMs) {
-    throw ambiguous(`a leader's clock went back, so ${time} fits several points`, candidates);
+    throw ambiguous(
+      `${time} matches more than one point because a leader's clock went backwards`,
+      candidates,
+    );
   }
   if (found.timeMs === atMs) return found.index;
 
@@ -63,14 +66,14 @@ export async function findTime(excerpt: Excerpt, atMs: number): Promise<number> 
     const loss = period && describeLoss(period);
     if (loss !== undefined) throw notRestorable("damaged", loss, await choicesIn(excerpt));
     const isEnd = period === periods.at(-1) && clusterId === excerpt.clusters.at(-1)?.clusterId;
-    throw await outside(isEnd ? "after the last write in" : "inside a gap of");
+    throw await outside(isEnd ? "after the last write in" : "inside a gap in");
   }
   const { times } = await readHeader(excerpt.archive, segment.key);
   const [index = 0, timeMs = 0, slackMs = 0] = times.find(([upTo]) => upTo > found.index) ?? [];
   if (atMs - (timeMs - slackMs) <= TOLERATED_SLACK_MS) return found.index;
   const problem =
-    `the entries ${found.index + 1} to ${index} may be from before or after ${time}: ` +
-    "the node that uploaded them did not have their exact times";
+    `entries ${found.index + 1} to ${index} could have been committed before or after ${time}, ` +
+    "because the node that uploaded them didn't know their exact commit times";
   throw ambiguous(problem, [found, { index, timeMs }]);
 }
 

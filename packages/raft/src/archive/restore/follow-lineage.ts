@@ -43,7 +43,9 @@ export async function placeOfTime(lineage: Scope, cluster: Cluster, atMs: number
         : placeOfTime(lineage, parent, atMs);
     }
     if (atMs < ancestry.restoredAtMs - TOLERATED_SLACK_MS) {
-      const problem = `a clock was wrong, so ${formatTime(atMs)} may be before or after a restore`;
+      const problem =
+        `can't tell whether ${formatTime(atMs)} is before or after an earlier restore, because ` +
+        "a clock was wrong";
       throw notRestorable("ambiguousTime", problem, await choicesIn(lineage));
     }
   }

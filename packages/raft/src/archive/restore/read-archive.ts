@@ -72,8 +72,8 @@ export async function readArchive(
 }
 
 export async function noCluster(all: Scope, clusterId: string | undefined): Promise<Error> {
-  const wanted = clusterId === undefined ? "cluster" : `cluster with the id ${clusterId}`;
-  const problem = `the archive ${all.archive.name} has no ${wanted}`;
+  const wanted = clusterId === undefined ? "cluster" : `cluster with ID ${clusterId}`;
+  const problem = `archive "${all.archive.name}" doesn't contain a ${wanted}`;
   return notRestorable("empty", problem, await choicesIn(all));
 }
 
@@ -101,5 +101,9 @@ async function periodAt(excerpt: Excerpt, index: number): Promise<Period> {
   if (periods.length === 0) throw notRestorable("damaged", describeLostStart(clusterId), choices);
   const loss = period && describeLoss(period);
   if (loss !== undefined) throw notRestorable("damaged", loss, choices);
-  throw notRestorable("outside", `index ${index} is in no period of the archive`, choices);
+  throw notRestorable(
+    "outside",
+    `index ${index} is outside the archive's restorable ranges`,
+    choices,
+  );
 }

@@ -139,7 +139,7 @@ function conflictOf(
   const [head = own] = headsOf(clusters);
   if (head === own) return undefined;
   const message =
-    `cluster ${head.clusterId} has replaced this cluster ${own.clusterId} in the archive ${name}, ` +
-    "so these nodes may serve old data, and their next write makes a fork";
+    `this cluster (${own.clusterId}) has been replaced by cluster ${head.clusterId} in archive ` +
+    `"${name}"; these nodes may be serving stale data, and their next write will create a fork`;
   return new QuorateError({ code, reason: "replaced", message });
 }

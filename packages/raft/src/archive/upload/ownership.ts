@@ -28,8 +28,8 @@ export async function checkOwnership(archive: Archive, newcomer: Newcomer): Prom
   const owner = (await clusterNameIn(archive, object)) ?? cluster;
   if (descent !== undefined && owner === cluster) return;
   const message =
-    `the archive ${archive.name} belongs to cluster "${owner}" (${object.clusterId}), ` +
-    `which cluster "${cluster}" (${clusterId}) does not continue, so nothing is uploaded`;
+    `refusing to upload: archive "${archive.name}" belongs to cluster "${owner}" ` +
+    `(${object.clusterId}), and cluster "${cluster}" (${clusterId}) isn't its successor`;
   throw new QuorateError({ code: "QUORATE_ARCHIVE_FAILED", reason: "foreign", message });
 }
 

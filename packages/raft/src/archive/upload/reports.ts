@@ -80,25 +80,26 @@ export class Reports {
       return;
     }
     const code = "QUORATE_ARCHIVE_BEHIND";
-    const detail = `the archive ${this.#name} lacks the last ${Math.floor(lagMs / 1000)} s of writes`;
+    const detail = `archive "${this.#name}" is missing the last ${Math.floor(lagMs / 1000)} s of writes`;
     const hint =
       leaderWithoutArchive &&
-      `set the option archive on all nodes: the leader ${leaderWithoutArchive} lacks it`;
+      `set the \`archive\` option on every node; it isn't set on leader "${leaderWithoutArchive}"`;
     this.#begin("lag", { code, detail, hint });
   }
 
   onBootstrapped(): void {
     const hint =
-      "if you expected data, stop the nodes, move their data directories aside, " +
-      "correct the path or prefix, and run quorate restore. That loses the writes since this start";
+      "if you expected existing data, stop the nodes, move their data directories aside, fix " +
+      "the path or prefix, and run `quorate restore`. Any writes made since this start will be " +
+      "lost";
     this.#loop.publish({ type: "archiveEmpty", archive: this.#name, hint });
   }
 
   onGap({ endIndex, nextIndex }: Record<"endIndex" | "nextIndex", number>): void {
     this.gaps += 1;
     const detail =
-      `the archive ${this.#name} has a gap: ` +
-      `no moment after index ${endIndex} and before index ${nextIndex} can be restored`;
+      `archive "${this.#name}" has a gap: nothing after index ${endIndex} and before index ` +
+      `${nextIndex} can be restored`;
     this.#loop.publish({ type: "incident", code: "QUORATE_ARCHIVE_GAP", detail });
   }
 
@@ -106,10 +107,10 @@ export class Reports {
     this.#loop.publish({
       type: "incident",
       code: "QUORATE_ARCHIVE_BEHIND",
-      detail: `this node has stopped before the archive ${this.#name} reached index ${commitIndex}`,
+      detail: `this node stopped before archive "${this.#name}" caught up to index ${commitIndex}`,
       hint:
-        "keep the data directories: the next leader uploads the rest. " +
-        "If the archive is only slow, give close a longer timeoutMs",
+        "keep the data directories so that the next leader can upload the rest. If the archive " +
+        "is just slow, pass a longer `timeoutMs` to `close()`",
     });
   }
 
@@ -122,7 +123,7 @@ export class Reports {
   #conditionOf(error: unknown): Condition {
     const code = "QUORATE_ARCHIVE_FAILED";
     if (isQuorateError(error) && error.code === code) return conditionOf(error);
-    const detail = `cannot upload to the archive ${this.#name}: ${messageOf(error)}`;
+    const detail = `cannot upload to archive "${this.#name}": ${messageOf(error)}`;
     return { code, detail, hint: isQuorateError(error) ? error.hint : undefined };
   }
 }

@@ -132,7 +132,8 @@ function markerFolder({ clusterId }: Source, endIndex: number): string {
 
 function diverged({ name }: Archive, { clusterId }: Source): QuorateError {
   const message =
-    `the archive ${name} has entries of cluster ${clusterId} that this leader lacks, ` +
-    "so nothing is uploaded: these nodes run on older disks, or a copy of their disks runs too";
+    `refusing to upload: archive "${name}" has entries for cluster ${clusterId} that this ` +
+    "leader doesn't have; either these nodes were started from older disks, or a copy of their " +
+    "disks is also running";
   return new QuorateError({ code: "QUORATE_ARCHIVE_FAILED", reason: "diverged", message });
 }

@@ -78,7 +78,7 @@ export class Upkeep {
     });
     if (survey.endIndex >= endIndex) return survey;
     this.needsSurvey = true;
-    const message = `the archive ${archive.name} has lost objects that index ${endIndex} needs`;
+    const message = `archive "${archive.name}" has lost objects that are needed to restore index ${endIndex}`;
     throw new QuorateError({ code: "QUORATE_ARCHIVE_FAILED", reason: "missing", message });
   }
 

@@ -250,7 +250,9 @@ export class Uploader {
   async #untilUploaded(index: number): Promise<void> {
     this.#snapshotIndex = index;
     for (let round = 0; (this.#endIndex ?? 0) < index; round += 1) {
-      if (round === MAX_WAITING_ROUNDS) throw new Error("a snapshot still waits for its entries");
+      if (round === MAX_WAITING_ROUNDS) {
+        throw new Error("timed out waiting for the entries before a snapshot to be uploaded");
+      }
       await pause(this.#parts.loop.clock, ROUND_MS, this.#leading.signal);
     }
   }
@@ -314,7 +316,9 @@ export class Uploader {
 }
 
 function noSnapshotStore(): QuorateError {
-  const message = "its last object is corrupted, and this node has no snapshots for a new period";
-  const hint = "set the option snapshots, or choose a new prefix for the archive";
+  const message =
+    "its last object is corrupted, and this node has no snapshot store from which to restart " +
+    "the backup";
+  const hint = "set the `snapshots` option, or use a new prefix for the archive";
   return new QuorateError({ code: "QUORATE_SNAPSHOT_FAILED", message, hint });
 }

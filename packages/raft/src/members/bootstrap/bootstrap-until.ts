@@ -43,7 +43,7 @@ export function parseBootstrapUntil(value: unknown): number | undefined {
 }
 
 export const bootstrapUntilSchema: schema.Schema = schema.is(
-  'a date and time with a zone, such as "2027-01-15T12:00Z"',
+  'a date and time with a time zone, such as "2027-01-15T12:00Z"',
   (value) => parseBootstrapUntil(value) !== undefined,
 );
 

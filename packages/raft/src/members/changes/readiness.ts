@@ -75,8 +75,8 @@ export function notInPlace(id: string): QuorateError {
   return new QuorateError({
     code: "QUORATE_MEMBER_BEHIND",
     message:
-      `${id} is not ready: it has not caught up, its vote does not count yet, ` +
-      "or a voter is missing or leaving",
-    hint: "wait longer. With manual readmission, readmit it through the leader",
+      `node "${id}" isn't ready: either it hasn't caught up, its vote doesn't count yet, or a ` +
+      "voter is missing or leaving",
+    hint: "wait longer. If readmission is manual, readmit the node through the leader",
   });
 }

@@ -11,7 +11,7 @@ export function list(ids: readonly NodeId[]): string {
 }
 
 export function clusterOf({ nodeId, announcement }: Contact): string {
-  return printable(`${nodeId} has the data of cluster ${announcement.clusterId}`);
+  return printable(`node "${nodeId}" has data from cluster "${announcement.clusterId}"`);
 }
 
 export function otherCluster(
@@ -21,11 +21,11 @@ export function otherCluster(
   return {
     code: "QUORATE_CLUSTER_MISMATCH",
     peer: foreignNode.nodeId,
-    detail: `${clusterOf(foreignNode)}, but ${own.id} belongs to cluster ${own.clusterId}`,
+    detail: `${clusterOf(foreignNode)}, but node "${own.id}" belongs to cluster "${own.clusterId}"`,
     hint:
-      "check the volumes and the addresses of both nodes, and delete no data until you know " +
-      "which is wrong. Give that node its own data directory, or move the wrong one aside, " +
-      "which loses the writes that only it has",
+      "check both nodes' volumes and addresses, and don't delete any data until you know which " +
+      "node is wrong. Then give that node its own data directory, or move the wrong directory " +
+      "aside, which loses any writes that exist only there",
   };
 }
 
@@ -39,12 +39,14 @@ export function wrongDisk(
   return new QuorateError({
     code: "QUORATE_CLUSTER_MISMATCH",
     message:
-      `the store of ${own.id} belongs to cluster ${own.clusterId}, but a majority of its ` +
-      `members (${list(peers)}) belongs to cluster ${otherClusterId} of the same name`,
+      `the data on node "${own.id}" belongs to cluster "${own.clusterId}", but a majority of ` +
+      `its members (${list(peers)}) belong to cluster "${otherClusterId}", which has the same ` +
+      "name",
     hint:
-      "if this directory is the right one, such as after a restore, stop all other nodes, move " +
-      `their data aside, and start ${own.id} again. Otherwise give ${own.id} its own data ` +
-      "directory, or move this one aside. That loses the writes of the cluster that you give up",
+      "if this is the right data directory (for example, after a restore), stop all the other " +
+      `nodes, move their data aside and restart node "${own.id}". Otherwise, give node ` +
+      `"${own.id}" its own data directory or move this one aside. Either way, you lose the ` +
+      "writes of the cluster you abandon",
     details: { clusterId: own.clusterId, otherClusterId, peers },
   });
 }
@@ -54,9 +56,11 @@ export function listsTooFew(peer: NodeId): Condition {
     code: "QUORATE_MEMBERS_OUTDATED",
     peer,
     detail:
-      `${peer} lists less than a majority of the voters, so it would bootstrap a second cluster if ` +
-      "it lost its disk. No learner is promoted meanwhile",
-    hint: `restart ${peer} with all members in its list, or with a bootstrapUntil that has passed`,
+      `node "${peer}" doesn't list a majority of the voters, so it would bootstrap a second ` +
+      "cluster if it lost its disk. Learners won't be promoted until this is fixed",
+    hint:
+      `restart node "${peer}" with a list that includes every member, or with ` +
+      "`bootstrapUntil` set to a time in the past",
   };
 }
 
@@ -64,8 +68,8 @@ export function duplicate(peer: NodeId): Condition {
   return {
     code: "QUORATE_DUPLICATE_ID",
     peer,
-    detail: `two processes run with the node id ${printable(peer)}`,
-    hint: "stop the process that is not the member, and give it an id and a directory of its own",
+    detail: `two processes are running with node ID "${printable(peer)}"`,
+    hint: "stop the process that isn't the real member, and give it its own ID and data directory",
   };
 }
 
@@ -73,15 +77,15 @@ export function cloneFound(
   own: { readonly id: NodeId; readonly isQuarantined: boolean },
   addresses: readonly string[],
 ): Condition {
-  const fact = `another process at ${list(addresses)} has the same data directory as ${own.id}`;
+  const fact = `another process at ${list(addresses)} has the same data directory as node "${own.id}"`;
   return {
     code: "QUORATE_DUPLICATE_ID",
     peer: own.id,
     ...(own.isQuarantined && { rejectsWrites: true }),
-    detail: own.isQuarantined ? `${fact}, so this process rejects writes` : fact,
+    detail: own.isQuarantined ? `${fact}, so this process is rejecting writes` : fact,
     hint:
       "keep the original, which has the latest writes. Stop each copy, move its data directory " +
-      "aside, and start it again. That loses any writes that only a copy has",
+      "aside and restart it. Any writes that exist only on a copy will be lost",
   };
 }
 
@@ -91,12 +95,14 @@ export function splitBrain(id: NodeId, competingVoters: readonly Contact[]): Con
   return {
     code: "QUORATE_CLUSTER_MISMATCH",
     rejectsWrites: true,
-    rivals: competingVoters.map(({ nodeId }) => nodeId).toSorted(),
-    detail: `${id} rejects writes, because another cluster could serve the same callers: ${others}`,
+    competingVoters: competingVoters.map(({ nodeId }) => nodeId).toSorted(),
+    detail:
+      `node "${id}" is rejecting writes because another cluster could be serving the same ` +
+      `clients: ${others}`,
     hint:
-      "choose the cluster whose data you keep, which loses the writes of the others. " +
-      "Stop all other nodes, move their data " +
-      `directories aside, and start them again. If they are gone for good, restart ${id}`,
+      "choose which cluster's data to keep; writes to the others will be lost. Stop all the " +
+      "other clusters' nodes, move their data directories aside and restart them. If they're " +
+      `permanently gone, restart node "${id}"`,
   };
 }
 
@@ -104,7 +110,7 @@ export function peerWasOlderCopy(peer: NodeId): Incident {
   return {
     code: "QUORATE_STORE_OUTDATED",
     peer,
-    detail: `${printable(peer)} ran on an older copy of its store, and has stopped`,
-    hint: "see its own error. Move its data directory aside, and start it again",
+    detail: `peer "${printable(peer)}" was running on an older copy of its data and has stopped`,
+    hint: "check that node's error for details, then move its data directory aside and restart it",
   };
 }

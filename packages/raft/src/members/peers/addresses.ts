@@ -47,7 +47,7 @@ const matching = (expected: string, form: RegExp): schema.Schema =>
  */
 const addressFields = {
   peer: schema.optional(schema.text),
-  http: matching("a URL with http:// or https:// and no final slash", /^https?:\/\/\S*[^\s/]$/),
+  http: matching("an http:// or https:// URL without a trailing slash", /^https?:\/\/\S*[^\s/]$/),
   client: schema.optional(
     schema.is(
       "HOST:PORT",
@@ -57,10 +57,10 @@ const addressFields = {
 };
 export const labelFields: Readonly<Record<keyof Label, schema.Schema>> = {
   name: matching(
-    '1 to 64 letters, digits, ".", "_" or "-", beginning with a letter or digit',
+    '1 to 64 letters, digits, ".", "_" or "-", starting with a letter or digit',
     /^[a-z\d][\w.-]{0,63}$/i,
   ),
-  version: matching("1 to 64 visible ASCII characters", /^[ -~]{1,64}$/),
+  version: matching("1 to 64 printable ASCII characters", /^[ -~]{1,64}$/),
 };
 export const addressSchema: schema.Schema = schema.object<MemberAddress>(addressFields);
 /** Validates user-supplied addresses. Unknown keys are rejected because they're probably typos. */
@@ -72,7 +72,8 @@ export const exactAddressSchema: schema.Schema = schema.exactObject<MemberAddres
  */
 export function encodeAddress(address: MemberAddress): string {
   const hint =
-    'pass some of { peer: "HOST:PORT", http: "http://localhost:8100", client: "HOST:PORT" }';
+    'pass an object with any of these fields: { peer: "HOST:PORT", http: ' +
+    '"http://localhost:8100", client: "HOST:PORT" }';
   check(addressSchema, { name: "address", value: address, hint, code: "QUORATE_ARGUMENT_INVALID" });
   const { peer, http, client } = address;
   return JSON.stringify({ peer, http, client });

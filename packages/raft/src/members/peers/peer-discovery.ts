@@ -186,7 +186,9 @@ export class PeerDiscovery {
     };
     try {
       const addresses = await this.#dependencies.discovery.resolve(name);
-      if (addresses.length > MAX_ADDRESSES) return failed(`it has over ${MAX_ADDRESSES} addresses`);
+      if (addresses.length > MAX_ADDRESSES) {
+        return failed(`the lookup returned more than ${MAX_ADDRESSES} addresses`);
+      }
       return { name, addresses: [...new Set(addresses)].toSorted() };
     } catch (error) {
       return failed(messageOf(error));
@@ -261,7 +263,8 @@ export class PeerDiscovery {
   #problem(): DiscoveryProblem | undefined {
     if (this.#lookups.length === 0) return { type: "pending" };
     for (const { name, addresses, failure } of this.#lookups) {
-      const cause = failure ?? (addresses.length === 0 ? "it has no address" : undefined);
+      const cause =
+        failure ?? (addresses.length === 0 ? "the lookup returned no addresses" : undefined);
       if (cause !== undefined) return { type: "unresolved", name, cause };
     }
     const missing = this.#lookups.flatMap((lookup) => this.#missingAddresses(lookup));

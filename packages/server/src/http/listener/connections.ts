@@ -129,7 +129,7 @@ export class Connections {
     } else if (this.#makeRoomFor(connection)) {
       this.#arrived.push(connection);
     } else {
-      const detail = `${this.#busyCount - 1} connections are already waiting for responses.`;
+      const detail = `The server is busy: ${this.#busyCount - 1} connections are already waiting for responses.`;
       sendProblem(outgoing, "QUORATE_BUSY", detail);
     }
   }
@@ -236,7 +236,8 @@ export class Connections {
       socket.destroy();
       return;
     }
-    const detail = "Too many requests are waiting, and this one has not arrived completely.";
+    const detail =
+      "Too many requests are waiting, so this one was dropped before it was fully received.";
     endWithProblem(socket, "QUORATE_BUSY", detail);
   }
 

@@ -81,19 +81,21 @@ export function checkHttpLimits(prefix: string, given: Partial<HttpLimits>): voi
   const limits = { ...defaultHttpLimits, ...given };
   const reject = (key: keyof HttpLimits, { cause, hint }: { cause: string; hint: string }) => {
     const option = prefix + key;
-    const message = `${option} is ${limits[key]}, ${cause}`;
+    const message = `\`${option}\` is ${limits[key]}, ${cause}`;
     throw new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint, details: { option } });
   };
   if (limits.headersTimeoutMs > limits.requestTimeoutMs) {
     reject("headersTimeoutMs", {
-      cause: `more than ${prefix}requestTimeoutMs, which is ${limits.requestTimeoutMs}`,
-      hint: "lower headersTimeoutMs, because the time limit of a request includes its headers",
+      cause: `but must not exceed \`${prefix}requestTimeoutMs\` (${limits.requestTimeoutMs})`,
+      hint:
+        "lower `headersTimeoutMs`, because the request timeout includes the time spent " +
+        "receiving headers",
     });
   }
   if (limits.probeConnections >= limits.maxConnections) {
     reject("probeConnections", {
-      cause: `not less than ${prefix}maxConnections, which is ${limits.maxConnections}`,
-      hint: "lower probeConnections, to leave connections for requests other than health checks",
+      cause: `but must be less than \`${prefix}maxConnections\` (${limits.maxConnections})`,
+      hint: "lower `probeConnections` to leave some connections for requests other than health checks",
     });
   }
 }

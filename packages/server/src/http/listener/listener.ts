@@ -102,13 +102,13 @@ export async function listenHttp(options: ListenOptions): Promise<HttpListener> 
     // Node.js has already removed its own error listener, so without this a connection reset would
     // crash the process.
     socket.on("error", () => {});
-    connections.onClientError(new Error("this is no proxy"), socket);
+    connections.onClientError(new Error("this server is not a proxy"), socket);
   });
   server.on("checkExpectation", ({ headers }, outgoing) => {
     sendProblem(
       outgoing,
       "QUORATE_REQUEST_INVALID",
-      `The header "Expect: ${headers.expect}" is not supported.`,
+      `The "Expect: ${headers.expect}" header is not supported.`,
     );
   });
   return {
@@ -134,7 +134,7 @@ function requestListener(
     const { incoming, outgoing } = bindings as HttpBindings;
     const { headers, httpVersion, socket } = incoming;
     if (headers.host === undefined && httpVersion !== "1.0") {
-      return earlyProblem("QUORATE_REQUEST_INVALID", "The request has no Host header.");
+      return earlyProblem("QUORATE_REQUEST_INVALID", "The request is missing the Host header.");
     }
     const remote = tls?.remoteOf(socket) ?? { address: addressOf(socket) };
     const env: ServiceEnv["Bindings"] = { incoming, outgoing, remote, request };

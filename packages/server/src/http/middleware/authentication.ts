@@ -35,7 +35,7 @@ export async function handleUnauthenticated(
   const wantsPage = isGet && path === "/" && c.req.header("accept")?.includes("text/html") === true;
   const page = wantsPage ? await publicApp.fetch(request, {}) : undefined;
   const { body, headers } =
-    page?.ok === true ? page : earlyProblem(code, `The request is rejected: ${detail}.`);
+    page?.ok === true ? page : earlyProblem(code, `The request was rejected: ${detail}.`);
   c.header("www-authenticate", 'Bearer realm="quorate"');
   return c.newResponse(body, { status: 401, headers });
 }

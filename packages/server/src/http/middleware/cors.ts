@@ -68,8 +68,8 @@ export function originReporter(
     const origin = JSON.stringify(given.slice(0, 256));
     if (reported.has(origin) || reported.size >= ORIGIN_LOG.maxOrigins) return;
     reported.add(origin);
-    const detail = `rejected a page of ${origin}`;
-    const hint = "if the page is yours, add its host name to http.hosts";
+    const detail = `rejected a browser request from origin ${origin}`;
+    const hint = "if this is your site, add its host name to `http.hosts`";
     report({ code: "QUORATE_FORBIDDEN", reason: "origin", detail, hint });
   };
 }
@@ -81,7 +81,7 @@ export function originReporter(
  * a useful message, the client follows up with a GET and reports this response.
  */
 function readableRejection(): Response {
-  const response = earlyProblem("QUORATE_FORBIDDEN", "Pages of this origin are rejected.", {
+  const response = earlyProblem("QUORATE_FORBIDDEN", "Requests from this origin are not allowed.", {
     reason: "origin",
   });
   response.headers.set("access-control-allow-origin", "*");

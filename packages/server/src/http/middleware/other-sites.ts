@@ -47,7 +47,7 @@ export function rejectOtherSites(c: Context, service: Service, rules: SiteRules)
   const origin = c.req.header("origin");
   onOriginRejected(origin ?? "null");
   const site = origin?.slice(0, 256) ?? "other sites";
-  const message = `Pages of ${site} cannot change data of this cluster.`;
+  const message = `Web pages from ${site} aren't allowed to modify this cluster's data.`;
   throw requestError("QUORATE_FORBIDDEN", message, { reason: "origin" });
 }
 
@@ -67,7 +67,7 @@ function checkHost(service: Service, url: string, rules: HostRules): void {
   if (loopbackUrl.test(url)) return;
   const name = URL.parse(url)?.hostname;
   if (name !== undefined && isOwnName(service, name, rules)) return;
-  const message = `${service.node.id} does not accept the host name "${name?.slice(0, 256)}".`;
+  const message = `Node "${service.node.id}" doesn't accept requests for host name "${name?.slice(0, 256)}".`;
   throw requestError("QUORATE_FORBIDDEN", message, { reason: "host" });
 }
 

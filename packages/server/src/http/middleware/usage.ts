@@ -35,8 +35,8 @@ function checkIsResponse(c: Context): void {
   c.res = undefined;
   const method = c.req.method === "HEAD" ? "GET" : c.req.method;
   throw new Error(
-    `the route ${method} ${routePath(c)} has returned no Response: ` +
-      "return the result of respond or c.json, and await next() in a middleware",
+    `route ${method} ${routePath(c)} didn't return a Response; handlers must return the result ` +
+      "of `respond` or `c.json`, and middleware must `await next()`",
   );
 }
 

@@ -18,8 +18,8 @@ const LARGE_BODY_BYTES = 64 * 1024;
 
 const BODY_TAKEN_KEY = "quorateBodyTaken";
 const READ_TWICE =
-  "the route reads the body twice: use only one of validateJson, readJson and c.req.raw, " +
-  "and read it again with c.req.json()";
+  "the route read the request body twice; use only one of `validateJson`, `readJson` and " +
+  "`c.req.raw`, and call `c.req.json()` if you need the body again";
 
 const unstorable = "contains a value that cannot be stored";
 const decoder = new TextDecoder("utf-8", { fatal: true });
@@ -59,7 +59,7 @@ export async function readJson(
 export function jsonInQuery(c: Context, name: string): JsonValue | undefined {
   const text = c.req.query(name);
   if (text === undefined) return undefined;
-  const subject = `The parameter ${name}`;
+  const subject = `The "${name}" parameter`;
   const value = parseJson(text, subject);
   checkStorable(value, subject);
   return value;
@@ -75,7 +75,7 @@ export async function readBody(
   if (Number(length) > MAX_BODY_BYTES) throw tooLarge(`${length} bytes`);
   rejectContentCoding(c);
   if (contentType !== undefined && !jsonType.test(contentType)) {
-    const message = `The content type is "${contentType}", expected application/json.`;
+    const message = `The content type must be application/json, but got "${contentType}".`;
     throw requestError("QUORATE_REQUEST_INVALID", message, { reason: "contentType" });
   }
 
@@ -89,7 +89,8 @@ export async function readBody(
     return undefined;
   }
   if (contentType === undefined) {
-    const message = "The request has no content type, expected application/json.";
+    const message =
+      "The content type must be application/json, but the request didn't specify one.";
     throw requestError("QUORATE_REQUEST_INVALID", message, { reason: "contentType" });
   }
   const text = decodeUtf8(bytes);
@@ -144,7 +145,7 @@ export async function readBytes(c: Context, maxBytes: number): Promise<Uint8Arra
     return buffer.byteLength > maxBytes ? undefined : new Uint8Array(buffer);
   } catch (cause) {
     if (wasRead) throw new Error(READ_TWICE, { cause });
-    const message = "The connection was closed before the end of the body.";
+    const message = "The connection closed before the whole body was received.";
     throw requestError("QUORATE_REQUEST_INVALID", message);
   }
 }
@@ -210,7 +211,9 @@ function decodeUtf8(bytes: Uint8Array): string {
   try {
     return decoder.decode(bytes);
   } catch {
-    throw requestError("QUORATE_REQUEST_INVALID", "The body is not UTF-8.", { reason: "json" });
+    throw requestError("QUORATE_REQUEST_INVALID", "The body is not valid UTF-8.", {
+      reason: "json",
+    });
   }
 }
 
@@ -218,16 +221,20 @@ function decodeUtf8(bytes: Uint8Array): string {
 function parseJson(text: string, subject: string): JsonValue {
   // Allow one extra level for the body object that wraps the value.
   if (isDeeperThan(maxNesting + 1, text)) {
-    const message = `The value has more than ${maxNesting} levels of arrays and objects.`;
+    const message = `The value has arrays or objects nested more than ${maxNesting} levels deep.`;
     throw requestError("QUORATE_REQUEST_INVALID", message);
   }
   let value: JsonValue;
   try {
     value = JSON.parse(text);
   } catch (error) {
-    throw requestError("QUORATE_REQUEST_INVALID", `${subject} is not JSON: ${messageOf(error)}.`, {
-      reason: "json",
-    });
+    throw requestError(
+      "QUORATE_REQUEST_INVALID",
+      `${subject} is not valid JSON: ${messageOf(error)}.`,
+      {
+        reason: "json",
+      },
+    );
   }
   const inexact = findInexactInteger(text);
   if (inexact !== undefined) {
@@ -244,6 +251,6 @@ function checkStorable(value: JsonValue, subject: string): void {
 }
 
 function tooLarge(found: string): Error {
-  const message = `The body has ${found}; ${MAX_BODY_BYTES} are allowed.`;
+  const message = `The body is ${found}, but the limit is ${MAX_BODY_BYTES} bytes.`;
   return requestError("QUORATE_TOO_LARGE", message, { limitBytes: MAX_BODY_BYTES });
 }

@@ -31,12 +31,23 @@ type ConditionHeader = "If-Match" | "If-None-Match";
  */
 const tag = String.raw`(?:W/)?"[!#-~\x80-\xff]*"`;
 const starOrList = new RegExp(String.raw`^(?:\*|[\t ,]*${tag}(?:[\t ]*,[\t ,]*${tag})*[\t ,]*)$`);
-const tagList = v.pipe(v.string(), v.regex(starOrList, 'must be * or tags in quotes: "17", "18"'));
+const tagList = v.pipe(
+  v.string(),
+  v.regex(starOrList, 'must be * or a list of quoted tags, such as "17", "18"'),
+);
 const resultHeader = /^(?:raft-|x-accel-|content-(?!security-))/;
 
 export const conditionHeaders: Record<ConditionHeader, v.GenericSchema<string | undefined>> = {
-  "If-Match": optional(tagList, "Only if the ETag is one of these. With *, only if it exists."),
-  "If-None-Match": optional(tagList, "Only if the ETag is none of these. With *, only if absent."),
+  "If-Match": optional(
+    tagList,
+    "Proceed only if the ETag matches one of these tags. Use * to require that the resource " +
+      "exists.",
+  ),
+  "If-None-Match": optional(
+    tagList,
+    "Proceed only if the ETag doesn't match any of these tags. Use * to require that the " +
+      "resource doesn't exist.",
+  ),
 };
 
 /** Parses a request's preconditions. Throws `QUORATE_REQUEST_INVALID` if they're malformed. */
@@ -86,7 +97,7 @@ export async function conditionalRead(c: Context, next: Next): Promise<void> {
     // middleware, but drop the headers that describe the discarded result.
     const kept = [...response.headers].filter(([name]) => !resultHeader.test(name));
     replaceResponse(c, new Response(null, { headers: kept }));
-    throw requestError("QUORATE_PRECONDITION", `The condition in ${failed} does not hold.`);
+    throw requestError("QUORATE_PRECONDITION", `The ${failed} precondition failed.`);
   }
   const headers = [...response.headers].filter(([name]) => !name.startsWith("content-"));
   replaceResponse(c, new Response(null, { status: 304, headers }));

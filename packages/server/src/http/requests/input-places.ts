@@ -14,14 +14,14 @@ export function findPlace(name: string, { query, headers, body }: Declaration): 
     Object.keys(fields).find((each) => normalize(each) === wanted);
 
   const field = typeof body === "object" ? findIn(body) : undefined;
-  if (field !== undefined) return `the field "${field}" of the JSON body`;
+  if (field !== undefined) return `the "${field}" field of the JSON body`;
   const parameter = findIn(query);
-  if (parameter !== undefined) return `the parameter "${parameter}" of the URL`;
+  if (parameter !== undefined) return `the "${parameter}" query parameter`;
   const header = findIn({ ...headers, ...commonHeaders });
-  if (header !== undefined) return `the header ${header}`;
+  if (header !== undefined) return `the ${header} header`;
   // Batches and the CLI call this condition "if absent", so users may try that name here too.
   const meansIfNoneMatch = wanted === "ifabsent" && headers?.["If-None-Match"] !== undefined;
-  return meansIfNoneMatch ? 'the header "If-None-Match: *"' : undefined;
+  return meansIfNoneMatch ? 'the "If-None-Match: *" header' : undefined;
 }
 
 /** Returns a sentence listing all of a route's inputs. */
@@ -33,7 +33,7 @@ export function describeInputs({ query = {}, headers, body }: Declaration): stri
 
 function describeBody(body: Declaration["body"]): string {
   if (body === undefined) return "no body";
-  if (typeof body === "string") return `its input as a body of the type ${body}`;
+  if (typeof body === "string") return `its input as a body of type ${body}`;
   return `a JSON body with ${listOf("fields", body)}`;
 }
 

@@ -18,8 +18,8 @@ export function nameParam(c: Context, parameter: string): string {
   const name = c.req.param(parameter);
   if (name === undefined) {
     throw new Error(
-      `the route ${routePath(c)} has no parameter "${parameter}": ` +
-        `correct the name in nameParam, or add :${parameter} to its path`,
+      `route ${routePath(c)} doesn't have a "${parameter}" parameter; fix the name passed to ` +
+        `\`nameParam\`, or add \`:${parameter}\` to the route's path`,
     );
   }
   if (c.req.url.includes("%")) checkEncoding(c.req.url);
@@ -40,7 +40,7 @@ export function checkName(name: string): string {
   }
   const sizeBytes = Buffer.byteLength(name);
   if (sizeBytes < 1 || sizeBytes > maxNameBytes) {
-    const message = `The name has ${sizeBytes} bytes; 1 to ${maxNameBytes} are allowed.`;
+    const message = `The name must be 1 to ${maxNameBytes} bytes long, but is ${sizeBytes} bytes.`;
     throw requestError("QUORATE_REQUEST_INVALID", message, { reason: "name" });
   }
   return name;

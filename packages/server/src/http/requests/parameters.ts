@@ -17,34 +17,47 @@ type Field<Value> = v.GenericSchema<string | undefined, Value | undefined>;
 
 const levels = v.picklist(consistencies, `must be one of ${consistencies.join(", ")}`);
 const readQuery = {
-  consistency: optional(levels, "Default: linearizable."),
-  forward: optional(flag, "A follower responds instead of redirecting. Not for stale reads."),
+  consistency: optional(levels, "The read consistency level. Defaults to linearizable."),
+  forward: optional(
+    flag,
+    "Lets a follower serve the read instead of redirecting. Can't be used with stale reads.",
+  ),
   max_age_ms: optional(
     decimal(0),
-    "The longest time since the node had contact with a leader. Only for stale reads.",
+    "The maximum time since the node last heard from a leader. Only applies to stale reads.",
   ),
-  max_wait_ms: optional(decimal(1, 60_000), "How long the node may wait until it can respond."),
+  max_wait_ms: optional(
+    decimal(1, 60_000),
+    "The maximum time the node will wait to be able to serve the read.",
+  ),
 };
 const readHeaders = {
-  "Raft-Min-Index": optional(decimal(0), "Waits for this index, such as that of your last write."),
+  "Raft-Min-Index": optional(
+    decimal(0),
+    "Waits for the node to reach this index. Use the index of your last write to read your own " +
+      "writes.",
+  ),
 };
 const watchHeaders = {
   "Last-Event-ID": optional(
-    v.pipe(v.string(), v.regex(clusterIndexPattern, "must be the id of an event")),
-    "The id of the last event that the client received.",
+    v.pipe(v.string(), v.regex(clusterIndexPattern, "must be an event ID")),
+    "The ID of the last event that the client received.",
   ),
 };
 const changesHeaders = {
-  "Last-Event-ID": optional(v.string(), "A cursor. It takes precedence over `after`."),
+  "Last-Event-ID": optional(
+    v.string(),
+    "The cursor to resume from. Takes precedence over `after`.",
+  ),
 };
 const idempotencyKey = optional(
   v.pipe(v.string(), v.regex(/^[!-~]{1,128}$/)),
-  "A write takes effect once per key.",
+  "Makes the write safe to retry, because it takes effect at most once per key.",
 );
 const retryHeaders = {
   "Raft-Retry": optional(
     flag,
-    "True if an earlier attempt with this Idempotency-Key got no response.",
+    "Set to true if an earlier attempt with this Idempotency-Key didn't get a response.",
   ),
 };
 // Treat an empty string as the default, because HTML forms submit fields even when they're blank.
@@ -57,8 +70,8 @@ const pageLimit = v.pipe(
 /** Query parameters for routes where a follower may redirect to the leader. */
 export const redirectQuery: { redirect: Field<"never"> } = {
   redirect: optional(
-    v.literal("never", "must be never"),
-    "With `never`, a follower responds with 421 instead of 307.",
+    v.literal("never", 'must be "never"'),
+    "Set to `never` to make a follower respond with 421 instead of a 307 redirect.",
   ),
 };
 
@@ -66,7 +79,8 @@ export const redirectQuery: { redirect: Field<"never"> } = {
 export const commonHeaders: Fields = {
   "Raft-Cluster-Id": optional(
     v.string(),
-    "The same header of an earlier response. Another cluster rejects the request with 412.",
+    "The value of this header from an earlier response. If it doesn't match the cluster's ID, " +
+      "the request fails with 412.",
   ),
 };
 
@@ -85,18 +99,24 @@ export const sharedParameters: Record<
  * Query parameters for a route that lists keys. Pass the parsed values to a table's `page` method.
  */
 export const pageQuery: { prefix: Field<string>; after: Field<string>; limit: Field<number> } = {
-  prefix: optional(v.string(), "Only keys that begin with this string."),
-  after: optional(v.string(), "Only greater keys: the `next` of the previous page."),
+  prefix: optional(v.string(), "Only include keys that start with this prefix."),
+  after: optional(
+    v.string(),
+    "Only include keys that sort after this one. Pass the `next` value from the previous page.",
+  ),
   limit: optional(
     pageLimit,
-    "The largest number of keys, by default 100. A page also ends at 1 MiB.",
+    "The maximum number of keys to return. Defaults to 100. Pages are also limited to 1 MiB.",
   ),
 };
 
 /** Query parameters for a route that responds with `streamChanges`. */
 export const changesQuery: { after: Field<string>; prefix: Field<string> } = {
-  after: optional(v.string(), "A cursor. Without it, the feed begins with a copy."),
-  prefix: optional(v.string(), "Only keys that begin with this string."),
+  after: optional(
+    v.string(),
+    "The cursor to resume from. If omitted, the feed starts with a copy of the existing records.",
+  ),
+  prefix: optional(v.string(), "Only include keys that start with this prefix."),
 };
 
 /**
@@ -116,7 +136,7 @@ export function callIdentityOf(c: Context): CallIdentity | undefined {
   // one.
   if (key !== undefined) return { key, isRetry, wasLostTwice: isRetry };
   if (!isRetry) return undefined;
-  const message = "Raft-Retry needs the Idempotency-Key of the earlier attempt.";
+  const message = "The Raft-Retry header requires the Idempotency-Key from the earlier attempt.";
   throw requestError("QUORATE_REQUEST_INVALID", message, { field: "Raft-Retry" });
 }
 
@@ -127,7 +147,7 @@ export function queryOptionsOf(c: Context): QueryOptions {
   const consistency = query?.consistency ?? "linearizable";
   const field = needsLeader[consistency] ? "max_age_ms" : "forward";
   if (query?.[field] !== undefined) {
-    const message = `${field} is not for consistency=${consistency}.`;
+    const message = `\`${field}\` can't be used with \`consistency=${consistency}\`.`;
     throw requestError("QUORATE_REQUEST_INVALID", message, { field });
   }
   const options: { -readonly [Name in keyof QueryOptions]: QueryOptions[Name] } = {

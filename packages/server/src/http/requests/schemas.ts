@@ -38,9 +38,10 @@ export const flag: v.GenericSchema<string, boolean> = v.pipe(
 /** Throws `QUORATE_ARGUMENT_INVALID` unless `fields` is an object that maps names to schemas. */
 export function checkSchemas(fields: unknown): void {
   const code = "QUORATE_ARGUMENT_INVALID";
-  const hint = "pass { item: v.string() }, not v.object({ item: v.string() })";
+  const hint = "pass `{ item: v.string() }` instead of `v.object({ item: v.string() })`";
   if (isSchema(fields)) {
-    const message = "fields is one schema, but must be an object of schemas by name.";
+    const message =
+      "`fields` must be an object that maps names to schemas, but got a single schema.";
     throw new QuorateError({ code, message, hint, details: { option: "fields" } });
   }
   const schemas = schema.recordOf(schema.is("a Standard Schema", isSchema));

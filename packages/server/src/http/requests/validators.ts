@@ -58,7 +58,7 @@ export function checkQuery<F extends Fields>(c: Context, fields: F): ValuesOf<F>
   return checkFields(fields, "parameter", (field) => {
     const values = c.req.queries(field) ?? [];
     if (values.length <= 1) return values[0];
-    const message = `${field} is given ${values.length} times.`;
+    const message = `The "${field}" parameter can only be given once, but appears ${values.length} times.`;
     throw requestError("QUORATE_REQUEST_INVALID", message, { field });
   });
 }
@@ -75,12 +75,12 @@ export function checkHeaders<F extends Fields>(c: Context, fields: F): ValuesOf<
 export function rejectHeaders(c: Context, names: readonly string[]): void {
   const field = names.find((name) => c.req.header(name) !== undefined);
   if (field === undefined) return;
-  const message = `The header ${field} is not supported here.`;
+  const message = `The ${field} header isn't supported on this route.`;
   throw requestError("QUORATE_REQUEST_INVALID", message, { field });
 }
 
 export function invalidMember(field: string, problem: string): Error {
-  return requestError("QUORATE_REQUEST_INVALID", `The field "${field}" ${problem}.`, { field });
+  return requestError("QUORATE_REQUEST_INVALID", `The "${field}" field ${problem}.`, { field });
 }
 
 export function isOptional(schema: StandardSchema): boolean {
@@ -94,8 +94,11 @@ function membersOf(body: JsonValue | undefined, allowed: readonly string[]): Jso
   }
   const unknown = Object.keys(body).find((name) => !allowed.includes(name));
   if (unknown === undefined) return body as JsonObject; // checked above: an object, not an array
-  const known = allowed.map((name) => `"${name}"`).join(" and ");
-  throw invalidMember(unknown.slice(0, 64), `is unknown; known: ${known || "none"}`);
+  const known = allowed.map((name) => `"${name}"`).join(", ");
+  throw invalidMember(
+    unknown.slice(0, 64),
+    `is not recognized; allowed fields: ${known || "none"}`,
+  );
 }
 
 function checkFields<F extends Fields>(
@@ -114,7 +117,7 @@ function checkFields<F extends Fields>(
       // Our own messages start in lower case and continue the sentence, whereas schema libraries
       // default to full sentences.
       const problem = /^[a-z]/.test(message) ? message : `is invalid: ${message}`;
-      const subject = `The ${place} "${field}${describePath(issue?.path)}"`;
+      const subject = `The "${field}${describePath(issue?.path)}" ${place}`;
       throw requestError("QUORATE_REQUEST_INVALID", `${subject} ${problem}.`, { field });
     }
     if (result.value !== undefined) values[field] = result.value;
@@ -133,7 +136,7 @@ function validate(schema: StandardSchema, value: unknown) {
   const result = schema["~standard"].validate(value);
   if (result instanceof Promise) {
     throw new Error(
-      "the schemas of a route must be synchronous: move the asynchronous check into the handler",
+      "route schemas must be synchronous; move the asynchronous check into the handler",
     );
   }
   return result;

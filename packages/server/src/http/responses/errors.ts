@@ -56,7 +56,7 @@ export function settleOutcome(c: Context, service: Service): void {
 }
 
 export function routeProblem(c: Context, service: Service): Response {
-  const error = requestError("QUORATE_REQUEST_INVALID", "There is no such route.", {
+  const error = requestError("QUORATE_REQUEST_INVALID", "No route matches this request.", {
     reason: "route",
   });
   return problemResponse(c, service, error);
@@ -64,7 +64,7 @@ export function routeProblem(c: Context, service: Service): Response {
 
 export function methodProblem(c: Context, service: Service, allowed: readonly string[]): Response {
   const allow = allowed.toSorted().join(", ");
-  const message = `${c.req.method} is not allowed here; allowed: ${allow}.`;
+  const message = `${c.req.method} isn't allowed on this route; allowed methods: ${allow}.`;
   const error = requestError("QUORATE_REQUEST_INVALID", message, { reason: "method" });
   return problemResponse(c, service, error, { headers: { allow } });
 }
@@ -99,7 +99,7 @@ function exceptionResponse(c: Context, exception: HTTPException): Response {
 function noteStatus(c: Context, status: number): void {
   const scope = findScope(c);
   if (scope === undefined || !impliesNoEffect(c, status)) return;
-  const message = `The request has failed with the status ${status}.`;
+  const message = `The request failed with status ${status}.`;
   scope.errorWithoutEffect ??= new QuorateError({
     code: "QUORATE_ABORTED",
     message,
@@ -117,10 +117,8 @@ function redirectToLeader(c: Context, service: Service, error: unknown): Respons
   if (leader === null && leaderId !== undefined) {
     const noAddress = new QuorateError({
       code: "QUORATE_NO_LEADER",
-      message: `${leaderId} leads, but ${nodeId} does not know the address of its HTTP interface.`,
-      hint:
-        "Add the address http of every member to the members, " +
-        "or send the request to the leader.",
+      message: `Node "${leaderId}" is the leader, but node "${nodeId}" doesn't know its HTTP address.`,
+      hint: "Configure an `http` address for every member, or send the request directly to the leader.",
     });
     return problemResponse(c, service, noAddress);
   }
@@ -129,18 +127,16 @@ function redirectToLeader(c: Context, service: Service, error: unknown): Respons
   if (leader === null || leader.id === nodeId) {
     const noLeader = new QuorateError({
       code: "QUORATE_NO_LEADER",
-      message: `${nodeId} knows no leader in term ${term}.`,
-      hint:
-        "Retry after a moment. " +
-        "If the error persists, check that a majority of the nodes is running.",
+      message: `Node "${nodeId}" doesn't know of a leader in term ${term}.`,
+      hint: "Retry in a moment. If the error persists, check that a majority of the nodes are running.",
       retryable: true,
     });
     return problemResponse(c, service, noLeader);
   }
-  const ownRole = `${nodeId} is a ${role} in term ${term}`;
+  const ownRole = `Node "${nodeId}" is a ${role} in term ${term}`;
   const notLeader = new QuorateError({
     code: "QUORATE_NOT_LEADER",
-    message: `${ownRole}; the leader is ${leader.id} at ${leader.http}.`,
+    message: `${ownRole}; the leader is "${leader.id}" at ${leader.http}.`,
     hint: "Follow the Location header.",
     retryable: true,
   });

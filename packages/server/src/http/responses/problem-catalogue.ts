@@ -36,20 +36,24 @@ const entries: Readonly<Record<string, Entry>> = {
   QUORATE_NO_LEADER: known(503),
   QUORATE_PROPOSAL_TIMEOUT: known(
     504,
-    "Retry with the same Idempotency-Key, or read back before assuming failure.",
+    "Retry with the same Idempotency-Key, or read the data to check whether the write took effect.",
   ),
   QUORATE_PROPOSAL_DROPPED: known(503),
-  QUORATE_READ_TIMEOUT: known(504, "Retry, or ask for consistency=stale."),
+  QUORATE_READ_TIMEOUT: known(504, "Retry, or use `consistency=stale`."),
   QUORATE_ABORTED: known(504),
   QUORATE_UNAUTHENTICATED: known(
     401,
-    "Send the header Authorization: Bearer TOKEN. After a redirect, curl needs --location-trusted.",
+    "Send an `Authorization: Bearer TOKEN` header. With curl, use `--location-trusted` to keep " +
+      "the header on redirects.",
   ),
   QUORATE_FORBIDDEN: known(403),
   "QUORATE_INTERNAL/authorize": known(503),
   QUORATE_RATE_LIMITED: known(429),
   QUORATE_BUSY: known(503),
-  QUORATE_TOO_LARGE: known(413, "Split the value: bodies are limited to 1 MiB."),
+  QUORATE_TOO_LARGE: known(
+    413,
+    "Request bodies are limited to 1 MiB, so split the value into smaller parts.",
+  ),
   QUORATE_STORAGE_FAILED: known(503),
   QUORATE_STORAGE_FULL: known(503),
   QUORATE_STORAGE_LOST: known(503),
@@ -57,7 +61,7 @@ const entries: Readonly<Record<string, Entry>> = {
   QUORATE_CLUSTER_MISMATCH: known(503),
   QUORATE_STORE_OUTDATED: known(503),
   QUORATE_WRITES_LOST: known(503),
-  QUORATE_NOT_READY: entry(503, "The node is not ready", "See the reasons."),
+  QUORATE_NOT_READY: entry(503, "The node is not ready", "See the `reasons` field for details."),
   // The route overrides this with 422 if the target isn't a voter or there are no other voters.
   QUORATE_TRANSFER_REJECTED: known(409),
   // Avoid 503, which clients retry automatically, because every transfer attempt makes the leader
@@ -72,12 +76,12 @@ const entries: Readonly<Record<string, Entry>> = {
   QUORATE_CHANGE_REJECTED: known(409),
   // Use 503 rather than 504, because another node may be able to respond immediately.
   "QUORATE_MEMBER_BEHIND/minIndex": known(503),
-  QUORATE_STALE_TOO_OLD: known(503, "Read from the leader, or raise max_age_ms."),
+  QUORATE_STALE_TOO_OLD: known(503, "Read from the leader, or increase `max_age_ms`."),
 
-  QUORATE_NOT_FOUND: entry(404, "There is nothing with this name", "Check the name."),
+  QUORATE_NOT_FOUND: entry(404, "The resource was not found", "Check the name."),
   QUORATE_PRECONDITION: entry(
     412,
-    "A precondition does not hold",
+    "A precondition failed",
     "Read the current state, then decide whether to retry the request.",
   ),
   QUORATE_CLUSTER_CHANGED: known(412),
@@ -102,17 +106,17 @@ const entries: Readonly<Record<string, Entry>> = {
   QUORATE_REQUEST_INVALID: entry(
     400,
     "The request is not valid",
-    "Correct the request; it had no effect.",
+    "The request had no effect. Fix it and try again.",
   ),
   "QUORATE_REQUEST_INVALID/json": entry(
     400,
-    "The body is not JSON",
-    "Send one JSON object in UTF-8.",
+    "The body is not valid JSON",
+    "Send a single JSON object encoded as UTF-8.",
   ),
   "QUORATE_REQUEST_INVALID/name": entry(
     400,
     "The name is not valid",
-    "Names are 1 to 256 bytes of UTF-8, percent-encoded.",
+    "Names must be 1 to 256 bytes of UTF-8, and percent-encoded in URLs.",
   ),
   "QUORATE_REQUEST_INVALID/idempotencyKey": entry(
     400,
@@ -122,36 +126,43 @@ const entries: Readonly<Record<string, Entry>> = {
   "QUORATE_REQUEST_INVALID/contentType": entry(
     415,
     "The content type is not supported",
-    "Send the header content-type: application/json, and the body without compression.",
+    "Send an uncompressed body with the `content-type: application/json` header.",
   ),
   "QUORATE_REQUEST_INVALID/route": entry(
     404,
-    "There is no such route",
-    "GET /openapi.json lists the routes. Write a slash within a name or key as %2F.",
+    "The route was not found",
+    "See `GET /openapi.json` for a list of routes. If a name or key contains a slash, encode " +
+      "it as %2F.",
   ),
   "QUORATE_REQUEST_INVALID/method": entry(
     405,
-    "The method is not allowed here",
-    "Use one of the methods of the Allow header.",
+    "The method is not allowed",
+    "Use one of the methods listed in the Allow header.",
   ),
   "QUORATE_REQUEST_INVALID/headersTooLarge": entry(
     431,
     "The URL and headers are too large",
-    "Send a shorter URL or fewer headers, or raise http.maxHeaderBytes.",
+    "Send a shorter URL or fewer headers, or increase `http.maxHeaderBytes`.",
   ),
   "QUORATE_REQUEST_INVALID/timeout": entry(
     408,
     "The request did not arrive in time",
-    "Send the request without pauses, or raise http.headersTimeoutMs and http.requestTimeoutMs.",
+    "Send the request without pausing, or increase `http.headersTimeoutMs` and " +
+      "`http.requestTimeoutMs`.",
   ),
   QUORATE_INTERNAL: known(
     500,
-    "The node's log has the exception. Its stack shows which route or middleware has thrown it.",
+    "Check the node's log for the exception. Its stack trace shows which route or middleware " +
+      "threw it.",
   ),
 };
 
 /** The fallback for application-defined error codes, such as command rejections. */
-const unlisted = entry(422, "The request was rejected", "Correct the request; it had no effect.");
+const unlisted = entry(
+  422,
+  "The request was rejected",
+  "The request had no effect. Fix it and try again.",
+);
 
 export const problemCodes: readonly string[] = Object.keys(entries);
 

@@ -110,9 +110,12 @@ export function rejectionFields(error: QuorateError): object {
 function publicMessageOf({ code, message, details }: QuorateError): string {
   switch (fullCodeOf({ code, details })) {
     case "QUORATE_COMMAND_FAILED":
-      return `The command ${String(details["path"])} threw an error. The leader's log has it.`;
+      return `Command "${String(details["path"])}" threw an error. See the leader's log for details.`;
     case "QUORATE_COMMAND_FAILED/onRestore":
-      return "onRestore threw an error, so writes are rejected. The leader's log has it.";
+      return (
+        "Writes are being rejected because `onRestore` threw an error. See the leader's log " +
+        "for details."
+      );
     default:
       return message;
   }
@@ -186,7 +189,9 @@ function afterWrite(error: QuorateError): QuorateError {
   // `retryable` flag takes the earlier write into account.
   const invitesRetry = error.retryable && !Object.hasOwn(errorCatalogue, error.code);
   if (error.outcome === "unknown" && !invitesRetry) return error;
-  const hint = "A write of this request may have taken effect. Read back before you retry.";
+  const hint =
+    "This request made a write that may have taken effect. Read the data to check before you " +
+    "retry.";
   return copyError(error, { hint, retryable: false, outcome: "unknown" });
 }
 
@@ -195,6 +200,6 @@ function afterWrite(error: QuorateError): QuorateError {
  * either one.
  */
 function unexpectedException(): QuorateError {
-  const message = "The request has failed with an unexpected exception.";
+  const message = "The request failed with an unexpected exception.";
   return new QuorateError({ code: "QUORATE_INTERNAL", message, hint: "", outcome: "unknown" });
 }

@@ -24,8 +24,14 @@ export function responseSchema(fields: v.ObjectEntries): v.GenericSchema {
 
 /** The fields of a `streamChanges` event, apart from `writes`. */
 export const changeFields: v.ObjectEntries = {
-  beginsCopy: optional(v.literal(true), "The first part of a copy: discard all earlier records."),
-  cursor: optional(v.string(), "Continues after this event. Absent until a copy is complete."),
+  beginsCopy: optional(
+    v.literal(true),
+    "Marks the start of a full copy. Discard any records you received earlier.",
+  ),
+  cursor: optional(
+    v.string(),
+    "Use this to resume after this event. Omitted while a copy is still in progress.",
+  ),
 };
 
 /**
@@ -35,11 +41,13 @@ export const changeFields: v.ObjectEntries = {
 export const problem: v.GenericSchema = v.looseObject({
   ...v.entriesFromList(["type", "title", "detail", "code", "hint"], text),
   status: whole,
-  reason: v.optional(v.pipe(text, v.description("Distinguishes the causes of one code."))),
+  reason: v.optional(
+    v.pipe(text, v.description("Distinguishes between different causes of the same error code.")),
+  ),
   retryable: v.boolean(),
   outcome: v.pipe(
     v.picklist(["none", "unknown"]),
-    v.description("none: the write has not happened, and will not."),
+    v.description("If `none`, the write didn't take effect and never will."),
   ),
   ...v.entriesFromList(["instance", "node"], v.optional(text)),
   leader: v.nullish(leader),

@@ -17,7 +17,7 @@ import { respond, callCommand, readQuery, streamWatch } from "../state.ts";
 /** `result` is omitted if the command or query returned undefined. */
 const resultField = { result: v.optional(v.unknown()) };
 const responses = { 200: responseSchema(resultField) };
-const inputQuery = { input: optional(v.string(), "The input of the query, as JSON.") };
+const inputQuery = { input: optional(v.string(), "The query's input, as JSON.") };
 
 export function callRoutes(): Hono {
   const app = new Hono();
@@ -25,7 +25,7 @@ export function callRoutes(): Hono {
   app.post(
     "/v1/call/:definition/:command",
     operation({
-      summary: "Call any command; the body is its input",
+      summary: "Call any command, using the body as its input",
       kind: "write",
       body: "application/json",
       responses,

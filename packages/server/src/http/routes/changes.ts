@@ -13,14 +13,14 @@ import { streamChanges } from "../state.ts";
 
 const write = v.object({
   key: v.string(),
-  value: optional(v.unknown(), "Absent if the key was deleted or has expired."),
+  value: optional(v.unknown(), "Omitted if the key was deleted or has expired."),
 });
 
 export function changeRoutes(): Hono {
   return new Hono().get(
     "/v1/changes/:definition/:table",
     operation({
-      summary: "Follow every write of any table, without a gap",
+      summary: "Stream every write to a table, without gaps",
       kind: "changes",
       responses: { 200: v.object({ ...changeFields, writes: v.array(write) }) },
     }),

@@ -44,7 +44,7 @@ export function clientRoutes(handler: RequestHandler, clock: Clock): Hono {
     // body has been decoded.
     requireRole("read"),
     operation({
-      summary: "The binary protocol of @quorate/client",
+      summary: "Send a request using the @quorate/client binary protocol",
       body: contentType,
       responses: { 200: contentType },
     }),
@@ -77,9 +77,15 @@ export async function handleClientRequest(
     }
     case "watch":
     case "cancel":
-      throw requestError("QUORATE_REQUEST_INVALID", "Over HTTP, watches belong to a stream.");
+      throw requestError(
+        "QUORATE_REQUEST_INVALID",
+        "Over HTTP, watches must be started and cancelled through a stream.",
+      );
     case "cluster":
-      throw requestError("QUORATE_REQUEST_INVALID", "Over HTTP, send the header Raft-Cluster-Id.");
+      throw requestError(
+        "QUORATE_REQUEST_INVALID",
+        "Over HTTP, the cluster ID must be sent in the Raft-Cluster-Id header.",
+      );
     case "write":
     case "transfer": {
       const writer = { ...sender, hasLeft: () => hasClientLeft(c) };
@@ -116,13 +122,16 @@ async function readRequest(c: Context): Promise<ClientRequest | StreamRequest> {
   rejectContentCoding(c);
   // Requiring this content type means that cross-origin requests have to pass a CORS preflight.
   if (c.req.header("content-type") !== contentType) {
-    throw requestError("QUORATE_REQUEST_INVALID", `Clients send ${contentType}.`, {
+    throw requestError("QUORATE_REQUEST_INVALID", `The content type must be ${contentType}.`, {
       reason: "contentType",
     });
   }
   const body = await readBytes(c, maxRequestBytes);
   if (body === undefined) {
-    throw requestError("QUORATE_TOO_LARGE", `The limit is ${maxRequestBytes} bytes.`);
+    throw requestError(
+      "QUORATE_TOO_LARGE",
+      `The request exceeds the limit of ${maxRequestBytes} bytes.`,
+    );
   }
   try {
     return decodeHttpRequest(body);

@@ -34,7 +34,7 @@ const inspectionSchema = v.object({
 });
 const sql = v.pipe(
   v.string("must be a string"),
-  v.maxLength(MAX_SQL_LENGTH, `must have at most ${MAX_SQL_LENGTH} characters`),
+  v.maxLength(MAX_SQL_LENGTH, `must be at most ${MAX_SQL_LENGTH} characters long`),
 );
 
 export function dataRoutes({ machine }: Node): Hono {
@@ -45,7 +45,7 @@ export function dataRoutes({ machine }: Node): Hono {
   app.get(
     "/v1/data",
     operation({
-      summary: "List the data that the cluster page can show to this caller",
+      summary: "List the data that this client can view in the dashboard",
       responses: { 200: contentsSchema },
     }),
     async (c) => {
@@ -67,7 +67,7 @@ export function dataRoutes({ machine }: Node): Hono {
     "/v1/data/sql",
     requireRole("admin"),
     operation({
-      summary: "Run one read-only statement on this node's copy of the SQLite database",
+      summary: "Run a read-only statement against this node's copy of the SQLite database",
       responses: { 200: inspectionSchema },
     }),
     validateJson({ sql }),
@@ -98,8 +98,8 @@ async function mayRead(table: string, permissions: Permissions | undefined): Pro
 function noDatabase(): QuorateError {
   return new QuorateError({
     code: "QUORATE_NOT_FOUND",
-    message: "this node has no SQLite database",
-    hint: "send SQL only to a node that openDatabase of @quorate/sqlite has started",
+    message: "this node doesn't have a SQLite database",
+    hint: "send SQL to a node that was started with `openDatabase` from @quorate/sqlite",
     outcome: "none",
   });
 }

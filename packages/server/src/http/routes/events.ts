@@ -15,12 +15,12 @@ export function eventRoutes(feed: EventFeed): Hono {
   return new Hono().get(
     "/v1/events",
     operation({
-      summary: "The recent events of this node, then each new one",
+      summary: "Stream this node's recent events, followed by new ones",
       kind: "watch",
       responses: { 200: schemas.event },
     }),
     validateQuery({
-      follow: optional(flag, "With false, the stream ends after the recent events."),
+      follow: optional(flag, "Set to false to end the stream after the recent events."),
     }),
     (c) => {
       const follow = c.req.valid("query").follow !== false && c.req.method !== "HEAD";

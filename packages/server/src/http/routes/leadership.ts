@@ -22,9 +22,9 @@ const MAX_ID_BYTES = 256;
 const lastingReasons: ReadonlySet<unknown> = new Set(["notAVoter", "noOtherVoter"]);
 
 const sizeRule = ({ received }: { received: string }): string =>
-  `has ${received} bytes; ids have 1 to ${MAX_ID_BYTES}`;
+  `must be 1 to ${MAX_ID_BYTES} bytes long, but is ${received} bytes`;
 const nodeId = v.pipe(
-  v.string("must be the id of a node, as a string"),
+  v.string("must be a string containing a node ID"),
   v.minBytes(1, sizeRule),
   v.maxBytes(MAX_ID_BYTES, sizeRule),
 );
@@ -33,9 +33,14 @@ export function leadershipRoutes(service: Service): Hono {
   return new Hono().post(
     "/v1/cluster/leader-transfer",
     requireRole("admin"),
-    operation({ summary: "Transfer the leadership", responses: { 200: schemas.newLeader } }),
+    operation({ summary: "Transfer leadership", responses: { 200: schemas.newLeader } }),
     validateQuery(redirectQuery),
-    validateJson({ to: optional(nodeId, "Default: the voter with the most complete log.") }),
+    validateJson({
+      to: optional(
+        nodeId,
+        "The node to transfer leadership to. Defaults to the voter with the most up-to-date log.",
+      ),
+    }),
     async (c) => {
       // Reject idempotency keys, because the cluster doesn't store them for transfers and a retry
       // would move leadership again.
@@ -69,7 +74,7 @@ async function transfer(c: Context, service: Service, to: string | undefined): P
  */
 function problemOptionsOf(service: Service, error: unknown): ProblemOptions | undefined {
   if (codeOf(error) === "QUORATE_PROPOSAL_TIMEOUT") {
-    return { hint: "Check the current leader before you retry the request." };
+    return { hint: "Check which node is the leader before you retry the request." };
   }
   if (codeOf(error) !== "QUORATE_TRANSFER_REJECTED") return undefined;
   const reason = detailOf(error, "reason");
@@ -77,7 +82,7 @@ function problemOptionsOf(service: Service, error: unknown): ProblemOptions | un
   const names = voters.map((id) => service.node.monitor.names.of(id));
   const hint =
     reason === "inProgress"
-      ? "Wait until the other transfer has ended: it usually takes less than a second."
-      : `The voters are ${names.join(", ")}: choose one that does not lead.`;
+      ? "Wait for the other transfer to finish, which usually takes less than a second."
+      : `Choose a voter other than the current leader. The voters are: ${names.join(", ")}.`;
   return { status: lastingReasons.has(reason) ? 422 : 409, hint };
 }

@@ -32,8 +32,8 @@ export async function commitChanges(
   const conditions = conditionsOf(c);
   if (c.req.header("idempotency-key") !== undefined) {
     const message =
-      "The header Idempotency-Key is not supported here; " +
-      'use If-Match: "<configurationIndex>" instead.';
+      "The Idempotency-Key header isn't supported on this route; use `If-Match: " +
+      '"<configurationIndex>"` instead.';
     throw requestError("QUORATE_REQUEST_INVALID", message, { field: "Idempotency-Key" });
   }
   try {
@@ -83,7 +83,7 @@ function checkConditions(service: Service, conditions: Conditions): { expectedIn
   }
   if (failed !== undefined) {
     const details = { reason: "configurationChanged" };
-    throw requestError("QUORATE_CHANGE_REJECTED", "A condition does not hold.", details);
+    throw requestError("QUORATE_CHANGE_REJECTED", "A precondition failed.", details);
   }
   const dependsOnIndex = Array.isArray(conditions.match) || Array.isArray(conditions.noneMatch);
   return dependsOnIndex ? { expectedIndex: configurationIndex } : {};
@@ -98,12 +98,15 @@ function withCluster(tags: Tags, clusterId: string | undefined): Tags {
 /** Builds the response for errors that have a specific meaning in a membership change. */
 function changeProblem(c: Context, service: Service, error: unknown): Response | undefined {
   if (codeOf(error) === "QUORATE_PROPOSAL_TIMEOUT") {
-    const hint = "List the members before you retry the request: the change may have taken effect.";
+    const hint =
+      "The change may have taken effect, so list the members before you retry the request.";
     return problemResponse(c, service, error, { hint });
   }
   if (reasonOf(error) !== "configurationChanged") return undefined;
   const { configurationIndex: index } = service.node.raft.currentStatus();
-  const message = `The members are not as expected: the configuration index is ${index}.`;
+  const message =
+    "The membership doesn't match the request's precondition; the current configuration index " +
+    `is ${index}.`;
   const failure = requestError("QUORATE_PRECONDITION", message, { configurationIndex: index });
   return problemResponse(c, service, failure, {
     hint: "List the members again, then decide whether to retry the request.",

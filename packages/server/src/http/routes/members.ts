@@ -26,7 +26,7 @@ type Addresses = {
   readonly client?: string | undefined;
 };
 
-const idRule = "must be 1 to 64 letters, digits, '.', '_' or '-', beginning with a letter or digit";
+const idRule = "must be 1 to 64 letters, digits, '.', '_' or '-', starting with a letter or digit";
 const memberId = v.pipe(v.string(idRule), v.regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$/, idRule));
 /** Unlike an ID, a display name can end with a port number or be a network address. */
 const displayName = v.pipe(
@@ -37,7 +37,7 @@ const idOrName = v.pipe(
   v.string(idRule),
   v.check((name) => v.is(memberId, name) || v.is(displayName, name), idRule),
 );
-const memberIds = v.optional(v.array(idOrName, "must be a list of ids"), []);
+const memberIds = v.optional(v.array(idOrName, "must be a list of node IDs"), []);
 const memberRole = v.picklist(["voter", "learner"], 'must be "voter" or "learner"');
 const priorityRule = "must be a whole number from 0 to 100";
 const memberPriority = v.pipe(
@@ -57,7 +57,7 @@ const newMember = {
 const responses = { 200: schemas.members };
 const validateChangeQuery = validateQuery({
   ...redirectQuery,
-  force: optional(flag, "Makes the change even if the cluster would lose its quorum."),
+  force: optional(flag, "Apply the change even if the cluster would lose quorum."),
 });
 
 export function memberRoutes(service: Service): Hono {
@@ -78,7 +78,7 @@ function listLevelRoutes(service: Service): Hono {
   app.post(
     "/",
     requireRole("admin"),
-    changeOperation("Add a member; a voter is a learner until it has caught up"),
+    changeOperation("Add a member (a new voter starts as a learner until it catches up)"),
     validateChangeQuery,
     validateJson(newMember),
     (c) => {
@@ -102,7 +102,7 @@ function listLevelRoutes(service: Service): Hono {
       const types = ["promote", "demote", "remove"] as const;
       const changes = types.flatMap((type) => ids[type].map((id) => ({ type, id })));
       if (changes.length === 0) {
-        throw invalidMember("promote", "or demote or remove is needed: nothing is to be changed");
+        throw invalidMember("promote", '(or "demote" or "remove") must list at least one member');
       }
       return commitChanges(c, c.req.valid("query"), () =>
         changes.map(({ type, id }) => ({ type, id: memberIdOf(service.node, id) })),
@@ -119,14 +119,14 @@ function memberLevelRoutes(service: Service): Hono {
   app.patch(
     "/",
     requireRole("admin"),
-    changeOperation("Change the role or the priority of a member"),
+    changeOperation("Change a member's role or priority"),
     validateChangeQuery,
     validateJson({ role: v.optional(memberRole), priority: v.optional(memberPriority) }),
     (c) => {
       const name = nameInPath(c);
       const { role, priority } = c.req.valid("json");
       if (role === undefined && priority === undefined) {
-        throw invalidMember("role", "or a priority is needed: nothing is to be changed");
+        throw invalidMember("role", '(or "priority") is required');
       }
       return commitChanges(c, c.req.valid("query"), () => {
         const id = memberIdOf(service.node, name);
@@ -157,7 +157,7 @@ function memberLevelRoutes(service: Service): Hono {
   app.post(
     "/readmission",
     requireRole("admin"),
-    changeOperation("Readmit a member that lost its disk"),
+    changeOperation("Readmit a member that lost its data directory"),
     validateChangeQuery,
     validateJson({}),
     (c) => {
@@ -178,7 +178,7 @@ function changeOperation(summary: string): MiddlewareHandler {
 function nameInPath(c: Context): string {
   const id = c.req.param("id");
   if (v.is(idOrName, id)) return id;
-  throw requestError("QUORATE_REQUEST_INVALID", `The id of a node ${idRule}.`, { reason: "name" });
+  throw requestError("QUORATE_REQUEST_INVALID", `A node ID ${idRule}.`, { reason: "name" });
 }
 
 /** Returns a member's role. Throws `QUORATE_CHANGE_REJECTED` if the node isn't a member. */
@@ -187,19 +187,23 @@ function requireMember(service: Service, id: string): MemberRole {
   if (voters.includes(id)) return "voter";
   if (learners.includes(id)) return "learner";
   const details = { reason: "unknownServer", id };
-  throw requestError("QUORATE_CHANGE_REJECTED", `${id} is not a member.`, details);
+  throw requestError(
+    "QUORATE_CHANGE_REJECTED",
+    `Node "${id}" is not a member of the cluster.`,
+    details,
+  );
 }
 
 function readmissionOf(service: Service, id: string): MembershipChange {
   const { role, peers } = service.node.raft.currentStatus();
   // This can't be forwarded, because only the leader knows the incarnation of the member's new
   // store.
-  if (role !== "leader") throw requestError("QUORATE_NOT_LEADER", "This node does not lead.");
+  if (role !== "leader") throw requestError("QUORATE_NOT_LEADER", "This node is not the leader.");
   const incarnation = peers.find((peer) => peer.id === id)?.mismatchedIncarnation;
   if (incarnation !== undefined) return { type: "readmit", id, incarnation };
   requireMember(service, id);
-  const cause = `${id} has not contacted the leader with a new store`;
-  const message = `${cause}: there is nothing to readmit.`;
+  const cause = `Node "${id}" hasn't contacted the leader with a new data directory`;
+  const message = `${cause}, so there is nothing to readmit.`;
   throw requestError("QUORATE_CHANGE_REJECTED", message, { reason: "notReplaced" });
 }
 
@@ -216,7 +220,10 @@ function addressSchema(purpose: keyof Addresses): v.GenericSchema<string> {
       const address = normalAddress(purpose, dataset.value);
       if (address !== undefined && !isWildcard(address.host)) return address.text;
       addIssue({
-        message: address === undefined ? `must be ${form}` : "cannot be dialled by the other nodes",
+        message:
+          address === undefined
+            ? `must be ${form}`
+            : "must be an address that other nodes can connect to, not a wildcard",
       });
       return NEVER;
     }),
@@ -239,7 +246,7 @@ function encodeNewAddresses(service: Service, id: string, given: Addresses): str
     const address = given[field];
     if (address === undefined) continue;
     const owner = others.find((other) => addresses.of(other)?.[field] === address);
-    if (owner !== undefined) throw invalidMember(field, `is the address of ${owner}`);
+    if (owner !== undefined) throw invalidMember(field, `is already in use by node "${owner}"`);
     encoded[field] = address;
   }
   return encodeAddress(encoded);

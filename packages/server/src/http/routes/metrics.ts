@@ -10,16 +10,16 @@ import { operation } from "../operation.ts";
 
 const processMetrics: MetricTable = {
   process_cpu_seconds_total: [
-    "CPU time, user and system",
+    "Total user and system CPU time, in seconds",
     () => (process.cpuUsage().user + process.cpuUsage().system) / 1e6,
   ],
-  process_resident_memory_bytes: ["Resident memory", residentBytes],
+  process_resident_memory_bytes: ["Resident memory size, in bytes", residentBytes],
   process_start_time_seconds: [
-    "Start of the process since 1970",
+    "Process start time, in seconds since the Unix epoch",
     () => performance.timeOrigin / 1000,
   ],
   nodejs_heap_size_used_bytes: [
-    "Memory of JavaScript objects",
+    "JavaScript heap in use, in bytes",
     () => getHeapStatistics().used_heap_size,
   ],
 };
@@ -32,7 +32,7 @@ const headers = {
 export function metricsRoutes(node: MonitoredNode, ownMetrics: MetricTable): Hono {
   return new Hono().get(
     "/metrics",
-    operation({ summary: "Metrics for Prometheus", responses: { 200: "text/plain" } }),
+    operation({ summary: "Get Prometheus metrics", responses: { 200: "text/plain" } }),
     (c) => {
       const metrics = metricsOf(node, { ...processMetrics, ...ownMetrics });
       return c.body(metricsText(metrics), 200, headers);

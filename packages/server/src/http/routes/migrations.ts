@@ -21,7 +21,7 @@ export function migrationRoutes(node: Pick<StateNode<State>, "migrate" | "machin
     "/v1/cluster/migrations",
     requireRole("admin"),
     operation({
-      summary: "Run the migrations of this node's release; each step takes effect once",
+      summary: "Run the migrations in this node's release; each step is applied exactly once",
       responses: { 200: v.object({ steps: v.array(v.string()) }) },
     }),
     validateJson({}),

@@ -13,7 +13,7 @@ export function openApiRoutes(program: Program, allRoutes: () => readonly Listed
   let document: object | undefined;
   return new Hono().get(
     "/openapi.json",
-    operation({ summary: "This document", responses: { 200: "application/json" } }),
+    operation({ summary: "Get this OpenAPI document", responses: { 200: "application/json" } }),
     async (c) => {
       // Most nodes never receive this request, so load the schema converter lazily rather than at
       // startup.

@@ -7,7 +7,7 @@ import { operation } from "../operation.ts";
 export function pageRoutes(): Hono {
   return new Hono().get(
     "/",
-    operation({ summary: "The cluster page", responses: { 200: "text/html" } }),
+    operation({ summary: "Open the dashboard", responses: { 200: "text/html" } }),
     async (c) => {
       const page = await pageResponse();
       return c.newResponse(page.body, page);

@@ -26,7 +26,7 @@ type Readiness = { readonly reads: readonly string[]; readonly writes: readonly 
  */
 const CATCH_UP_MS = 800;
 
-const hasFailed = "the node has stopped because of an error, which is in its log";
+const hasFailed = "the node stopped because of an error (see its log for details)";
 
 export function probeRoutes(service: Service): Hono {
   const app = new Hono();
@@ -34,11 +34,12 @@ export function probeRoutes(service: Service): Hono {
 
   app.get(
     "/livez",
-    operation({ summary: "Fails only if a restart would help", responses }),
+    operation({ summary: "Liveness check; only fails if a restart would help", responses }),
     validateQuery({
       settings: optional(
         v.picklist(["same", "changed"]),
-        "With changed, an empty node that cannot bootstrap or join a cluster fails too.",
+        "If set to `changed`, the check also fails on an empty node that can't bootstrap or " +
+          "join a cluster.",
       ),
     }),
     (c) => {
@@ -54,11 +55,14 @@ export function probeRoutes(service: Service): Hono {
   let check: Promise<Readiness> | undefined;
   app.get(
     "/readyz",
-    operation({ summary: "Fails while this node cannot serve requests", responses }),
+    operation({
+      summary: "Readiness check; fails while this node can't serve requests",
+      responses,
+    }),
     validateQuery({
       writes: optional(
         v.picklist(["required", "optional"]),
-        "With optional, rejected writes are no failure.",
+        "If set to `optional`, the check passes even while writes are being rejected.",
       ),
     }),
     async (c) => {
@@ -107,10 +111,10 @@ function writeReasons(
   { node: { raft } }: Service,
   leaderRejections: readonly string[],
 ): readonly string[] {
-  const own = "disk space or file descriptors are used up, so the node takes no writes; free some";
+  const own = "the node can't accept writes until you free up disk space or file descriptors";
   return raft.currentStatus().isDiskLow
     ? [own]
-    : leaderRejections.map((cause) => `writes are rejected: ${cause}`);
+    : leaderRejections.map((cause) => `writes are being rejected: ${cause}`);
 }
 
 async function readReasons(service: Service): Promise<readonly string[]> {
@@ -130,11 +134,11 @@ async function readReasons(service: Service): Promise<readonly string[]> {
  */
 function placeReasons({ node: { raft } }: Service): readonly string[] {
   const reason =
-    "its vote does not count yet: it waits for its readmission, its promotion, " +
-    "or the commit of a change of the members";
+    "this node's vote doesn't count yet because it's waiting to be readmitted or promoted, or " +
+    "for a membership change to commit";
   const status = raft.currentStatus();
   if (status.isAwaitingVoters) {
-    return ["it is a learner, and a voter is missing, silent or leaving"];
+    return ["this node is a learner, and a voter is missing, unresponsive or leaving"];
   }
   return isInPlace(status) ? [] : [reason];
 }
@@ -145,7 +149,7 @@ function knownReasons(service: Service): readonly string[] {
   if (service.isDraining()) reasons.push("the node is shutting down");
   if (state === "failed") reasons.push(hasFailed);
   if (state === "closed") reasons.push("the node is closed");
-  if (leaderId === undefined) reasons.push("no leader is known");
+  if (leaderId === undefined) reasons.push("there is no known leader");
   const { outdated } = service.node.machine;
   if (outdated !== undefined) reasons.push(outdated.message);
   const diagnosis = service.diagnose();
@@ -168,21 +172,18 @@ async function lagOf({ node: { raft } }: Service): Promise<string | undefined> {
     const { incomingSnapshot, lastApplied } = raft.currentStatus();
     if (incomingSnapshot !== undefined) {
       const { index, receivedBytes, sizeBytes } = incomingSnapshot;
-      const progress = `${receivedBytes} of ${sizeBytes} bytes have arrived`;
-      const snapshot = `a snapshot from the leader that ends with index ${index}`;
-      return `the node installs ${snapshot}: ${progress}`;
+      const progress = `${receivedBytes} of ${sizeBytes} bytes received`;
+      const snapshot = `a snapshot from the leader up to index ${index}`;
+      return `the node is installing ${snapshot} (${progress})`;
     }
     if (codeOf(error) !== "QUORATE_READ_TIMEOUT" && error instanceof Error) return error.message;
-    return (
-      "the node has not caught up with the leader: " +
-      `it has applied the log up to index ${lastApplied}`
-    );
+    return `the node hasn't caught up with the leader (its last applied index is ${lastApplied})`;
   }
 }
 
 function probeResponse(c: Context, service: Service, reasons: readonly string[]): Response {
   if (reasons.length === 0) return sendJson(c, { status: "ok" });
   const list = reasons.map((reason) => reason.replace(/\.$/, "")).join("; ");
-  const message = `${service.node.id} is not ready: ${list}.`;
+  const message = `Node "${service.node.id}" is not ready: ${list}.`;
   return problemResponse(c, service, requestError("QUORATE_NOT_READY", message, { reasons }));
 }

@@ -33,7 +33,7 @@ export function snapshotRoutes(service: Service, maxDownloads: number): Hono {
     "/v1/cluster/snapshot",
     requireRole("admin"),
     operation({
-      summary: "Download the whole state",
+      summary: "Download a snapshot of the entire state",
       kind: "read",
       responses: { 200: "application/octet-stream" },
     }),
@@ -44,7 +44,7 @@ export function snapshotRoutes(service: Service, maxDownloads: number): Hono {
     "/v1/cluster/snapshot",
     requireRole("admin"),
     operation({
-      summary: "Take a snapshot and shorten the log",
+      summary: "Take a snapshot and compact the log",
       responses: { 200: schemas.takenSnapshot },
     }),
     validateJson({}),
@@ -85,8 +85,8 @@ class Downloads {
     // discarded.
     if (c.req.method === "HEAD") return c.body(null);
     if (this.#count >= this.#maxCount) {
-      const message = `${node.id} is already sending ${this.#count} snapshots.`;
-      const hint = "Retry after a moment, use another node, or raise http.maxSnapshots.";
+      const message = `Node "${node.id}" is already sending ${this.#count} snapshots.`;
+      const hint = "Try again shortly, use another node, or increase `http.maxSnapshots`.";
       throw new QuorateError({ code: "QUORATE_BUSY", message, hint });
     }
     this.#count += 1;
@@ -148,10 +148,10 @@ function streamOf(chunks: AsyncGenerator<Uint8Array, void>): ReadableStream<Uint
 function noSnapshot(nodeId: string): Error {
   return new QuorateError<string>({
     code: "QUORATE_NOT_FOUND",
-    message: `${nodeId} has no snapshot.`,
+    message: `Node "${nodeId}" doesn't have a snapshot.`,
     hint:
-      "A node has no snapshot until it has applied an entry, " +
-      "or if it was started without a snapshot store.",
+      "A node can only take a snapshot if it was started with a snapshot store and has applied " +
+      "at least one entry.",
     outcome: "none",
   });
 }

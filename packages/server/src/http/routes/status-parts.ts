@@ -52,7 +52,7 @@ export function statusPartRoutes(
     .get(
       "/v1/status/leader",
       operation({
-        summary: "The leader's view of the cluster, or null if no leader responds",
+        summary: "Get the leader's view of the cluster, or null if no leader responds",
         responses: { 200: leaderSchema },
       }),
       async (c) => sendJson(c, { leader: (await node.leaderView()) ?? null }),
@@ -60,7 +60,7 @@ export function statusPartRoutes(
     .get(
       "/v1/status/minute",
       operation({
-        summary: "This node's view of the cluster during the last minute",
+        summary: "Get this node's view of the cluster over the last minute",
         responses: { 200: minuteSchema },
       }),
       (c) => sendJson(c, { samples: minute.samples() }),

@@ -124,7 +124,7 @@ export const conditionSchema: v.GenericSchema = v.object({
   peer: v.optional(text),
   rejectsWrites: v.optional(v.boolean()),
   lacksInitialVoters: v.optional(v.boolean()),
-  rivals: v.optional(v.array(text)),
+  competingVoters: v.optional(v.array(text)),
 });
 
 const diagnosisLine = v.object({
@@ -191,7 +191,7 @@ const statusSchema = v.object({
 export function statusRoutes(service: Service): Hono {
   return new Hono().get(
     "/v1/status",
-    operation({ summary: "This node's view of the cluster", responses: { 200: statusSchema } }),
+    operation({ summary: "Get this node's view of the cluster", responses: { 200: statusSchema } }),
     (c) => {
       const { clusterId, lastApplied: index, term } = service.node.raft.currentStatus();
       const details = { clusterId, position: { index, term }, consistency: "stale" } as const;

@@ -29,7 +29,7 @@ export function usageRoutes({ node }: Service): Hono {
   return new Hono().get(
     "/v1/status/usage",
     operation({
-      summary: "This node's use of its disk and its quotas",
+      summary: "Get this node's disk and quota usage",
       responses: { 200: usageSchema },
     }),
     async (c) => {

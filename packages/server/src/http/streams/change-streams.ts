@@ -177,7 +177,7 @@ async function* eventsOf(first: ReturnType<Items["next"]>, items: Items, view: C
 function tooManyStreams(id: string, maxStreams: number): QuorateError {
   return new QuorateError({
     code: "QUORATE_BUSY",
-    message: `${id} already serves ${maxStreams} change feeds.`,
-    hint: "Use another node, or raise http.maxWatches.",
+    message: `Node "${id}" has reached its limit of ${maxStreams} change feeds.`,
+    hint: "Use another node, or increase `http.maxWatches`.",
   });
 }

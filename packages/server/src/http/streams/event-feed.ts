@@ -83,11 +83,11 @@ export class EventFeed {
   #follow(position: Position): ReadableStream<Uint8Array> {
     const { node, monitor } = this.#parts;
     if (this.#readers.size >= MAX_READERS) {
-      const message = `${node.id} already sends its events to ${MAX_READERS} readers.`;
+      const message = `Node "${node.id}" has reached its limit of ${MAX_READERS} event readers.`;
       throw new QuorateError({
         code: "QUORATE_BUSY",
         message,
-        hint: "Close a reader, or use ?follow=false.",
+        hint: "Close another reader, or use `?follow=false`.",
       });
     }
     return this.#streams.open(({ isReady, send, close }) => {

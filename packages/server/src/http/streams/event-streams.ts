@@ -46,11 +46,11 @@ export class EventStreams extends OpenWatches {
   open(call: Call, { lastEvent, membersOf }: EventOptions): ReadableStream<Uint8Array> {
     const { node, machine, maxStreams, onDefect } = this.#parts;
     if (this.count >= maxStreams) {
-      const message = `${node.currentStatus().id} already serves ${maxStreams} watches.`;
+      const message = `Node "${node.currentStatus().id}" has reached its limit of ${maxStreams} watches.`;
       throw new QuorateError({
         code: "QUORATE_BUSY",
         message,
-        hint: "Use another node, or raise http.maxWatches.",
+        hint: "Use another node, or increase `http.maxWatches`.",
       });
     }
     // Run the query once up front so that an invalid query gets an error response. Otherwise the

@@ -47,16 +47,16 @@ export function* errorCodes({ sources }: Repository): Findings {
     if (!known.some(({ subject }) => subject === one.subject)) {
       yield {
         ...one,
-        message: `${one.subject} has no title and remedy: declare it in ${catalogues[0]}`,
+        message: `${one.subject} doesn't have a title and hint; declare it in ${catalogues[0]}`,
       };
     }
   }
   for (const one of declared) {
     if (declared.find(({ subject }) => subject === one.subject) !== one) {
-      yield { ...one, message: `${one.subject} is declared twice: remove one declaration` };
+      yield { ...one, message: `${one.subject} is declared twice; remove one declaration` };
     }
     if (!named.some(({ subject }) => subject === one.subject)) {
-      yield { ...one, message: `no source names ${one.subject}: remove it` };
+      yield { ...one, message: `${one.subject} is never used; remove it` };
     }
   }
 }

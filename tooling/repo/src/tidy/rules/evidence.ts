@@ -21,7 +21,7 @@ export function* citedTests({ files }: Repository): Findings {
       .map((file) => posix.relative(folder, file));
     for (const filter of filters.split(/\s+/)) {
       if (filter.startsWith("-") || tests.some((test) => test.includes(filter))) continue;
-      const message = `${folder} has no test file "${filter}": correct the command`;
+      const message = `no test file in ${folder} matches "${filter}"; update the command`;
       yield { path, line: lineAt(page, index), message };
     }
   }

@@ -29,7 +29,7 @@ export function* manifestArrows({ packages }: Repository): Findings {
     const arrows = arrowsOf(folder, all);
     if (arrows === undefined) {
       const message =
-        "this package has no place in the design: give it its arrows in tooling/repo/src/tidy/arrows.ts";
+        "this package isn't in the dependency graph; add it to tooling/repo/src/tidy/arrows.ts";
       yield { path: `${folder}/package.json`, message };
       continue;
     }
@@ -40,13 +40,15 @@ export function* manifestArrows({ packages }: Repository): Findings {
     for (const name of forbidden(used, mayImport)) {
       yield about(
         name,
-        `${folder} may depend on ${list(mayImport)} only: remove ${name} or move the code`,
+        `${folder} can't depend on ${name} (allowed: ${list(mayImport)}); remove the ` +
+          "dependency or move the code",
       );
     }
     for (const name of forbidden(usedByTests, [...inTests, ...ownTestTools])) {
       yield about(
         name,
-        `the tests of ${folder} may use ${list(inTests)} only: move the test to a higher package`,
+        `tests in ${folder} can't use ${name} (allowed: ${list(inTests)}); move the test to a ` +
+          "higher-level package",
       );
     }
   }
@@ -73,18 +75,21 @@ function importProblem(
 ) {
   if (specifier.startsWith(".")) {
     if (join(dirname(path), specifier).startsWith(`${folder}/`)) return undefined;
-    return `${specifier} leaves the package: import the other package by its name`;
+    return `"${specifier}" is outside this package; import the other package by name`;
   }
   const name = packageName(specifier);
   const isPath = /^\/(src|test)\//.test(specifier.slice(name.length));
   if (isOwn(name) && isPath) {
-    return `${specifier} is no entry point: move the test to ${name}, or the helper to testkit`;
+    return (
+      `"${specifier}" isn't an entry point; move the test to ${name}, or move the helper to ` +
+      "testkit"
+    );
   }
   const isShipped = !folder.startsWith("tooling/") && path.startsWith(`${folder}/src/`);
   if (!isShipped || isBuiltin(specifier)) return undefined;
   const available = [...runtimeDependencies(manifest), ...(arrowsOf(folder, [])?.bundles ?? [])];
   if (available.includes(name)) return undefined;
-  return `${name} is not among the dependencies of ${folder}`;
+  return `${name} isn't a dependency of ${folder}`;
 }
 
 /**
@@ -103,7 +108,7 @@ export function* projectReferences({ packages, files }: Repository): Findings {
       .filter((one) => one.manifest.name in dependencies)
       .map((one) => one.folder);
     for (const name of needed.filter((one) => !referenced.includes(one))) {
-      yield { path, message: `"references" must name ${name}: it is a dependency` };
+      yield { path, message: `"references" must include ${name}, because it's a dependency` };
     }
     // References to peer dependencies are optional, since they're only needed if the source uses
     // the peer's types.
@@ -111,7 +116,7 @@ export function* projectReferences({ packages, files }: Repository): Findings {
       .filter((one) => runtimeDependencies(manifest).includes(one.manifest.name))
       .map((one) => one.folder);
     for (const name of referenced.filter((one) => !allowed.includes(one))) {
-      yield { path, message: `"references" names ${name}, which is not a dependency` };
+      yield { path, message: `"references" includes ${name}, which isn't a dependency` };
     }
   }
 }
@@ -134,24 +139,26 @@ export function* manifests({ published, files }: Repository): Findings {
     const [, folderName = ""] = folder.split("/");
     const name = unscoped.includes(folderName) ? folderName : scope + folderName;
     const expectations: Record<string, boolean> = {
-      [`the name is ${name}`]: manifest.name === name,
-      '"type" is "module"': type === "module",
-      '"license" is "MIT"': license === "MIT",
-      "LICENSE is a copy of the root's":
+      [`"name" must be "${name}"`]: manifest.name === name,
+      '"type" must be "module"': type === "module",
+      '"license" must be "MIT"': license === "MIT",
+      "LICENSE must match the root LICENSE":
         files.has("LICENSE") && files.get(`${folder}/LICENSE`) === files.get("LICENSE"),
-      [`"engines" is node ${nodeRange}`]: isDeepStrictEqual(engines, { node: nodeRange }),
-      '"description" is set': typeof description === "string",
-      '"publishConfig" has "access" and the "exports" without the source condition':
+      [`"engines" must be node ${nodeRange}`]: isDeepStrictEqual(engines, { node: nodeRange }),
+      '"description" must be set': typeof description === "string",
+      '"publishConfig" must set "access", and "exports" without the source condition':
         "access" in Object(publishConfig) && "exports" in Object(publishConfig),
-      "the source condition is not published": !JSON.stringify(publishConfig ?? {}).includes(
+      "the source condition must not be published": !JSON.stringify(publishConfig ?? {}).includes(
         "quorate-source",
       ),
-      'dependencies are "workspace:^" or "catalog:"':
+      'dependencies must use "workspace:^" or "catalog:"':
         // The counter service pins the packages that it bundles, which is checked by its own build.
         folder === "apps/counter" || Object.values(dependencies).every(isSharedRange),
     };
     for (const script of installScripts) {
-      expectations[`nothing runs at install: no "${script}"`] = !(script in scripts);
+      expectations[`the "${script}" script isn't allowed, because it runs on install`] = !(
+        script in scripts
+      );
     }
     for (const [message, holds] of Object.entries(expectations)) {
       if (!holds) yield { path: `${folder}/package.json`, message };

@@ -9,14 +9,17 @@ const npmInstall = /\bnpm (install|create)( [\w-]+)* (@quorate\/|quorate\b)/;
 const installNote = /isn't\s+on\s+npm\s+yet|尚未发布到\s+npm/;
 
 const forbiddenWordings = new Map([
-  [/(?<![\w.-])\/(work|root)\/[\w.]/, "an absolute path of one machine: make it relative"],
+  [
+    /(?<![\w.-])\/(work|root)\/[\w.]/,
+    "this absolute path only exists on one host; use a relative path",
+  ],
   [
     /\bregistry\.[\w-]+(\.[\w-]+)*\.(org|com|net|dev|io)\b/,
-    "packages are named, registries are not",
+    "refer to the package by name, without naming a registry",
   ],
   [
     /\bissues?(\/| ?#)\d+\b|\b(issue|pull request) \d+\b/i,
-    "say it in words: readers cannot open a tracker's number",
+    "describe the issue instead, since readers can't look up its number",
   ],
 ]);
 
@@ -27,14 +30,17 @@ const forbiddenWordings = new Map([
  */
 export function* translations(repository: Repository): Findings {
   for (const { path, sourcePath, translation, source } of translationsIn(repository)) {
-    const message = `${sourcePath} has changed: update this file, and run "pnpm stamp-translations"`;
+    const message = `${sourcePath} has changed; update this translation, then run \`pnpm stamp-translations\``;
     if (!translation.includes(stampOf(source))) yield { path, message };
 
     const original = codeOf(source);
     const translated = codeOf(translation);
     for (let at = 0; at < Math.max(original.length, translated.length); at++) {
       if (original[at] === translated[at]) continue;
-      yield { path, message: `block ${at + 1} of code differs from ${sourcePath}: copy it` };
+      yield {
+        path,
+        message: `code block ${at + 1} differs from ${sourcePath}; copy it from there`,
+      };
       break;
     }
   }
@@ -50,7 +56,12 @@ export function* namedGuides(repository: Repository): Findings {
   for (const { path, line, text } of linesOf(repository, isMeant)) {
     for (const subject of text.match(guidePath) ?? []) {
       if (repository.files.has(subject)) continue;
-      yield { path, line, subject, message: `${subject} does not exist: see docs/README.md` };
+      yield {
+        path,
+        line,
+        subject,
+        message: `${subject} doesn't exist; see docs/README.md for the list of guides`,
+      };
     }
   }
 }

@@ -23,9 +23,9 @@ test("codes that are declared once and used are correct", () => {
 });
 
 test.each([
-  ["has no title and remedy", "", 'fail("QUORATE_LATE");'],
+  ["doesn't have a title and hint", "", 'fail("QUORATE_LATE");'],
   ["is declared twice", '  QUORATE_CLOSED: entry(503, failure, "Closed", "Wait."),', ""],
-  ["no source names", '  QUORATE_LATE: entry(503, failure, "Late", "Wait."),', ""],
+  ["is never used", '  QUORATE_LATE: entry(503, failure, "Late", "Wait."),', ""],
 ])("finds a code that %s", (problem, own, thrown) => {
   expect(check(own, thrown)).toEqual([expect.stringContaining(problem)]);
 });

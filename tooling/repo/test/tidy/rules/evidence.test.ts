@@ -20,5 +20,5 @@ test.each([
   "pnpm -C packages/a test:e2e votes",
   "pnpm -C packages/b test votes",
 ])("the command %s is reported", (command) => {
-  expect(check(command)).toEqual([expect.stringContaining("has no test file")]);
+  expect(check(command)).toEqual([expect.stringContaining("no test file in")]);
 });

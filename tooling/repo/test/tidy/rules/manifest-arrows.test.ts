@@ -39,8 +39,7 @@ test.each([
 
 test("a package that the design does not know is asked for its arrows", () => {
   expect(check("packages/surprise", {})).toEqual([
-    "packages/surprise/package.json:1 this package has no place in the design: " +
-      "give it its arrows in tooling/repo/src/tidy/arrows.ts",
+    expect.stringMatching(/^packages\/surprise\/package\.json:1 .*tidy\/arrows\.ts$/),
   ]);
 });
 

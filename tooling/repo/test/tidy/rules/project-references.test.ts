@@ -20,12 +20,14 @@ test("references that mirror the dependencies are accepted", () => {
 
 test("a dependency without a reference is found", () => {
   expect(check(["@quorate/core", "@quorate/memory"], ["../core"])).toEqual([
-    'packages/node/tsconfig.json:1 "references" must name packages/memory: it is a dependency',
+    expect.stringContaining(
+      'packages/node/tsconfig.json:1 "references" must include packages/memory',
+    ),
   ]);
 });
 
 test("a reference without a dependency is found", () => {
   expect(check(["@quorate/core"], ["../core", "../memory"])).toEqual([
-    'packages/node/tsconfig.json:1 "references" names packages/memory, which is not a dependency',
+    expect.stringContaining('packages/node/tsconfig.json:1 "references" includes packages/memory'),
   ]);
 });

@@ -21,14 +21,16 @@ export async function audit({ running, processes }: Fleet): Promise<readonly str
       .map((text): Step & { host: string } => ({ ...JSON.parse(text), host: each.id })),
   );
   const failures = processes.flatMap((each) => each.textsOf("failed"));
-  const violations = failures.map((error) => `a call has failed: ${error}`);
+  const violations = failures.map((error) => `a call failed: ${error}`);
 
   for (const instance of running) {
     const counts = await instance.call("counts");
     const lost = writes.filter(({ key, count }) => counts[key] !== count);
-    if (lost.length > 0) violations.push(`${instance.id} lacks ${lost.length} writes`);
+    if (lost.length > 0) {
+      violations.push(`instance "${instance.id}" is missing ${lost.length} writes`);
+    }
     const values = Object.values(counts);
-    if (values.some((count) => count > values.length)) violations.push("a call has counted twice");
+    if (values.some((count) => count > values.length)) violations.push("a call was applied twice");
   }
 
   const inOrder = steps.toSorted((one, other) => one.atMs - other.atMs);
@@ -36,7 +38,7 @@ export async function audit({ running, processes }: Fleet): Promise<readonly str
     const before = inOrder[position - 1] ?? step;
     const isSameHolder = step.token === before.token && step.host === before.host;
     if (isSameHolder || step.token > before.token) continue;
-    violations.push(`two holders: ${JSON.stringify([before, step])}`);
+    violations.push(`two lock holders overlapped: ${JSON.stringify([before, step])}`);
   }
   return violations;
 }

@@ -136,7 +136,9 @@ export class Fleet {
 
   /** Returns the output of every process, for inclusion in a failure report. */
   describe(): string {
-    return this.processes.map((each) => `${each.id} is ${nodeIdOf(each)}\n${each.output}`).join("");
+    return this.processes
+      .map((each) => `instance "${each.id}" is node "${nodeIdOf(each)}"\n${each.output}`)
+      .join("");
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -151,8 +153,10 @@ async function terminate(instance: InstanceProcess): Promise<void> {
   const { id } = instance;
   void instance.kill("SIGTERM");
   const exit = await until(
-    { what: `the end of ${id}`, withinMs: PATIENCE_MS },
+    { what: `instance "${id}" to exit`, withinMs: PATIENCE_MS },
     () => instance.exit,
   );
-  if (exit !== 0) throw new Error(`${id} has ended with ${exit} after SIGTERM`);
+  if (exit !== 0) {
+    throw new Error(`instance "${id}" exited with ${exit} after SIGTERM, instead of 0`);
+  }
 }

@@ -38,7 +38,7 @@ export async function runDisaster(cluster: ArchivedCluster, s3: S3Server): Promi
     s3.isAway = true;
     await untilHigher("a failed upload", () => s3.droppedRequests);
     await replaceLeader(cluster);
-    await untilHigher("a failed request of the new leader", () => s3.droppedRequests);
+    await untilHigher("a failed S3 request from the new leader", () => s3.droppedRequests);
     s3.isAway = false;
   }
   const archived = await archiveMore(cluster);
@@ -59,7 +59,7 @@ async function replaceLeader(cluster: ArchivedCluster): Promise<void> {
   const leader = await cluster.leader();
   await cluster.kill(leader);
   await cluster.leader();
-  await untilHigher("a write of the new leader", () => cluster.position());
+  await untilHigher("a write through the new leader", () => cluster.position());
   await cluster.start(leader);
 }
 

@@ -59,15 +59,15 @@ export class Checker {
     const seen = new Set<number>();
     for (const [before, id] of history.entries()) {
       if (before < (this.#sentAfter.get(id) ?? 0)) {
-        yield `transfer ${id} precedes an earlier result`;
+        yield `transfer ${id} is ordered before a result that was seen before it was sent`;
       }
-      if (seen.has(id)) yield `transfer ${id} has taken effect twice`;
-      if (this.#rejected.has(id)) yield `transfer ${id} was rejected, but has taken effect`;
+      if (seen.has(id)) yield `transfer ${id} was applied twice`;
+      if (this.#rejected.has(id)) yield `transfer ${id} was applied even though it was rejected`;
       if (!this.#sent.has(id)) yield `transfer ${id} was never sent`;
       seen.add(id);
     }
     for (const [id, position] of this.acknowledged) {
-      if (history[position - 1] !== id) yield `the acknowledged transfer ${id} is lost`;
+      if (history[position - 1] !== id) yield `transfer ${id} was acknowledged but has been lost`;
     }
     const views = this.#replay(history);
     for (const read of this.reads) {
@@ -95,10 +95,12 @@ export class Checker {
 
 function problemOf({ view, minLength }: Read, correct: View | undefined): string | undefined {
   const sum = view.balances.split(",").reduce((total, balance) => total + Number(balance), 0);
-  if (sum !== ACCOUNTS * OPENING_BALANCE) return `has the sum ${sum}`;
-  if (view.lastId !== correct?.lastId) return "shows a lost transfer";
-  if (view.balances !== correct.balances) return `lacks the balances ${correct.balances}`;
-  if (view.stamps !== correct.stamps) return "shows a part of a large transfer";
-  if (view.length < minLength) return `misses transfers up to position ${minLength}`;
+  if (sum !== ACCOUNTS * OPENING_BALANCE) return `saw an incorrect total balance of ${sum}`;
+  if (view.lastId !== correct?.lastId) return "saw a transfer that was later lost";
+  if (view.balances !== correct.balances) {
+    return `didn't see the expected balances ${correct.balances}`;
+  }
+  if (view.stamps !== correct.stamps) return "saw a partially applied large transfer";
+  if (view.length < minLength) return `missed transfers up to position ${minLength}`;
   return undefined;
 }

@@ -164,7 +164,7 @@ export class Clients {
       this.failures.push(reply.failure);
       return;
     }
-    if (reply.value === undefined) throw new Error(`a read on ${member.id} has returned no row`);
+    if (reply.value === undefined) throw new Error(`a read on "${member.id}" didn't return a row`);
     this.checker.onRead({ member: member.id, consistency, minLength, view: reply.value });
   }
 }

@@ -104,7 +104,7 @@ export class DatabaseCluster implements AsyncDisposable {
   /** Returns a member's most recent process. */
   member(id: string): DatabaseProcess {
     const member = this.#processes.findLast((each) => each.id === id);
-    if (member === undefined) throw new Error(`${id} was never started`);
+    if (member === undefined) throw new Error(`member "${id}" was never started`);
     return member;
   }
 
@@ -171,7 +171,7 @@ export class DatabaseCluster implements AsyncDisposable {
    * time.
    */
   async execute(id: string, sql: string): Promise<void> {
-    await this.until(`a write on ${id}`, async () => {
+    await this.until(`a write on "${id}"`, async () => {
       const reply = await this.member(id).ask("execute", sql);
       return "value" in reply || undefined;
     });
@@ -237,8 +237,12 @@ export class DatabaseCluster implements AsyncDisposable {
     const files = await Promise.all(this.ids.map((id) => this.#finalFile(id)));
     const problems = this.#processes.flatMap(({ failure }) => failure ?? []);
     for (const { id, digest, integrity, view } of files) {
-      if (digest !== files[0]?.digest) problems.push(`the file of ${id} differs from the first`);
-      if (integrity !== "ok") problems.push(`the file of ${id} is corrupted: ${integrity}`);
+      if (digest !== files[0]?.digest) {
+        problems.push(`the database file on "${id}" differs from the first member's`);
+      }
+      if (integrity !== "ok") {
+        problems.push(`the database file on "${id}" is corrupt: ${integrity}`);
+      }
       checker.onRead({ member: id, consistency: "stale", minLength: checker.knownLength, view });
     }
     problems.push(...checker.problems(files[0]?.history ?? []));
@@ -246,7 +250,7 @@ export class DatabaseCluster implements AsyncDisposable {
       const error = reason === undefined ? `${code}: ${message}` : `${code}/${reason}: ${message}`;
       const isUsual = usualErrors.some((usual) => usual.test(error));
       const isExpected = isUsual || expectedCodes.includes(code);
-      if (!isExpected) problems.push(`a client has received ${error}`);
+      if (!isExpected) problems.push(`a client received an unexpected error: ${error}`);
     }
     const { acknowledged, reads } = checker;
     console.log(`${this.#faults} faults, ${acknowledged.size} transfers, ${reads.length} reads`);

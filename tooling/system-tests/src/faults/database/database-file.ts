@@ -34,7 +34,9 @@ export function corruptArchive(path: string): void {
   // Use the last match. The first could be leftover data in the table's root page, which updates
   // never rewrite.
   const rowStart = readFileSync(path).lastIndexOf(ARCHIVE_MARK);
-  if (rowStart === -1) throw new Error(`${path} has no row of the archive`);
+  if (rowStart === -1) {
+    throw new Error(`"${path}" doesn't contain any rows of the \`archive\` table`);
+  }
   const file = openSync(path, "r+");
   writeSync(file, "corruption", rowStart + 1000);
   closeSync(file);

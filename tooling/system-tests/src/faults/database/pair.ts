@@ -8,7 +8,7 @@ import type { DatabaseCluster } from "./database-cluster.ts";
  */
 export async function untilWhole(cluster: DatabaseCluster, leader: string): Promise<string> {
   await cluster.writesOn(cluster.ids, 1);
-  return cluster.until(`a whole pair that ${leader} leads`, async () => {
+  return cluster.until(`a fault-tolerant pair led by "${leader}"`, async () => {
     const current = cluster.member(await cluster.leader());
     const { tolerates, ticket } = await current.call("health");
     if (tolerates !== 1) return undefined;

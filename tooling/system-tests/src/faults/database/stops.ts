@@ -1,5 +1,5 @@
 // Suspends a member's store at a precise step of a checkpoint or snapshot transfer. This file runs
-// in the member's worker thread. See docs/reference/sqlite-format.md for the checkpoint procedure.
+// in the member's worker thread. See docs/reference/sqlite-format.md for the numbered steps.
 //
 // The kernel is free to write a change to disk at any time before it's fsynced. Steps 4 to 6
 // simulate this by fsyncing the latest change before stopping, because that's the only case in

@@ -8,4 +8,4 @@
     The message is never shown. This is a follower with a leader, for which `leaderHeardMsAgo`
     returns a number.
   mutants:
-    - 'const silent = Math.round(required(leaderHeardMsAgo(server), ⟦"the time of the last contact" → ""⟧));'
+    - 'required(leaderHeardMsAgo(server), ⟦"the time of the leader''s last message" → ""⟧),'

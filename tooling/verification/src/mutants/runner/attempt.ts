@@ -15,7 +15,7 @@ export async function failureOf(action: () => Promise<unknown>): Promise<string 
   const { promise, resolve, reject } = Promise.withResolvers<unknown>();
   const start = performance.eventLoopUtilization();
   const watchdog = setInterval(() => {
-    if (performance.eventLoopUtilization(start).idle > HANG_MS) reject(new Error("It hangs."));
+    if (performance.eventLoopUtilization(start).idle > HANG_MS) reject(new Error("The test hung."));
   }, 100);
   process.on("uncaughtException", reject).on("unhandledRejection", reject);
   try {

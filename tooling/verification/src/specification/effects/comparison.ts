@@ -48,7 +48,7 @@ function describeStep({ lastStep: { tag, value } }: State): string {
     case "Restart":
       return `${value.member} restarts ${value.hasSnapshot ? "from" : "without"} a snapshot`;
     case "Install":
-      return `${value.member} installs a snapshot of ${value.source}`;
+      return `${value.member} installs a snapshot from ${value.source}`;
   }
 }
 

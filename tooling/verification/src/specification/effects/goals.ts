@@ -15,15 +15,15 @@ type Change = {
 };
 
 const situations: Readonly<Record<string, (change: Change) => boolean>> = {
-  "a batch is skipped for its predecessor": (change) =>
+  "a batch is skipped because its predecessor doesn't match": (change) =>
     isSkipped(change) && change.logged?.term === change.logged?.batch.name.term,
   "a batch is skipped only because it was logged in a later term": (change) =>
     isSkipped(change) && isEqual(change.logged?.batch.predecessor, change.was.committed.lastBatch),
   "a leader skips its own batch before it learns of a failure": (change) =>
     isSkipped(change) && change.was.inFlight.some((batch) => isEqual(batch, change.logged?.batch)),
-  "a batch that timed out commits after its replacement was proposed": (change) =>
+  "a timed-out batch commits after its replacement was proposed": (change) =>
     isApplied(change) && change.was.inFlight.length > 0 && !isOldestInFlight(change),
-  "a commit leaves a newer pending write of the same key": (change) =>
+  "a batch commits while a newer write to the same key is pending": (change) =>
     isApplied(change) && isOldestInFlight(change) && hasNewerWrite(change),
   "a batch has several calls": ({ logged }) => (logged?.batch.effects.length ?? 0) > 1,
   "a pending call is retried": ({ step, was }) =>
@@ -34,7 +34,7 @@ const situations: Readonly<Record<string, (change: Change) => boolean>> = {
     held(is).some(
       ({ attempt, isDuplicate }) => isDuplicate && attempt.id === step.value.attempt.id,
     ),
-  "a duplicate acknowledges further results": ({ is }) =>
+  "a duplicate acknowledges additional results": ({ is }) =>
     is.proposed.some(
       ({ content }) =>
         content.tag === "Effects" &&
@@ -58,7 +58,7 @@ const situations: Readonly<Record<string, (change: Change) => boolean>> = {
     ),
   "a command throws after a write": ({ is }) => hasReleased(is, "Failed"),
   "a command is unknown": ({ is }) => hasReleased(is, "UnknownCommand"),
-  "an undo queues the calls of the open batch again": ({ was, is }) =>
+  "an undo requeues the calls in the open batch": ({ was, is }) =>
     was.open.held.length > 0 && is.queue.length > 0,
   "a batch gets a response after an undo": (change) =>
     isApplied(change) && !isOldestInFlight(change) && hasReleased(change.is, "Value"),
@@ -66,7 +66,7 @@ const situations: Readonly<Record<string, (change: Change) => boolean>> = {
     isApplied(change) && hasReleased(change.is, "Unknown"),
   "a barrier fails while calls wait for it": ({ step, was, is }) =>
     step.tag === "Fail" && was.queue.length > 0 && is.phase.tag === "NeedsBarrier",
-  "a leader with pending writes is elected again": ({ step, was }) =>
+  "a leader with pending writes is re-elected": ({ step, was }) =>
     step.tag === "Elect" && was.inFlight.length > 0,
   "a leader with pending writes steps down": ({ step, was }) =>
     step.tag === "StepDown" && was.inFlight.length > 0,

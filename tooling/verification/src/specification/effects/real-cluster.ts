@@ -74,7 +74,7 @@ class RealCluster implements System<State> {
   #begin({ tag, value }: Step): void | Promise<void> {
     switch (tag) {
       case "Init":
-        throw new Error("only the first state of a trace has the step Init");
+        throw new Error("the Init step can only appear in the first state of a trace");
       case "Submit":
         return this.#member(value.member).submit(value.attempt.id, this.#request(value.attempt));
       case "Commit":
@@ -114,12 +114,12 @@ class RealCluster implements System<State> {
     member.awaited.delete(name);
     if (isRejected) this.#proposals.delete(name);
     const code = isRejected ? "QUORATE_BUSY" : "QUORATE_PROPOSAL_TIMEOUT";
-    result.reject(new QuorateError({ code, message: `the proposal ${name} has failed` }));
+    result.reject(new QuorateError({ code, message: `proposal ${name} failed` }));
   }
 
   /** Applies the next entry. As in Raft, a proposal resolves once its proposer has applied it. */
   async #applyNext(member: RealMember): Promise<void> {
-    const entry = required(this.#log[member.layer.lastIndex], "further entry");
+    const entry = required(this.#log[member.layer.lastIndex], "next entry");
     await member.layer.apply([entry]);
     member.awaited.get(entry.name)?.resolve();
     member.awaited.delete(entry.name);
@@ -131,7 +131,7 @@ class RealCluster implements System<State> {
   }
 
   #member(id: string): RealMember {
-    return required(this.#members.get(id), `member ${id}`);
+    return required(this.#members.get(id), `member "${id}"`);
   }
 }
 
@@ -142,6 +142,6 @@ function snapshotOf({ layer }: RealMember): Snapshot {
 }
 
 function required<Value>(value: Value | undefined, name: string): Value {
-  if (value === undefined) throw new Error(`the code has no ${name}`);
+  if (value === undefined) throw new Error(`${name} doesn't exist in the real cluster`);
   return value;
 }

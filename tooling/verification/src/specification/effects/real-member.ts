@@ -27,7 +27,7 @@ const app = defineState({
     },
     Throw({ counters }, key: string) {
       counters.set(key, (counters.get(key) ?? 0) + 1);
-      throw new Error("the command has failed after a write");
+      throw new Error("the command failed after writing");
     },
   },
   queries: { get: ({ counters }, key: string) => counters.get(key) ?? 0 },
@@ -69,7 +69,7 @@ export class RealMember {
       propose: (entry) => this.#propose(entry, proposals),
       activeMs: () => clock.now(),
       expectPause: () => {},
-      notLeading: () => new QuorateError({ code: "QUORATE_NO_LEADER", message: "not leading" }),
+      notLeading: () => new QuorateError({ code: "QUORATE_NO_LEADER", message: "not the leader" }),
       fail: raise,
       maxCommandBytes: MAX_BYTES,
       maxUncommittedBytes: MAX_BYTES,

@@ -23,4 +23,4 @@
     Only a follower with a leader gets here, and the leader's message has started its timer. So this
     text is never shown.
   mutants:
-    - 'const movedTo = required(server.electionDeadline, ⟦"the timeout of a follower" → ""⟧) + changeMs;'
+    - 'required(server.electionDeadline, ⟦"the follower''s election deadline" → ""⟧) + changeMs;'

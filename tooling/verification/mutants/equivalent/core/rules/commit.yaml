@@ -8,7 +8,7 @@
     The message is never shown. The range is not empty and lies in the log, so the slice has an
     entry, and fetched entries are used only if there are any.
   mutants:
-    - 'server.applyingIndex = required(entries.at(-1), ⟦"a committed entry" → ""⟧).index;'
+    - 'server.applyingIndex = required(entries.at(-1), ⟦"the next committed entry" → ""⟧).index;'
 - reason: >-
     The message is never shown. Only committed entries leave the memory, and the range begins after
     the commit index.
