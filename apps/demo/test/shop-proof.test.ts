@@ -32,8 +32,14 @@ test.each([
   ["1 writes applied more than once: Ada", fileWith(ada, { ...ada, id: 7 })],
   ["1 writes applied more than once: Cy", fileWith(ada, cy, { ...cy, id: 7 })],
   ["1 writes stored despite being rejected or never sent: Ben", fileWith(ada, ben)],
-  [`stock doesn't add up on node "n2": sold 2 of 6 tea, with 6 left`, { ...fileWith(), orders: [ada] }],
-  ['integrity_check failed on node "n2": page 3 is unused', { ...fileWith(ada), integrity: "page 3 is unused" }],
+  [
+    `stock doesn't add up on node "n2": sold 2 of 6 tea, with 6 left`,
+    { ...fileWith(), orders: [ada] },
+  ],
+  [
+    'integrity_check failed on node "n2": page 3 is unused',
+    { ...fileWith(ada), integrity: "page 3 is unused" },
+  ],
   ["the files differ: abc, def", { ...fileWith(ada), sha256: "def" }],
 ])("one wrong file fails the proof with: %s", (problem, file) => {
   const verdict = proveShop(sent, [fileWith(ada), file]);

@@ -40,7 +40,9 @@ test("nodes that share one file import it, and keep one copy of it", async () =>
   const names = readdirSync(project.cwd).filter((name) => name.startsWith("shop.db"));
   expect(names).toEqual(["shop.db", "shop.db.before-quorate", "shop.db.before-quorate-wal"]);
   expect(readPlain(`${project.file}.before-quorate`)).toEqual(["old"]);
-  expect(all.map(({ log }) => log).join()).not.toMatch(/(wasn't|never) imported|can't (replace|write) .*marker/);
+  expect(all.map(({ log }) => log).join()).not.toMatch(
+    /(wasn't|never) imported|can't (replace|write) .*marker/,
+  );
 });
 
 test("each node whose file was not the imported one is rejected until it is moved", async () => {

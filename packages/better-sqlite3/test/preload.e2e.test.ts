@@ -110,7 +110,9 @@ test.for([undefined, "", ":memory:", "file:shop.db"])(
   async (QUORATE_DATABASE) => {
     const ended = await new Project().launch("", { ...preload, QUORATE_DATABASE }).ended;
 
-    expect(ended.output).toMatch(/QUORATE_OPTIONS_INVALID: .*QUORATE_DATABASE .*(isn't set|is invalid)/);
+    expect(ended.output).toMatch(
+      /QUORATE_OPTIONS_INVALID: .*QUORATE_DATABASE .*(isn't set|is invalid)/,
+    );
     expect(ended.exitCode).toBe(1);
   },
 );

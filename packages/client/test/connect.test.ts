@@ -44,19 +44,11 @@ test.each<[string, unknown, RegExp]>([
   ["a misspelled option", { endpoints: ["tcp://node:1"], timeout: 5 }, /timeout/],
   ["no options", undefined, /^the options argument must be an object, not undefined/],
   ["no endpoints", { endpoints: [] }, /`endpoints`.* empty/],
-  [
-    "another protocol",
-    { endpoints: ["ftp://a"] },
-    /"ftp:\/\/a" .*valid node address/,
-  ],
+  ["another protocol", { endpoints: ["ftp://a"] }, /"ftp:\/\/a" .*valid node address/],
   ["a path of a client port", { endpoints: ["tcp://a:1/v1"] }, /"tcp:\/\/a:1\/v1" .*a path/],
   ["a query", { endpoints: ["http://a/v1?b"] }, /"http:\/\/a\/v1\?b" .*a query/],
   ["a path alone outside of a page", { endpoints: ["/v1"] }, /"\/v1" .*valid node address/],
-  [
-    "a client port without a port",
-    { endpoints: ["tcp://a"] },
-    /"tcp:\/\/a" .*missing a port/,
-  ],
+  ["a client port without a port", { endpoints: ["tcp://a"] }, /"tcp:\/\/a" .*missing a port/],
   ["a name as cluster id", { endpoints: ["tcp://a:1"], clusterId: "shop" }, /^clusterId must be /],
   ["a time of a wrong type", { endpoints: ["tcp://a:1"], timeoutMs: "1s" }, /^timeoutMs must be /],
 ])("%s: the options are rejected with the remedy", (_, options, message) => {

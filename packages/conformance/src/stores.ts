@@ -250,7 +250,7 @@ export function declareAccessLaws<Session extends { readonly location: unknown }
 ): void {
   const assertLoadFails = async (location: unknown, code: string, what: string): Promise<void> => {
     const store = await options.open(location);
-    assertRemedy(await assertRejects(store.load(), code, what));
+    assertHasHint(await assertRejects(store.load(), code, what));
     await store.close();
   };
 
@@ -314,7 +314,7 @@ export function declareLockLaw(
 }
 
 /** Asserts that the error includes a hint. */
-export function assertRemedy(error: unknown): void {
+export function assertHasHint(error: unknown): void {
   const hint: unknown = error instanceof Error && "hint" in error ? error.hint : undefined;
   assertThat(
     typeof hint === "string" && hint.length > 10,

@@ -101,7 +101,11 @@ test("plainCodec passes the codec suite", async () => {
 });
 
 test.each([
-  { mistake: () => withTable([]), law: "messages can be decoded by another instance", rule: noState },
+  {
+    mistake: () => withTable([]),
+    law: "messages can be decoded by another instance",
+    rule: noState,
+  },
   {
     mistake: () => withTable(namesOfModule),
     law: "includes IDs and data in every message instead of using a shared table",
@@ -127,7 +131,11 @@ test.each([
     law: "encodes a valid message after rejecting an oversized one",
     rule: noState,
   },
-  { mistake: stuckAfterGarbage, law: "decodes a valid message after receiving garbage", rule: noState },
+  {
+    mistake: stuckAfterGarbage,
+    law: "decodes a valid message after receiving garbage",
+    rule: noState,
+  },
   {
     mistake: decodingIntoOneBuffer,
     law: "doesn't modify envelopes that it has already decoded",

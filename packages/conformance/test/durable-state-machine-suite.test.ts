@@ -36,13 +36,19 @@ test.each<[Mistake, string]>([
     "streams its current state",
     "an open snapshot isn't affected by later calls to apply() and persist()",
   ],
-  ["forgets the ticket", "persist() stores the state as of the call, even if more commands are applied meanwhile"],
+  [
+    "forgets the ticket",
+    "persist() stores the state as of the call, even if more commands are applied meanwhile",
+  ],
   ["switches when it receives", "a received snapshot has no effect until it's installed"],
   [
     "keeps its journal in install",
     "install() replaces the entire state, and the snapshot can be sent on to another node",
   ],
-  ["forgets a received snapshot", "persist() never overwrites a newer snapshot received from the leader"],
+  [
+    "forgets a received snapshot",
+    "persist() never overwrites a newer snapshot received from the leader",
+  ],
 ])("the suite catches a machine that %s", async (mistake, law) => {
   expect(await brokenLaws(lawsOf(mistake), law)).toEqual([law]);
 });

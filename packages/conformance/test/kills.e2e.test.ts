@@ -95,7 +95,11 @@ describe("a durable state machine", () => {
 
 test.each([
   ["no module", { module: undefined }, "set `module` to its URL"],
-  ["a missing module", { module: `${module}.gone` }, "can import the file named by the `module` option"],
+  [
+    "a missing module",
+    { module: `${module}.gone` },
+    "can import the file named by the `module` option",
+  ],
   ["a function that the module lacks", { open: () => {} }, 'a function named "open"'],
   ["a location that is no plain data", { newLocation: () => () => {} }, "Use plain data"],
 ])("a durable store fails if its setup has %s", async (_, changes, advice) => {

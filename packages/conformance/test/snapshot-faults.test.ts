@@ -60,12 +60,11 @@ async function* crashesOf(
 }
 
 const crash =
-  "after a power failure, holds a complete copy of the " +
-      "last committed or in-progress snapshot";
+  "after a power failure, holds a complete copy of the " + "last committed or in-progress snapshot";
 const bits = "a flipped bit in a closed store is either detected or harmless";
 const full =
   "when the disk is full, fails the new snapshot or the " +
-      "whole store but keeps the previous snapshot";
+  "whole store but keeps the previous snapshot";
 const broken = "a truncated or overwritten file is either detected or harmless";
 const foreign = "doesn't modify unrelated files";
 const readOnly = "rejects a read-only location with a hint on how to fix it";

@@ -167,7 +167,10 @@ describe("the snapshot suite", () => {
   });
 
   test.each<{ mistake: Mistake; law: string }>([
-    { mistake: "shows what is not committed", law: "a snapshot doesn't become the latest until it's committed" },
+    {
+      mistake: "shows what is not committed",
+      law: "a snapshot doesn't become the latest until it's committed",
+    },
     { mistake: "forgets the latest on restart", law: "replaces the previous snapshot" },
     {
       mistake: "forgets the outgoing voters",
@@ -235,7 +238,7 @@ describe("the snapshot suite", () => {
     );
     expect(inapplicable).toContain(
       "a second process can't open the store until the first " +
-      "has closed it (reason: it has no files)",
+        "has closed it (reason: it has no files)",
     );
   });
 });

@@ -102,7 +102,10 @@ describe("the state machine suite", () => {
 
   test.each<{ mistake: Mistake; law: string }>([
     { mistake: "restores only the last chunk", law: "restore() replaces all existing state" },
-    { mistake: "uses randomness", law: "the same log always produces the same results and snapshot" },
+    {
+      mistake: "uses randomness",
+      law: "the same log always produces the same results and snapshot",
+    },
     {
       mistake: "counts batches",
       law: "results and state don't depend on how commands are batched",

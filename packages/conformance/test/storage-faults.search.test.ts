@@ -69,8 +69,7 @@ async function* crashesOf(
   await storage.close();
 }
 
-const crash =
-  "calls are durable and atomic when power is lost at any point";
+const crash = "calls are durable and atomic when power is lost at any point";
 const bits = "a flipped bit in a closed store is either detected or harmless";
 const full =
   "when the disk is full, rejects the write and all later ones but keeps acknowledged data";
@@ -107,7 +106,11 @@ describe("the fault tests of log storages", () => {
       law: "doesn't modify unrelated files",
       reports: "the unrelated file",
     },
-    { mistake: "goes on after a failed write", law: full, reports: "a read following a failed write" },
+    {
+      mistake: "goes on after a failed write",
+      law: full,
+      reports: "a read following a failed write",
+    },
     { mistake: "forgets on a full disk", law: full, reports: "the log summary" },
     { mistake: "gives no hint", law: full, reports: "has a `hint`" },
     {
@@ -154,7 +157,7 @@ describe("the fault tests of log storages", () => {
 describe("the test of stores that reserve space", () => {
   const law =
     "on a nearly full disk, warns early, holds back large " +
-      "writes, and can still vote and reopen";
+    "writes, and can still vote and reopen";
   const failureWith = (mistake: ReservingMistake): Promise<string | undefined> => {
     const laws = collectLaws((framework) =>
       logStorageConformance<Place>(framework, {

@@ -334,7 +334,10 @@ const caught: readonly { readonly mistake: Mistake; readonly law: string }[] = [
     mistake: "keeps configurations that were truncated",
     law: "a single write can replace entries, updating term runs and configurations",
   },
-  { mistake: "begins a term run at every write", law: "combines entries from many writes into a single log" },
+  {
+    mistake: "begins a term run at every write",
+    law: "combines entries from many writes into a single log",
+  },
   {
     mistake: "keeps the base among the entries",
     law: "compacting to any entry keeps exactly the entries after it",
@@ -351,8 +354,14 @@ const caught: readonly { readonly mistake: Mistake; readonly law: string }[] = [
       "compacting to a base just past the end of the log discards " +
       "the whole log and continues from that base",
   },
-  { mistake: "moves the base back", law: "compacting to the current base or an earlier one has no effect" },
-  { mistake: "forgets the base", law: "an empty log can be compacted, and continues from the new base" },
+  {
+    mistake: "moves the base back",
+    law: "compacting to the current base or an earlier one has no effect",
+  },
+  {
+    mistake: "forgets the base",
+    law: "an empty log can be compacted, and continues from the new base",
+  },
   {
     mistake: "forgets the vote when it compacts",
     law: "compaction doesn't affect the identity, term or vote",
@@ -391,7 +400,7 @@ describe("the storage suite", () => {
     expect(inapplicable).toHaveLength(13);
     expect(inapplicable).toContain(
       "a second process can't open the store until the first " +
-      "has closed it (reason: it has no files)",
+        "has closed it (reason: it has no files)",
     );
   });
 

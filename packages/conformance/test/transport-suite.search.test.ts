@@ -447,7 +447,9 @@ describe("the transport suite", () => {
     expect(() => lawsWith({ hasNoAddresses: true })).toThrow("hasNoAddresses");
     expect(() => lawsWith({ hasNoTcp: "" })).toThrow("hasNoTcp");
     const noiseLaw = "reports invalid data, doesn't deliver it, and keeps working";
-    expect(await failureOf(lawsWith({ usesBroker: true }), noiseLaw)).toMatch("the `sendNoise` option is set");
+    expect(await failureOf(lawsWith({ usesBroker: true }), noiseLaw)).toMatch(
+      "the `sendNoise` option is set",
+    );
   });
 
   // This test is not concurrent, because an unhandled error fails all tests in progress.
@@ -469,6 +471,8 @@ describe("the transport suite", () => {
     const laws = lawsOf("ignores addresses", {});
     const rule = '"n1" reaches "n2" at the address passed to `setPeers`';
     expect(await failureOf(laws, "delivers messages in both directions")).toMatch(rule);
-    expect(await failureOf(laws, "emits peerConnected after a peer's address changes")).toMatch(rule);
+    expect(await failureOf(laws, "emits peerConnected after a peer's address changes")).toMatch(
+      rule,
+    );
   }, 30_000);
 });

@@ -35,7 +35,11 @@ describe("a text is rejected", () => {
       older + newer.slice(0, 400),
       /^ca\.pem .*incomplete PEM block at line \d+/,
     ],
-    ["whose first certificate lacks its end", older.slice(0, 400) + newer, /incomplete .* line 1\b/],
+    [
+      "whose first certificate lacks its end",
+      older.slice(0, 400) + newer,
+      /incomplete .* line 1\b/,
+    ],
     [
       "with a certificate without its first and last line",
       `${newer}${body}`,

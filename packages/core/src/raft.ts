@@ -604,11 +604,11 @@ function onTick(server: Server): void {
 function onPersisted(server: Server, sequence: number): void {
   const { durability, disk } = server;
   if (durability.isDurable(sequence)) return;
-  const wasStoringVote = durability.isStoringVote;
+  const wasStoringVote = durability.isPersistingVote;
   disk.onWritten(server);
   durability.completed(sequence, server.now);
   for (const message of durability.takeReleased()) server.send(message);
-  if (wasStoringVote && !durability.isStoringVote) disk.onVoteStored(server);
+  if (wasStoringVote && !durability.isPersistingVote) disk.onVoteStored(server);
   // A candidate's vote for itself and a leader's own entries only count once they're durable, so
   // this write may have completed an election or a commit.
   countOwnVote(server);

@@ -22,21 +22,13 @@ test.each<[string, string, (raft: Raft) => unknown]>([
   // @ts-expect-error -- A JavaScript caller can pass anything.
   ["Uint8Array, but got string", "encode the command", (raft) => raft.propose("x")],
   ["`now` must be a finite number, but got NaN", "monotonic", (raft) => raft.tick(Number.NaN)],
-  [
-    "pause duration: -1",
-    "non-negative",
-    (raft) => raft.expectPause(-1, 0),
-  ],
+  ["pause duration: -1", "non-negative", (raft) => raft.expectPause(-1, 0)],
   [
     "doesn't have any voters",
     "at least one",
     (raft) => raft.setInitialVoters({ voters: [], learners: [] }),
   ],
-  [
-    "the log is not empty",
-    "proposeConfiguration",
-    (raft) => raft.setInitialVoters(twoVoters),
-  ],
+  ["the log is not empty", "proposeConfiguration", (raft) => raft.setInitialVoters(twoVoters)],
 ])("an invalid call throws an error with a cause and a hint: %s", (message, hint, call) => {
   expect(() => call(leading().raft)).toThrow(
     expect.objectContaining({
@@ -181,7 +173,9 @@ describe("a snapshot that replaces a leader's log", () => {
   }
 
   test("is detected when checkInvariants is on", () => {
-    expect(() => install(true)).toThrow(new InvariantViolation("the leader removed entries from its own log, starting at index 2"));
+    expect(() => install(true)).toThrow(
+      new InvariantViolation("the leader removed entries from its own log, starting at index 2"),
+    );
   });
 
   test("isn't detected when checkInvariants is off", () => {

@@ -89,7 +89,11 @@ test.each<[string, Partial<RaftOptions>, RegExp]>([
     { configuration: { voters: ["n1"], learners: ["n1"] } },
     /"n1" appears more than once/,
   ],
-  ["an empty server ID", { configuration: { voters: ["n1", ""], learners: [] } }, /empty server ID/],
+  [
+    "an empty server ID",
+    { configuration: { voters: ["n1", ""], learners: [] } },
+    /empty server ID/,
+  ],
   [
     "a joint initial configuration",
     { configuration: { ...configuration, outgoing: ["n4"] } },

@@ -73,7 +73,9 @@ test("a learner that responds from a new store is assumed to have an empty log",
 
 describe("explain()", () => {
   test("returns a single line for a leader that has committed everything", () => {
-    expect(leading().raft.explain()).toBe('Node "n1" is the leader in term 1 and has committed 1 of 1 entries.');
+    expect(leading().raft.explain()).toBe(
+      'Node "n1" is the leader in term 1 and has committed 1 of 1 entries.',
+    );
   });
 
   test("says what a voter that lost its store is waiting for", () => {

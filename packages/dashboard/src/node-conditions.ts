@@ -31,7 +31,7 @@ export function conditionsOf(
   view: LeaderView | undefined,
   formerClusterId: string | undefined,
 ): Pick<Picture, "rejection" | "conditions" | "details" | "lacksInitialVoters" | "pairTrouble"> {
-  const reported = [...status.conditions, ...conditionsOfLeader(status, view)].map(withRemedy);
+  const reported = [...status.conditions, ...conditionsOfLeader(status, view)].map(withHint);
   // A node can refuse to bootstrap for several reasons, but the dashboard only explains a missing
   // initial voter. We can't infer that reason from unresponsive members, because a node that has
   // heard of an existing cluster won't bootstrap even if they all respond.
@@ -51,13 +51,13 @@ export function conditionsOf(
     conditions.unshift({ detail: texts().moved(status.id, formerClusterId) });
   }
   const rejecting = view?.conditions.find(({ rejectsWrites }) => rejectsWrites);
-  const rejection = rejecting && withRemedy(rejecting).detail;
+  const rejection = rejecting && withHint(rejecting).detail;
   const pairTrouble = pairTroubleOf({ conditions: reported });
   return { rejection, conditions, details, lacksInitialVoters, pairTrouble };
 }
 
 /** Merges a condition's hint into its detail, so that they're displayed as one paragraph. */
-function withRemedy({ hint, ...condition }: Condition): Condition {
+function withHint({ hint, ...condition }: Condition): Condition {
   if (hint === undefined) return condition;
   return { ...condition, detail: `${condition.detail}. Hint: ${hint}` };
 }

@@ -27,10 +27,7 @@ test.each([
     "n1 has no leader: n3 is unreachable. Writes to n1 will block until there's a leader.",
     electing,
   ],
-  [
-    "n1 has no leader: n2 and n3 are unreachable. Writes need 2 of 3 nodes to be connected.",
-    alone,
-  ],
+  ["n1 has no leader: n2 and n3 are unreachable. Writes need 2 of 3 nodes to be connected.", alone],
 ])("the headline reads %s", (text, status) => {
   const { title, detail } = headlineOf(pictureOf(status, new History()));
   expect(`${title}: ${detail}`).toBe(text);

@@ -73,7 +73,5 @@ test("invalid limits are rejected", () => {
 test("a history that is not an array of events is rejected", () => {
   // The cast imitates a caller without a type checker.
   const text = "0 invoke read" as unknown as readonly HistoryEvent[];
-  expect(() => checkHistory(text, register())).toThrow(
-    "array of events, but got string",
-  );
+  expect(() => checkHistory(text, register())).toThrow("array of events, but got string");
 });

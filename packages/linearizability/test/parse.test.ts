@@ -57,7 +57,12 @@ test.each([
     1,
     '"time" is "now"',
   ],
-  ["an unknown function", ['{"process":0,"type":"invoke","f":"erase"}'], 1, 'unknown function "erase"'],
+  [
+    "an unknown function",
+    ['{"process":0,"type":"invoke","f":"erase"}'],
+    1,
+    'unknown function "erase"',
+  ],
   [
     "a completion without an invoke",
     ['{"process":0,"type":"ok","f":"read","value":1}'],

@@ -1,7 +1,7 @@
 // Exports intended only for Quorate's own packages. They don't validate their arguments, but they
 // do follow semantic versioning.
 
-export { CurrentWatches, type WatchPatience } from "./state/current-watches.ts";
+export { CurrentWatches, type WatchTimeouts } from "./state/current-watches.ts";
 export { queryWatcher } from "./state/watch.ts";
 export { replayDatabase } from "./calls/committed/database-replay.ts";
 export { DATABASE_PREFIX } from "./calls/format/snapshot.ts";

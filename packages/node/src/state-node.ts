@@ -374,7 +374,10 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * @internal
    */
   callDatabase(
-    request: Pick<CallRequest, "body" | "travelsAlone" | "holdsLock" | "limitMs" | "traceparents">,
+    request: Pick<
+      CallRequest,
+      "body" | "isForwardedSeparately" | "holdsLock" | "limitMs" | "traceparents"
+    >,
     options: StateCallOptions & OwnCallOptions,
   ): Promise<CallResult> {
     const key = options.idempotencyKey;

@@ -25,7 +25,10 @@ describe("a node for replicated state", () => {
     [{ members: ["a"] }, "members must be an object"],
     [{ members: { a: 7100 } }, "members.a must be a non-empty string"],
     [{ members: { a: { peer: 7100 } } }, "members.a.peer must be a non-empty string"],
-    [{ members: { a: { peer: "a", http: "10.0.0.1:8100" } } }, "members.a.http must be an http:// or https:// URL"],
+    [
+      { members: { a: { peer: "a", http: "10.0.0.1:8100" } } },
+      "members.a.http must be an http:// or https:// URL",
+    ],
     [
       { members: { a: "a", b: { peer: "b", http: "localhost:8100" } } },
       "members.b.http must be an http:// or https:// URL",

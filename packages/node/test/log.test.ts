@@ -37,9 +37,13 @@ describe.each([
       (await warningsIn(ms)).filter((line) => line.startsWith("QUORATE_PEER_UNREACHABLE"));
     for (const outageMs of [8000, 20_000]) {
       cutOff(follower);
-      expect(await aboutPeers(outageMs)).toEqual([expect.stringContaining(`"${follower}" hasn't responded`)]);
+      expect(await aboutPeers(outageMs)).toEqual([
+        expect.stringContaining(`"${follower}" hasn't responded`),
+      ]);
       cutOff();
-      expect(await aboutPeers(5000)).toEqual([expect.stringContaining(`resolved: peer "${follower}" is responding`)]);
+      expect(await aboutPeers(5000)).toEqual([
+        expect.stringContaining(`resolved: peer "${follower}" is responding`),
+      ]);
     }
   });
 
@@ -68,6 +72,8 @@ describe.each([
   test("a node that has shut down and does not return causes a warning", async () => {
     const { stop, warningsIn, follower } = await startCluster();
     await stop(follower);
-    expect((await warningsIn(29_000)).join()).toContain(`QUORATE_PEER_UNREACHABLE: peer "${follower}"`);
+    expect((await warningsIn(29_000)).join()).toContain(
+      `QUORATE_PEER_UNREACHABLE: peer "${follower}"`,
+    );
   });
 });

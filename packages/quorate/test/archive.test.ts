@@ -94,7 +94,9 @@ test("an archive must outlive the data of its node", async () => {
   const inside = directoryArchive(join(data, "archive"));
   await expect(start({ state, data, archive: data })).rejects.toThrow("inside the data");
   await expect(start({ state, data, archive: inside })).rejects.toThrow("inside the data");
-  await expect(start({ state, data: ":memory:", archive: data })).rejects.toThrow(/standalone node.*`archive`/);
+  await expect(start({ state, data: ":memory:", archive: data })).rejects.toThrow(
+    /standalone node.*`archive`/,
+  );
 });
 
 test("a private node ignores QUORATE_WITNESS, and rejects the option", async () => {

@@ -38,7 +38,11 @@ test.each<[object, RegExp, RegExp]>([
   [{ peers: "0.0.0.0:7100", secret }, /peers must be host:port/, /./],
   [{ peers, secret, codec: {} }, /codec must be/, /./],
   [{ peers, secret: undefined }, /`secret` option is undefined.*environment/, /openssl rand/],
-  [{ peers: "127.0.0.1:1,127.0.0.1:2", secret: undefined }, /`secret` option is undefined/, /openssl/],
+  [
+    { peers: "127.0.0.1:1,127.0.0.1:2", secret: undefined },
+    /`secret` option is undefined/,
+    /openssl/,
+  ],
   [{ peers, secret: "" }, /`secret`.*non-empty/, /openssl rand/],
   [{ peers, secret: [secret, undefined] }, /`secret`.*non-empty/, /openssl rand/],
   [{ peers, secret: null }, /`secret` must be/, /openssl rand/],

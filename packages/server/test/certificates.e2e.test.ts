@@ -23,8 +23,7 @@ import { singleMember } from "./support/single-member.ts";
 
 const [older, newer] = [new Authority("Older authority"), new Authority("Newer authority")];
 const server = older.issue({ name: "server", ips: ["127.0.0.1"] });
-const untrusted =
-  "the client was rejected: its certificate is signed by an untrusted CA";
+const untrusted = "the client was rejected: its certificate is signed by an untrusted CA";
 const dayMs = 24 * 60 * 60 * 1000;
 
 let node: StateNode<Shop>;

@@ -167,7 +167,9 @@ describe.each(["in the process", "over Hrana"])("every entrance %s", (way) => {
       expect.soft(await failureOf(transaction), `in ${outer}`).toMatch("by its callback");
       expect
         .soft(failures, `in ${outer}`)
-        .toEqual(entrances.map(() => expect.stringMatching(/would deadlock|waiting for this write/)));
+        .toEqual(
+          entrances.map(() => expect.stringMatching(/would deadlock|waiting for this write/)),
+        );
     }
 
     await expectEverywhere(cluster, "select * from t", []);

@@ -52,7 +52,9 @@ describe("a node that runs alone", () => {
     await expect(openDatabase({ data, consistency: "stale" })).rejects.toThrow(/^consistency must/);
     vi.stubEnv("QUORATE_CONSISTENCY", "strong");
     onTestFinished(() => void vi.unstubAllEnvs());
-    await expect(openDatabase({ data })).rejects.toThrow(/^environment variable QUORATE_CONSISTENCY must/);
+    await expect(openDatabase({ data })).rejects.toThrow(
+      /^environment variable QUORATE_CONSISTENCY must/,
+    );
   });
 
   it("is not disturbed by a second start in its directory, which waits for it", async () => {

@@ -120,7 +120,11 @@ test.each([
 test.each([
   [{ table: "notes", each: (): number => 1, braking: true }, 'not "braking"', /./],
   [{ drop: "old", braking: true }, 'not "braking"', /./],
-  [{ table: "absent", each: (): number => 1 }, `"absent", which isn't in its definition`, /keys .*`tables`/],
+  [
+    { table: "absent", each: (): number => 1 },
+    `"absent", which isn't in its definition`,
+    /keys .*`tables`/,
+  ],
   [{ drop: "notes" }, "still declared", /remove the table from all definitions/],
 ])("the error for the step %j names cause and remedy", (step, cause, remedy) => {
   const unchecked = { ...notes, migrations: { step: step as never } };

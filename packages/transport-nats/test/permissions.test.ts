@@ -72,7 +72,9 @@ test("a wrong password ends the start with a clear rejection that does not repea
   expect(error).toMatchObject({
     code: "QUORATE_BROKER_FAILED",
     details: { reason: "rejected" },
-    message: expect.stringContaining(`${stage.broker.url} rejected the login (inbox "raft.c-1.n1.*"): `),
+    message: expect.stringContaining(
+      `${stage.broker.url} rejected the login (inbox "raft.c-1.n1.*"): `,
+    ),
     cause: expect.objectContaining({ name: "AuthorizationError" }),
   });
   expect(`${String(error)} ${JSON.stringify(n1.events)}`).not.toContain("guess");

@@ -107,12 +107,7 @@ test.each([
 );
 
 test.each([
-  [
-    "another node",
-    { nodeId: "n5" },
-    "QUORATE_NODE_MISMATCH/peer",
-    /expecting node "n2".* "n5"/,
-  ],
+  ["another node", { nodeId: "n5" }, "QUORATE_NODE_MISMATCH/peer", /expecting node "n2".* "n5"/],
   [
     "another cluster",
     { clusterName: "x" },

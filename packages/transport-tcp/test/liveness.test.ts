@@ -83,9 +83,7 @@ test("a connection that silently stops carrying data is closed and reopened", as
   await eventually(() => expect(eventOf(n1, "peerConnected")).toBeDefined());
   wire.silence();
   await eventually(() =>
-    expect(eventOf(n1, "peerDisconnected")?.detail).toMatch(
-      /nothing received for 300 ms/,
-    ),
+    expect(eventOf(n1, "peerDisconnected")?.detail).toMatch(/nothing received for 300 ms/),
   );
   await eventually(() => {
     n1.transport.send(beat("n1", "n2", 2));

@@ -105,7 +105,10 @@ describe("dialling", () => {
     const n1 = await stage.start("n1");
     for (let round = 0; round < 10; round += 1) n1.transport.send(beat("n1", "n2", round));
     expect(n1.events).toMatchObject([
-      { code: "QUORATE_PEER_UNREACHABLE", detail: expect.stringMatching(/no known address.* "n2"/) },
+      {
+        code: "QUORATE_PEER_UNREACHABLE",
+        detail: expect.stringMatching(/no known address.* "n2"/),
+      },
     ]);
   });
 });

@@ -167,9 +167,7 @@ describe("the expiry of a certificate", () => {
     const n1 = await stage.start("n1", tlsOf(files));
     expect(eventOf(n1, "condition")).toMatchObject({
       code: "QUORATE_CERTIFICATE_EXPIRING",
-      detail: expect.stringMatching(
-        /^certificate CN=Department .* tls\.cert \(.*\) expires on /,
-      ),
+      detail: expect.stringMatching(/^certificate CN=Department .* tls\.cert \(.*\) expires on /),
     });
   });
 

@@ -92,9 +92,7 @@ describe("nodes with certificates", () => {
     socket.on("error", () => {});
     socket.write("QRFT: is there anybody without TLS?");
     await eventually(() => expect(eventOf(n1, "garbageReceived")).toBeDefined());
-    expect(eventOf(n1, "garbageReceived")?.detail).toMatch(
-      /not a valid TLS 1.3 handshake/,
-    );
+    expect(eventOf(n1, "garbageReceived")?.detail).toMatch(/not a valid TLS 1.3 handshake/);
     expect(Buffer.concat(chunks).includes("c-1")).toBe(false);
     socket.destroy();
   });

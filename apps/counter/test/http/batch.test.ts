@@ -79,7 +79,10 @@ test.each<[writes: unknown, detail: string]>([
   [[hit, { type: "put", key: "k" }], "value: required field is missing"],
   [[hit, { type: "put", key: "k", value: 1, ifmatch: 1 }], "ifmatch: unknown field"],
   [[hit, { type: "put", key: "k", value: 1, ttlMs: 0 }], "ttlMs: must be"],
-  [[{ type: "put", key: "k", value: 1, ifMatch: 1, ifAbsent: true }], `"writes[0]" field can't have both`],
+  [
+    [{ type: "put", key: "k", value: 1, ifMatch: 1, ifAbsent: true }],
+    `"writes[0]" field can't have both`,
+  ],
   [[hit, { ...hit, ifMatch: 1 }], "ifMatch: unknown field"],
   [[hit, { type: "check", key: "k", expected: 1 }], 'Unknown field "expected"'],
 ])("a mistake rejects the whole batch: %#", async (writes, detail) => {

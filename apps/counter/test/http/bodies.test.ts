@@ -14,7 +14,10 @@ test("an empty body is 400 where one is needed", async () => {
   const reply = await service.request("PUT", "/v1/registers/a", { body: "" });
   expect(reply).toMatchObject({
     status: 400,
-    json: { code: "QUORATE_INPUT_INVALID", issues: [{ path: "value", message: "required field is missing" }] },
+    json: {
+      code: "QUORATE_INPUT_INVALID",
+      issues: [{ path: "value", message: "required field is missing" }],
+    },
   });
 });
 

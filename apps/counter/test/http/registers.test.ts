@@ -147,7 +147,10 @@ test("deleting with If-Match needs the current revision", async () => {
 test("a value is needed", async () => {
   expect(await service.request("PUT", path, { body: {} })).toMatchObject({
     status: 400,
-    json: { detail: "registers.set: value: required field is missing", issues: [{ path: "value" }] },
+    json: {
+      detail: "registers.set: value: required field is missing",
+      issues: [{ path: "value" }],
+    },
   });
 });
 
@@ -155,7 +158,10 @@ test("a number that JSON.parse turns into infinity is rejected", async () => {
   const reply = await service.request("PUT", path, { body: '{"value":[1e999]}' });
   expect(reply).toMatchObject({
     status: 400,
-    json: { code: "QUORATE_INPUT_INVALID", detail: expect.stringContaining("out-of-range numbers") },
+    json: {
+      code: "QUORATE_INPUT_INVALID",
+      detail: expect.stringContaining("out-of-range numbers"),
+    },
   });
 });
 

@@ -75,7 +75,9 @@ browserTest(
     await button(page, "Kill").press("Enter");
     await expectText(
       page,
-      new RegExp(`is the leader in term \\d+\\s+${id} is down. Writes will block if one more node fails.`),
+      new RegExp(
+        `is the leader in term \\d+\\s+${id} is down. Writes will block if one more node fails.`,
+      ),
     );
     await expectText(page, /Why (n\d) is the leader[^]*voted for \1[^]*paused for .+, none lost/);
     await page.close();
@@ -84,7 +86,9 @@ browserTest(
     const { page: own } = await open(other.url);
     await expectText(
       own,
-      new RegExp(`${other.id}'s view[^]*${id} is unreachable[^]*Why n\\d is the leader[^]*voted for`),
+      new RegExp(
+        `${other.id}'s view[^]*${id} is unreachable[^]*Why n\\d is the leader[^]*voted for`,
+      ),
     );
     expect(await button(own, other.id).count()).toBe(0);
     await session.cutOff(other.id);

@@ -19,7 +19,7 @@ import { contentOf } from "./marker.ts";
 import { hasJournal, isImmovable, isInUse, replaceWithMarker } from "./move-aside.ts";
 import { type DatabasePaths, defaultDirectoryOf } from "./paths.ts";
 
-export class ProgramFile {
+export class DatabaseFile {
   readonly #paths: DatabasePaths;
   readonly #signal: AbortSignal;
   /**

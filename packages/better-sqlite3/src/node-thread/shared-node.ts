@@ -11,7 +11,7 @@ import { Lender } from "@quorate/sqlite/internal";
 import { cannotOpen } from "../errors.ts";
 import { rejection } from "../failures.ts";
 import { contentOf } from "../file/marker.ts";
-import { databaseLost, ProgramFile } from "../file/program-file.ts";
+import { databaseLost, DatabaseFile } from "../file/program-file.ts";
 import { print } from "../print.ts";
 import type { ConnectionSettings } from "../protocol.ts";
 import type { NodeData } from "../threads.ts";
@@ -56,7 +56,7 @@ export class SharedNode {
    * Keyed by path, because guests may run from different release directories that each need a
    * marker.
    */
-  readonly #files = new Map<string, ProgramFile>();
+  readonly #files = new Map<string, DatabaseFile>();
   /** Resolves once this node has caught up and written the marker file. */
   readonly #markerWritten: Promise<void>;
   readonly #userOptions = loadOptions();
@@ -205,9 +205,9 @@ export class SharedNode {
     await this.#markerWritten;
   }
 
-  #fileAt(file: string): ProgramFile {
+  #fileAt(file: string): DatabaseFile {
     const paths = { file, directory: this.#data.directory };
-    const known = this.#files.get(file) ?? new ProgramFile(paths, this.#closing.signal);
+    const known = this.#files.get(file) ?? new DatabaseFile(paths, this.#closing.signal);
     this.#files.set(file, known);
     return known;
   }

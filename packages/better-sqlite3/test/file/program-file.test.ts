@@ -10,7 +10,7 @@ import { expect, test, vi } from "vitest";
 import { manifestPathIn } from "../../src/file/manifest.ts";
 import { contentOf, restoreMarker } from "../../src/file/marker.ts";
 import type { DatabasePaths } from "../../src/file/paths.ts";
-import { ProgramFile } from "../../src/file/program-file.ts";
+import { DatabaseFile } from "../../src/file/program-file.ts";
 import { readPlain, writePlain } from "../support/plain-files.ts";
 
 function newPaths(name = "a.db"): DatabasePaths {
@@ -26,7 +26,7 @@ async function ensureMarker(
   const warnings: string[] = [];
   const node = { reportIncident: ({ detail }: { detail: string }) => warnings.push(detail) };
   const database = { node, engine: { summary: { catalog: { importedHash } } } };
-  const file = new ProgramFile(paths, new AbortController().signal);
+  const file = new DatabaseFile(paths, new AbortController().signal);
   duringImport?.();
   await file.ensureMarker(database as unknown as Database);
   return warnings;

@@ -212,7 +212,7 @@ export function suspensionIn(statuses: readonly NodeStatus[]): string | undefine
   const codes = new Set(["QUORATE_CLUSTER_MISMATCH", "QUORATE_DUPLICATE_ID"]);
   const conditions = statuses.flatMap((status) => status.conditions);
   const cause = conditions.find(({ code, rejectsWrites }) => rejectsWrites && codes.has(code));
-  return cause && `${withRemedy(cause)}.`;
+  return cause && `${withHint(cause)}.`;
 }
 
 /**
@@ -228,7 +228,7 @@ export function conditionsOf(
 }
 
 /** Returns a condition's description, followed by its hint if the node sent one. */
-export function withRemedy({ detail, hint }: Condition): string {
+export function withHint({ detail, hint }: Condition): string {
   return hint === undefined ? detail : `${detail}. Hint: ${hint}`;
 }
 

@@ -12,7 +12,7 @@ import {
   type ClusterHealth,
   foreignClusterOf,
   suspensionIn,
-  withRemedy,
+  withHint,
 } from "./health.ts";
 import { mixedTransportsIn, TRANSPORT_HINT } from "./mixed-transports.ts";
 import { isSeenRunning } from "./rash-advice.ts";
@@ -197,7 +197,7 @@ function preventsVote({ code }: Condition, { broker }: NodeStatus): boolean {
  */
 function explanationOf(status: NodeStatus | undefined): string | undefined {
   const condition = status?.conditions.find(({ code }) => code === "QUORATE_NO_LEADER");
-  return condition?.hint === undefined ? undefined : `${withRemedy(condition)}.`;
+  return condition?.hint === undefined ? undefined : `${withHint(condition)}.`;
 }
 
 function quorumText({ quorum, voters }: ClusterHealth): string {

@@ -74,7 +74,7 @@ export async function askCluster(
       if (!isQuorateError(error)) throw error;
       const mayRetry = error.retryable && error.outcome === "none";
       if (!mayRetry || performance.now() + PAUSE_MS >= deadlineMs) {
-        throw withRemedy(error, { ...request, name: search.name });
+        throw withHint(error, { ...request, name: search.name });
       }
     }
     await pause(PAUSE_MS);
@@ -134,7 +134,7 @@ async function retryWhileLimited<Result>(request: () => Promise<Result>): Promis
 /**
  * Replaces the client library's hints, which are aimed at programmers, with hints for operators.
  */
-function withRemedy(error: QuorateError, request: ClusterRequest & { name: string }): QuorateError {
+function withHint(error: QuorateError, request: ClusterRequest & { name: string }): QuorateError {
   const { code, message, details, cause } = error;
   const isSummaryOfAttempts = "attempts" in details;
   if (!isSummaryOfAttempts && code !== "QUORATE_UNREACHABLE") return error;

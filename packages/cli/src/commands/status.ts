@@ -16,7 +16,7 @@ import {
   jsonOf,
   stateOf,
   summaryOf,
-  withRemedy,
+  withHint,
 } from "../cluster/health.ts";
 import { wrongPortHintOf } from "../cluster/http.ts";
 import type { NodeReport } from "../cluster/node-reports.ts";
@@ -224,7 +224,7 @@ function detailsOf(health: ClusterHealth): readonly string[] {
     if (leader === undefined) {
       details.push(`${id}: HTTP address unknown. Hint: ${ADDRESS_HINT}`);
     } else if (id === leader.id) {
-      details.push(...leader.conditions.map((each) => `${id}: ${each.code}: ${withRemedy(each)}`));
+      details.push(...leader.conditions.map((each) => `${id}: ${each.code}: ${withHint(each)}`));
     }
   }
   if (health.dispute === undefined) return details;
@@ -240,7 +240,7 @@ function nodeDetailsOf(report: NodeReport, health: ClusterHealth): readonly stri
   }
   const foreign = foreignClusterOf(report, health.clusterId);
   const conditions = (foreign === undefined ? conditionsOf(status, health) : [foreign]).map(
-    (condition) => `${fullCodeOf(condition)}: ${withRemedy(condition)}`,
+    (condition) => `${fullCodeOf(condition)}: ${withHint(condition)}`,
   );
   return [...conditions, ...diagnosisOf(status)].map((line) => `${status.id}: ${line}`);
 }

@@ -8,7 +8,7 @@
 export type Guard = {
   /** True if the program must be started in its own session and process group. */
   readonly detached: boolean;
-  /** Signals to forward in addition to `endingSignals`. */
+  /** Signals to forward in addition to `terminatingSignals`. */
   readonly furtherSignals: readonly NodeJS.Signals[];
   /** Starts guarding the program. Call this once the program has been spawned. */
   watch(pid: number): void;

@@ -11,7 +11,7 @@ type Signal = NodeJS.Signals;
  * Signals that terminate a process by default. This leaves out the ones that only concern this
  * process, namely faults such as SIGSEGV and write failures (SIGPIPE and SIGXFSZ).
  */
-export const endingSignals: readonly Signal[] = existing([
+export const terminatingSignals: readonly Signal[] = existing([
   "SIGHUP",
   "SIGINT",
   "SIGQUIT",
@@ -45,7 +45,7 @@ export class SignalCatcher {
   #ending: Signal | undefined;
 
   constructor() {
-    this.#catch(endingSignals);
+    this.#catch(terminatingSignals);
   }
 
   /** Aborts if a signal arrives before the program has started. */
@@ -78,7 +78,7 @@ export class SignalCatcher {
     this.interrupted.throwIfAborted();
   }
 
-  /** Starts passing `endingSignals` and the `further` signals to `forward`. */
+  /** Starts passing `terminatingSignals` and the `further` signals to `forward`. */
   forwardTo(forward: (signal: Signal) => void, further: readonly Signal[]): void {
     this.#forward = forward;
     this.#catch(further);

@@ -13,7 +13,7 @@ import { once } from "node:events";
 import { constants } from "node:os";
 import { QuorateError } from "@quorate/contracts";
 import type { Guard } from "./guard.ts";
-import { endingSignals } from "./signals.ts";
+import { terminatingSignals } from "./signals.ts";
 
 /**
  * The helper shell's script. Its arguments are the lock token, the maximum suspension time in
@@ -69,7 +69,7 @@ export async function terminalGuard(lock: { token: number; ttlMs: number }): Pro
   // The lock is renewed every quarter of its TTL, so it's still held after a suspension of half the
   // TTL.
   const suspensionSeconds = lock.ttlMs / 2000;
-  const numbers = endingSignals.map((signal) => constants.signals[signal]);
+  const numbers = terminatingSignals.map((signal) => constants.signals[signal]);
   const args = [lock.token, suspensionSeconds, ...numbers].map(String);
   const shell = spawn("/bin/sh", ["-c", SCRIPT, "quorate-lock", ...args], {
     stdio: ["pipe", "pipe", "ignore"],

@@ -26,7 +26,7 @@ export async function lockDirectory(directory: string): Promise<AsyncDisposable>
 }
 
 /** Lists a directory, leaving out the lock files created by `lockDirectory`. */
-export async function namesBesideLock(directory: string): Promise<readonly string[]> {
+export async function listWithoutLockFiles(directory: string): Promise<readonly string[]> {
   const names = await readdir(directory);
   return names.filter((name) => !name.startsWith(`${LOCK_NAME}-`));
 }

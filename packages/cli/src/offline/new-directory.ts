@@ -11,7 +11,7 @@ import { dirname, join, resolve } from "node:path";
 import { codeOf, fullCodeOf, QuorateError, type StoreIdentity } from "@quorate/contracts";
 import { nodeFileSystem } from "@quorate/storage-file/internal";
 import { createScratch, renameDurably } from "../files/output-file.ts";
-import { lockDirectory, markUsed, namesBesideLock } from "./claim.ts";
+import { lockDirectory, markUsed, listWithoutLockFiles } from "./claim.ts";
 import type { Place } from "./old-stores.ts";
 import { writeRecord } from "./storage-record.ts";
 import { hasOnlyWaited } from "./waited-directory.ts";
@@ -68,16 +68,16 @@ async function fillInPlace<Result>(into: Place, fill: Fill<Result>) {
   const wasMissing = !existsSync(directory);
   await using _ = await lockDirectory(directory);
   // Another command may have written to the directory before we acquired the lock.
-  if ((await namesBesideLock(directory)).length > 0) throw notEmpty(directory);
+  if ((await listWithoutLockFiles(directory)).length > 0) throw notEmpty(directory);
   try {
     await writeRecord(directory, { storage: storage.type, state: "unfinished" });
-    const before = await namesBesideLock(directory);
+    const before = await listWithoutLockFiles(directory);
     const result = await fill(into);
-    const isMovable = (await namesBesideLock(directory)).length > before.length;
+    const isMovable = (await listWithoutLockFiles(directory)).length > before.length;
     await markUsed(directory, storage.type, await identityAt(into));
     return { ...result, isMovable };
   } catch (error) {
-    const names = await namesBesideLock(directory);
+    const names = await listWithoutLockFiles(directory);
     const created = wasMissing ? [directory] : names.map((name) => join(directory, name));
     for (const path of created) await rm(path, { recursive: true, force: true });
     throw OCCUPIED.has(fullCodeOf(error)) ? occupied(into, error) : error;

@@ -76,7 +76,7 @@ export async function sendCall(
     cli.clusterId ??= client.clusterId;
     return { result, ...position, idempotencyKey };
   } catch (error) {
-    if (isQuorateError(error) && error.outcome === "unknown") throw withRemedy(error, options);
+    if (isQuorateError(error) && error.outcome === "unknown") throw withHint(error, options);
     throw explainRejection(error, describeRejection) ?? error;
   }
 }
@@ -108,7 +108,7 @@ function explainRejection(
 }
 
 /** Wraps an unknown-outcome error with a hint that explains how to retry the write safely. */
-function withRemedy(
+function withHint(
   cause: QuorateError,
   { idempotencyKey, hasKeyOption }: WriteOptions,
 ): QuorateError {

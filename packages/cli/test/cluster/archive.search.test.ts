@@ -83,7 +83,9 @@ test("doctor says what to do if empty nodes have found the archive of their clus
   expect(stdout).toMatch(/^Cause: .*archive[^]*Hint: .*restore/);
   expect(await cluster.get("n1", "/readyz")).toMatchObject({ status: 503 });
   await cluster.kill("n3");
-  expect((await cluster.cli(["doctor"])).stdout).toMatch(/^Cause: n1: .*already contains a cluster/);
+  expect((await cluster.cli(["doctor"])).stdout).toMatch(
+    /^Cause: n1: .*already contains a cluster/,
+  );
 });
 
 test("doctor names a node without the option, even before it leads", async () => {
@@ -91,7 +93,9 @@ test("doctor names a node without the option, even before it leads", async () =>
   await cluster.startEmpty("n3");
   await cluster.clock.run(3000);
 
-  const stdout = expect.stringMatching(/^Cause: n3: the `archive` option isn't set[^]*\narchive s3:/);
+  const stdout = expect.stringMatching(
+    /^Cause: n3: the `archive` option isn't set[^]*\narchive s3:/,
+  );
   expect(await cluster.cli(["doctor"])).toMatchObject({ exitCode: 1, stdout });
   await cluster.lead("n3");
   expect(await cluster.cli(["doctor"])).toMatchObject({ exitCode: 1, stdout });

@@ -99,7 +99,9 @@ test.each(["status", "doctor"])("%s blames no node if no id has a majority", asy
   expect(output).toContain("no leader or majority to show which cluster");
   expect(output).toContain(`"n2" has cluster ID ${otherId}`);
   expect(output).toContain(`"n3" has cluster ID ${fakeClusterId}`);
-  expect(output).not.toMatch(/, not cluster |other cluster$|correct data directory|an empty|rebuild/m);
+  expect(output).not.toMatch(
+    /, not cluster |other cluster$|correct data directory|an empty|rebuild/m,
+  );
   expect(exitCode).toBe(3);
 });
 

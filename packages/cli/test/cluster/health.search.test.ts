@@ -161,7 +161,9 @@ test("doctor names the lost disks of a majority that has no HTTP addresses", asy
   await Promise.all(["n2", "n3"].map((id) => cluster.startEmpty(id, { members })));
   await cluster.clock.run(7000);
   const { stdout } = await cluster.cli(["doctor", "--endpoints", "n1.test"]);
-  expect(stdout).toMatch(/^Cause: .*different data directories .* in place of n2, n3.*quorate recover/);
+  expect(stdout).toMatch(
+    /^Cause: .*different data directories .* in place of n2, n3.*quorate recover/,
+  );
 });
 
 test("doctor counts no voters while no node has data", async () => {

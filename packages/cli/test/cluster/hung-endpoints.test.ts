@@ -67,7 +67,10 @@ test.each(["backup PATH", "snapshot take", "members remove n2"])(
 
 test("snapshot take continues with the other nodes, and then fails", async () => {
   const ended = await runLine("snapshot take", { hung, "127.0.0.1:8101": healthy() });
-  expect(ended).toMatchObject({ exitCode: 6, stdout: expect.stringMatching(/^n1: took a snapshot/) });
+  expect(ended).toMatchObject({
+    exitCode: 6,
+    stdout: expect.stringMatching(/^n1: took a snapshot/),
+  });
 });
 
 test("a node behind a slow link is not skipped", async () => {

@@ -82,5 +82,8 @@ test("members list and the leader commands find the leader among the endpoints",
 
   expect(list).toMatchObject({ exitCode: 0, stdout: expect.stringContaining("3 voters") });
   expect(show.stdout).toContain(`(http://${leader}.test)`);
-  expect(transfer).toMatchObject({ exitCode: 0, stdout: expect.stringMatching(/^n\d is the leader/) });
+  expect(transfer).toMatchObject({
+    exitCode: 0,
+    stdout: expect.stringMatching(/^n\d is the leader/),
+  });
 });

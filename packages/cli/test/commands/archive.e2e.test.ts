@@ -110,7 +110,10 @@ test("verify passes an intact archive, and a corrupted object fails it and the r
   const [name = ""] = readdirSync(at("archive", clusterId, "log"));
   writeFileSync(at("archive", clusterId, "log", name), "rot", { flag: "r+" });
   const corrupted = await quorate("archive", "verify", at("archive"), "-o", "json");
-  expect(intact).toMatchObject({ exitCode: 0, stdout: expect.stringContaining("can restore up to") });
+  expect(intact).toMatchObject({
+    exitCode: 0,
+    stdout: expect.stringContaining("can restore up to"),
+  });
   expect(corrupted).toMatchObject({ exitCode: 1, stdout: expect.stringContaining(name) });
   expect(await restore("new")).toMatchObject({
     exitCode: 1,

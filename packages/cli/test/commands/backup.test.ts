@@ -83,7 +83,9 @@ test("a new cluster with the same name expires no backup of the old one, and war
   expect(exitCode).toBe(0);
   expect(left).toEqual(expect.arrayContaining([...old, ...foreign]));
   expect(stdout).toMatch(/Z-c2\.snapshot" .* cluster c2 at index 8\n$/);
-  expect(stderr).toMatch(/^Warning: .*demo-99990101T010000Z-c1\.snapshot" is from a different [^\n]*\n$/);
+  expect(stderr).toMatch(
+    /^Warning: .*demo-99990101T010000Z-c1\.snapshot" is from a different [^\n]*\n$/,
+  );
 });
 
 test("keeping no backup is a usage error", async () => {

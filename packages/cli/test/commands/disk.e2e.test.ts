@@ -69,9 +69,7 @@ describe("log show", () => {
     expect(exitCode).toBe(0);
     expect(stdout).toContain('node "n1" in cluster "demo", incarnation 0a1b');
     expect(stdout).toContain("cluster ID  c1");
-    expect(stdout).toContain(
-      "6 to 20, ending in term 1; compacted through entry 5 (term 1)",
-    );
+    expect(stdout).toContain("6 to 20, ending in term 1; compacted through entry 5 (term 1)");
     expect(
       stdout.split("\n").filter((line) => line.includes("segment-0000000001.log+")),
     ).toHaveLength(10);

@@ -225,7 +225,7 @@ test("replace adds a real node, waits for its vote and removes the old one", asy
   );
   expect(replaced).toMatchObject({
     exitCode: 0,
-    stderr: 
+    stderr:
       'added node "n4"; waiting for it to catch up\n' +
       `node "n4" is now a voter; removing node "${old}"\n`,
   });

@@ -19,7 +19,10 @@ async function check(sections: object, rows: Partial<Adapters> = {}) {
 test.each([
   [{ transport: { type: "nats" } }, /^transport "nats": `servers` must not be empty/],
   [{ transport: { ...nats, servers: ["http://n1:hunter2@h"] } }, /`servers\[0\]` must be a URL/],
-  [{ transport: { ...nats, servers: { url: "hunter2" } } }, /`servers` must be a string or an array/],
+  [
+    { transport: { ...nats, servers: { url: "hunter2" } } },
+    /`servers` must be a string or an array/,
+  ],
   [{ transport: { ...nats, subjectPrefix: "raft.>" } }, /subjectPrefix must .*letters/],
   [{ transport: { ...nats, insecure: true } }, /not "insecure"/],
   [{ transport: { ...nats, password: "hunter2" } }, /not "password"/],
@@ -41,7 +44,10 @@ test.each([
   [{ storage: { directory: "elsewhere" } }, /storage: unknown key "directory"/],
   [{ codec: { type: "toString" } }, /codec.type: unknown type "toString"/],
   [{ codec: { maxBytes: 65_536 } }, /`codec.maxBytes` is 65536, but the transport/],
-  [{ codec: { maxBytes: 65_536 }, transport: nats }, /`codec.maxBytes` is 65536, but the transport/],
+  [
+    { codec: { maxBytes: 65_536 }, transport: nats },
+    /`codec.maxBytes` is 65536, but the transport/,
+  ],
   [{ transport: { type: "nats", authenticator: "hunter2" } }, /authenticator must be a function/],
   [{ codec: { maxByte: 1 } }, /^codec "msgpack": .* not "maxByte"/],
 ])("%j is rejected, and no password is printed", async (sections, message) => {

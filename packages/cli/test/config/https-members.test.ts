@@ -29,7 +29,10 @@ test("an address may have a path, if the node listens behind its proxy", () => {
 });
 
 test.each([
-  ["https://n1.example/?a", /members\.n1\.http: "https:\/\/n1\.example\/\?a" is not a valid address/],
+  [
+    "https://n1.example/?a",
+    /members\.n1\.http: "https:\/\/n1\.example\/\?a" is not a valid address/,
+  ],
   ["https://user@n1.example", /is not a valid address/],
   ["ftp://n1.example", /is not a valid address/],
   ["https://0.0.0.0:1", /is a wildcard address/],

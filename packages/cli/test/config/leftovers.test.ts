@@ -49,7 +49,10 @@ const secrets: readonly [string, Given][] = [
 const protections: readonly [string, Given][] = [
   ...secrets,
   ["in the config file: transport.tls", { file: { transport: { type: "tcp", tls } } }],
-  ["in the config file: transport.insecure", { file: { transport: { type: "tcp", insecure: true } } }],
+  [
+    "in the config file: transport.insecure",
+    { file: { transport: { type: "tcp", insecure: true } } },
+  ],
   ["in the environment: transport.tls", { env: { QUORATE_TRANSPORT: "tcp", ...tlsVariables } }],
 ];
 
@@ -67,7 +70,10 @@ test.each(protections)("a swap to a further row warns: %s", (warning, given) => 
 
 test.each<[string, Given]>([
   ...secrets,
-  ["`transport.insecure` in the config file has no effect", { file: { transport: { insecure: true } } }],
+  [
+    "`transport.insecure` in the config file has no effect",
+    { file: { transport: { insecure: true } } },
+  ],
 ])("a swap to TLS warns: %s", (warning, given) => {
   expect(load({ ...given, flags: tlsFlags })).toEqual({
     transport: { type: "tcp", tls },

@@ -121,7 +121,9 @@ test("config check with an id reads the certificates of that node", async () => 
   expect((await check(envOf("{id}"), "--id", "n2")).stderr).toContain(
     "QUORATE_TLS_FAILED/unusable",
   );
-  expect((await check(envOf("n1"), "--id", "n2")).stderr).toContain(`wasn't issued for "quorate://demo/n2"`);
+  expect((await check(envOf("n1"), "--id", "n2")).stderr).toContain(
+    `wasn't issued for "quorate://demo/n2"`,
+  );
 });
 
 // The reference of the site prints these schemas. They have keywords of our own, such as `hint`.

@@ -45,7 +45,9 @@ test("an event is one line of text, and is logged again only after a change", ()
     code: "X",
     detail: "two\n\u001blines",
   } as const;
-  const line = expect.stringMatching(/^\S{23}Z INFO {2}n1 {2}X: no connection to peer "n2": two lines\n$/);
+  const line = expect.stringMatching(
+    /^\S{23}Z INFO {2}n1 {2}X: no connection to peer "n2": two lines\n$/,
+  );
   expect(
     logged(down, down, { type: "peerConnected", peer: "n2" }, down).map((json) =>
       prettyLine(json, false),

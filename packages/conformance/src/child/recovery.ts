@@ -12,7 +12,7 @@ const LOCK_POLL_MS = 20;
 const FURTHER_CALLS = 2;
 
 /** The store that a killed child left behind, along with what's needed to verify it. */
-export type Remains<Call> = {
+export type CrashedStore<Call> = {
   start(): Promise<OpenStore<Call>>;
   /** Every call in the script. The child may only have made a prefix of them. */
   readonly calls: readonly Call[];
@@ -27,7 +27,7 @@ export type Remains<Call> = {
  * then writes more data and reopens the store again, because a store that appends after a torn
  * write won't lose the new data until the next restart.
  */
-export function assertRecovers<Call>(remains: Remains<Call>): Promise<void> {
+export function assertRecovers<Call>(remains: CrashedStore<Call>): Promise<void> {
   const { calls, fault } = remains;
   const recover = async (): Promise<void> => {
     const made = await withStore(
@@ -67,7 +67,7 @@ export function explained<Value>(work: Promise<Value>, rule: string): Promise<Va
 }
 
 async function withStore<Call, Result>(
-  remains: Remains<Call>,
+  remains: CrashedStore<Call>,
   rule: string,
   use: (store: OpenStore<Call>) => Promise<Result>,
 ): Promise<Result> {
@@ -84,7 +84,7 @@ async function withStore<Call, Result>(
 
 async function countKeptCalls<Call>(
   store: OpenStore<Call>,
-  remains: Remains<Call>,
+  remains: CrashedStore<Call>,
 ): Promise<number> {
   const { calls, progress, fault } = remains;
   const describeAt = (position: number) => `"${remains.describe(calls[position] as Call)}"`;

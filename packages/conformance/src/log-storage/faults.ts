@@ -16,7 +16,7 @@ import {
   withDeadline,
 } from "../harness.ts";
 import {
-  assertRemedy,
+  assertHasHint,
   declareAccessLaws,
   declareFileLaws,
   declareLockLaw,
@@ -134,7 +134,7 @@ function declareFullDiskLaw({ lawWith, options }: LogSuite): void {
           `the small disk fills up within ${mostWrites} writes of 60,000 bytes`,
         );
         assertCode(failure.reason, "QUORATE_STORAGE_FAILED", "a write to a full disk");
-        assertRemedy(failure.reason);
+        assertHasHint(failure.reason);
         await assertRejects(
           store.write({ entries: [] }),
           "QUORATE_STORAGE_FAILED",
@@ -182,7 +182,7 @@ function declareSpaceLaw({ lawWith, options }: LogSuite): void {
       await store.close();
       const end = "a write that was waiting for space when the store closed";
       const rejection = assertRejects(waiting, "QUORATE_STORAGE_FAILED", end);
-      assertRemedy(await withDeadline(rejection, `${end} rejects`));
+      assertHasHint(await withDeadline(rejection, `${end} rejects`));
     });
     await verify({ open }, location, [...calls, vote(2, "n2")]);
   });

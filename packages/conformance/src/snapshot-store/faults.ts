@@ -6,7 +6,7 @@ import { CHILD_GROUP, declareKillLaws } from "../child/laws.ts";
 import type { KillSubject } from "../child/trials.ts";
 import { assertCode, assertEqual, assertRejects, assertThat, failureOf } from "../harness.ts";
 import {
-  assertRemedy,
+  assertHasHint,
   declareAccessLaws,
   declareFileLaws,
   declareLockLaw,
@@ -108,7 +108,7 @@ function declareFullDiskLaw({ lawWith, options }: SnapshotSuite): void {
           failure !== undefined,
           `the small disk fills up within ${mostChunks} chunks of 64 KiB`,
         );
-        assertRemedy(failure.reason);
+        assertHasHint(failure.reason);
         if (codeOf(failure.reason) === "QUORATE_STORAGE_FULL") {
           await assertLatest(store, older);
           return;

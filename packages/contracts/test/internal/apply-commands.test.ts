@@ -85,7 +85,5 @@ test("the error of a wrapper that applies commands one by one is kept, since it 
     apply: (batch: readonly CommittedCommand[]) =>
       batch.flatMap((one) => applyCommands(inner, [one])),
   };
-  expect(() => applyCommands(wrapper, batchOf("a", "b"))).toThrow(
-    'the command at index 7 ("a")',
-  );
+  expect(() => applyCommands(wrapper, batchOf("a", "b"))).toThrow('the command at index 7 ("a")');
 });

@@ -80,7 +80,9 @@ test("options are named without the object that they are in", () => {
     raft: schema.object<{ heartbeatMs: number }>({ heartbeatMs: schema.duration }),
   });
   const rejectionOf = (value: unknown) => () => check(options, { name: "", value, hint });
-  expect(rejectionOf({ raft: { heartbeatMs: -1 } })).toThrow(/^raft\.heartbeatMs must be .*, not -1/);
+  expect(rejectionOf({ raft: { heartbeatMs: -1 } })).toThrow(
+    /^raft\.heartbeatMs must be .*, not -1/,
+  );
   expect(rejectionOf(5)).toThrow("the options argument must be an object, not 5.");
 });
 

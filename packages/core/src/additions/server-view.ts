@@ -22,7 +22,7 @@ export type ServerView = {
   readonly leaderId: NodeId | undefined;
   readonly commitIndex: number;
   readonly log: Pick<RaftLog, "lastIndex" | "lastTerm" | "termAt" | "isAtMostAsUpToDateAs">;
-  readonly durability: Pick<Durability, "durableIndex" | "waitingSince" | "isStoringVote">;
+  readonly durability: Pick<Durability, "durableIndex" | "waitingSince" | "isPersistingVote">;
   readonly configuration: Configuration;
   readonly configurations: Pick<
     ConfigurationHistory,

@@ -63,7 +63,7 @@ export class DiskSpeed {
    * even more to write.
    */
   delaysElection(server: ServerView): boolean {
-    return server.leaderId === undefined && server.durability.isStoringVote;
+    return server.leaderId === undefined && server.durability.isPersistingVote;
   }
 
   /**

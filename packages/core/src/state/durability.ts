@@ -56,7 +56,7 @@ export class Durability {
   }
 
   /** True if any pending write contains a vote. */
-  get isStoringVote(): boolean {
+  get isPersistingVote(): boolean {
     return this.#inFlight.some(({ hasVote }) => hasVote);
   }
 

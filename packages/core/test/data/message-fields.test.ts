@@ -75,7 +75,12 @@ describe.each<{ kind: FieldKind; valid: unknown[]; invalid: unknown[]; expectati
   { kind: "count", ...counts },
   { kind: "count?", ...counts },
   { kind: "flag", valid: [true, false], invalid: [0, "true"], expectation: "a boolean" },
-  { kind: "bytes", valid: [bytes("")], invalid: [[1], new Uint16Array(1)], expectation: "a byte array" },
+  {
+    kind: "bytes",
+    valid: [bytes("")],
+    invalid: [[1], new Uint16Array(1)],
+    expectation: "a byte array",
+  },
   { kind: "entries", valid: [[]], invalid: [{ length: 0 }], expectation: "an array" },
   {
     kind: "rejection?",

@@ -155,22 +155,10 @@ test.each<[object | undefined, string, string]>([
   [undefined, "`voters` and `learners` arrays", example],
   [{ voters: ["n1"] }, "`voters` and `learners` arrays", example],
   [{ learners: [] }, "`voters` and `learners` arrays", example],
-  [
-    { voters: ["n1"], learners: [], outgoing: ["n2"] },
-    "joint configuration",
-    "remove `outgoing`",
-  ],
+  [{ voters: ["n1"], learners: [], outgoing: ["n2"] }, "joint configuration", "remove `outgoing`"],
   [{ voters: [], learners: ["n1"] }, "any voters", "at least one"],
-  [
-    { voters: ["n1", "n2"], learners: ["n2"] },
-    '"n2" appears more than once',
-    "only once",
-  ],
-  [
-    { voters: ["n1"], learners: [""] },
-    "empty server ID",
-    "non-empty ID",
-  ],
+  [{ voters: ["n1", "n2"], learners: ["n2"] }, '"n2" appears more than once', "only once"],
+  [{ voters: ["n1"], learners: [""] }, "empty server ID", "non-empty ID"],
   [
     { voters: ["n1"], learners: [], records: [{ id: "n2" }] },
     "invalid record, or an address longer than 1024 characters",

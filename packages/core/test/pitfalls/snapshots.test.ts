@@ -144,11 +144,7 @@ describe("an installed snapshot", () => {
 
   test.each([
     ["from an older term", chunk(7, 0, 0), "olderTerm"],
-    [
-      "with an invalid configuration",
-      { ...chunk(7, 3), configuration: bytes("{}") },
-      "malformed",
-    ],
+    ["with an invalid configuration", { ...chunk(7, 3), configuration: bytes("{}") }, "malformed"],
     ["that ends the snapshot without a checksum", withoutChecksum(chunk(9, 4)), "malformed"],
   ])("a chunk %s is rejected", (_, message, reason) => {
     const server = new LoneServer({ term: 1 });

@@ -129,7 +129,9 @@ describe("S30 every combination of pre-vote, leader lease and CheckQuorum", () =
     expect(make({ heartbeatMs: 100 })).toThrow(
       expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID", details: { reason: "timeouts" } }),
     );
-    expect(make({ electionTimeoutMs: [300, 300] })).toThrow(/`electionTimeoutMs` option: \[300, 300\]/);
+    expect(make({ electionTimeoutMs: [300, 300] })).toThrow(
+      /`electionTimeoutMs` option: \[300, 300\]/,
+    );
     expect(make({ heartbeatMs: 0 })).toThrow(
       expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID" }),
     );

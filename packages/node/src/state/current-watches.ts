@@ -27,7 +27,7 @@ export type CurrentWatchesParts = {
  * How long confirmations may keep failing before a watch is terminated, in milliseconds. With 0,
  * the first failure ends the watch.
  */
-export type WatchPatience = {
+export type WatchTimeouts = {
   /** Applies until the first successful confirmation. */
   readonly startMs: number;
   /**
@@ -40,7 +40,7 @@ export type WatchPatience = {
 type OpenWatch = {
   readonly call: Call;
   readonly watcher: Watcher;
-  readonly patience: WatchPatience;
+  readonly patience: WatchTimeouts;
   readonly addedAtMs: number;
   /** Stops re-running the query. Undefined until the first successful confirmation. */
   stop: (() => void) | undefined;
@@ -85,7 +85,7 @@ export class CurrentWatches {
    * The watch fails with `QUORATE_STALE_TOO_OLD` if confirmations keep failing for longer than
    * `patience` allows. It also fails if its query throws, or with the error that stopped the node.
    */
-  add(call: Call, watcher: Watcher, patience: WatchPatience): () => void {
+  add(call: Call, watcher: Watcher, patience: WatchTimeouts): () => void {
     const addedAtMs = this.#parts.clock.now();
     const watch: OpenWatch = { call, watcher, patience, addedAtMs, stop: undefined };
     this.#open.add(watch);

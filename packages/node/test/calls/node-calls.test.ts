@@ -107,7 +107,10 @@ test.each([undefined, "a"])("nothing is forwarded while the leader is %s", async
   Object.assign(status, { leaderId });
   const end = endOf(calls.keepSession({ timeoutMs: 5 }));
   await clock.run(5);
-  expect(end.error).toMatchObject({ code: "QUORATE_NO_LEADER", message: expect.stringMatching(/"a".* term 2/) });
+  expect(end.error).toMatchObject({
+    code: "QUORATE_NO_LEADER",
+    message: expect.stringMatching(/"a".* term 2/),
+  });
   expect(raft.peerCalls.call).not.toHaveBeenCalled();
 });
 

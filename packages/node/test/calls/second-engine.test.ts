@@ -21,7 +21,7 @@ async function started(options: Parameters<Cluster["start"]>[2] = {}) {
 
 /** The holder of the lock sends its calls alone. */
 function send(node: Node, byte: number) {
-  const request = { body: Uint8Array.of(byte), travelsAlone: byte >= LOCK };
+  const request = { body: Uint8Array.of(byte), isForwardedSeparately: byte >= LOCK };
   return node.callDatabase(request, { timeoutMs: 60_000 });
 }
 

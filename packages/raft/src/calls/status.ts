@@ -4,7 +4,7 @@
 import type { CompleteOptions, RaftStatus, Ready } from "@quorate/core";
 import type { Condition, DiagnosisLine, NodeStatus } from "../api.ts";
 import { storageFull } from "../errors.ts";
-import { Broadcast, toDo } from "../loop/events.ts";
+import { Broadcast, formatHint } from "../loop/events.ts";
 import type { Loop } from "../loop/loop.ts";
 
 /** Publishes the status to subscribers after any turn that could have changed it. */
@@ -114,5 +114,7 @@ export function joinLines(lines: readonly DiagnosisLine[]): string {
 
 function conditionLines({ code, reason, detail, hint }: Condition): readonly DiagnosisLine[] {
   const fact = { text: `${detail}.`, code, reason };
-  return hint === undefined ? [fact] : [fact, { text: toDo(hint), code, reason, isHint: true }];
+  return hint === undefined
+    ? [fact]
+    : [fact, { text: formatHint(hint), code, reason, isHint: true }];
 }

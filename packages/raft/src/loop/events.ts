@@ -81,6 +81,6 @@ export function endlessLog(nodeId: string): ConditionEvent {
 }
 
 /** Formats a hint as a sentence. Hints from the error catalogue already end with a full stop. */
-export function toDo(hint: string): string {
+export function formatHint(hint: string): string {
   return hint.endsWith(".") ? `Hint: ${hint}` : `Hint: ${hint}.`;
 }

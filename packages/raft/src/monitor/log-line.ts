@@ -2,7 +2,7 @@
 // so their output looks the same.
 
 import type { Logger } from "@quorate/contracts";
-import { toDo } from "../loop/events.ts";
+import { formatHint } from "../loop/events.ts";
 
 export type LogLine = {
   /** An ISO 8601 timestamp. */
@@ -27,7 +27,7 @@ export function formatLogLine(line: LogLine, usesColor = false): string {
   const label = level.toUpperCase().padEnd(5);
   const shownLabel = usesColor ? `\u001b[${ANSI_COLOURS[level]}m${label}\u001b[39m` : label;
   const fact = repeats === undefined ? text : `${text} (${repeats} similar suppressed)`;
-  const message = hint === undefined ? fact : `${fact.replace(/\.$/, "")}. ${toDo(hint)}`;
+  const message = hint === undefined ? fact : `${fact.replace(/\.$/, "")}. ${formatHint(hint)}`;
   const parts = [message, ...(stack?.split("\n") ?? [])];
   // Strip control characters. Some of this text comes from remote hosts, which could otherwise
   // forge log lines or send escape sequences to the terminal.

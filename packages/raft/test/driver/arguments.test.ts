@@ -143,7 +143,10 @@ describe("starting with invalid options", () => {
     [{ cluster: "" }, "cluster must be a non-empty string"],
     [{ cluster: "\uFEFForders" }, "cluster must be a string of 1 to 256 characters without"],
     [{ id: "n\uFFFD" }, "id must be a string of 1 to 256 characters without"],
-    [{ members: { n1: {}, "n\uFFFD": {} } }, "property names in members must be a string of 1 to 256"],
+    [
+      { members: { n1: {}, "n\uFFFD": {} } },
+      "property names in members must be a string of 1 to 256",
+    ],
     [{ members: ["n1"] }, "members must be an object, not an array of length 1."],
     [{ members: { n1: 7100 } }, "members.n1 must be a non-empty string"],
     [{ raft: { heartbeat: 5 } }, "unknown option `raft.heartbeat` passed to `RaftNode.start`"],

@@ -136,7 +136,9 @@ describe("commands", () => {
 
   test("stop the node if their results are promises", async () => {
     const apply = (commands: Commands) => commands.map(() => Promise.reject(new Error("late")));
-    await expect(add(await startAlone({ apply }), 1)).rejects.toThrow(/`apply\(\)` returned a promise/);
+    await expect(add(await startAlone({ apply }), 1)).rejects.toThrow(
+      /`apply\(\)` returned a promise/,
+    );
   });
 });
 

@@ -75,7 +75,9 @@ test("a state machine that misreads its empty snapshot does so on every node", a
 test("the first start fails if restore() doesn't read the snapshot", async () => {
   const cluster = new SumCluster(1);
   const stateMachine = { ...cluster.machine("n1"), restore: async () => {} };
-  await expect(cluster.start("n1", { stateMachine })).rejects.toThrow("`restore()` finished without");
+  await expect(cluster.start("n1", { stateMachine })).rejects.toThrow(
+    "`restore()` finished without",
+  );
 });
 
 test("a state machine can be reused if the transport fails on the first start", async () => {

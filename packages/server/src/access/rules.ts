@@ -131,7 +131,7 @@ export function checkAccess(access: Access | undefined, ports: readonly ExposedP
     if (access === undefined) {
       const hint = 'add tokens to `access`, or set it to "open" if you trust the network';
       throw invalidAccess(
-        `the \`access\` option is required because other hosts can reach ${host}`,
+        `the \`access\` option is required because other hosts can reach "${host}"`,
         hint,
       );
     }

@@ -3,7 +3,7 @@
 // and when it has to end.
 
 import { type Clock, QuorateError } from "@quorate/contracts";
-import { CurrentWatches, type WatchPatience } from "@quorate/node/internal";
+import { CurrentWatches, type WatchTimeouts } from "@quorate/node/internal";
 import type { Call } from "@quorate/state";
 import { decodeCall } from "@quorate/state/protocol";
 import type { ServiceNode } from "./service-node.ts";
@@ -49,7 +49,7 @@ export class OpenWatches {
   }
 
   /** Starts watching a query. The callbacks are never invoked before this method returns. */
-  follow(query: Call | Uint8Array, callbacks: WatchCallbacks, options: WatchPatience): Watch {
+  follow(query: Call | Uint8Array, callbacks: WatchCallbacks, options: WatchTimeouts): Watch {
     let latest: { readonly result: unknown; readonly index: number } | undefined;
     const resume = (): void => {
       if (latest === undefined || !callbacks.isReady()) return;

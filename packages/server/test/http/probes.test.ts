@@ -43,7 +43,11 @@ type Moment = {
 };
 
 test.each<Moment>([
-  { when: "no leader is known", status: { leaderId: undefined }, reason: "there is no known leader" },
+  {
+    when: "no leader is known",
+    status: { leaderId: undefined },
+    reason: "there is no known leader",
+  },
   { when: "it shuts down", fields: { draining: true }, reason: "the node is shutting down" },
   { when: "it is closed", status: { state: "closed" }, reason: "the node is closed" },
   {
@@ -110,7 +114,9 @@ test.each<Moment>([
 test("a node that loses its leader while it catches up names that reason", async () => {
   service.failure = tooLate;
   service.onQuery = () => (service.status = { leaderId: undefined });
-  expect((await service.request("GET", "/readyz")).json["reasons"]).toEqual(["there is no known leader"]);
+  expect((await service.request("GET", "/readyz")).json["reasons"]).toEqual([
+    "there is no known leader",
+  ]);
 });
 
 test("probes that arrive together cost one read", async () => {

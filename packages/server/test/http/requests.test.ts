@@ -161,7 +161,11 @@ test("a body that is not UTF-8 is 400", async () => {
   });
   expect(await replyOf(await service.handle(request))).toMatchObject({
     status: 400,
-    json: { code: "QUORATE_REQUEST_INVALID", reason: "json", detail: expect.stringContaining("not valid UTF-8") },
+    json: {
+      code: "QUORATE_REQUEST_INVALID",
+      reason: "json",
+      detail: expect.stringContaining("not valid UTF-8"),
+    },
   });
 });
 

@@ -59,7 +59,11 @@ test("a leader's status names every member with its progress", async () => {
     votedFor: "n1",
     tolerates: 0,
     conditions: [
-      { code: "QUORATE_PEER_UNREACHABLE", peer: "n3", detail: expect.stringMatching(/"n3" .* 480 ms/) },
+      {
+        code: "QUORATE_PEER_UNREACHABLE",
+        peer: "n3",
+        detail: expect.stringMatching(/"n3" .* 480 ms/),
+      },
     ],
     electionTimeoutMs: [150, 300],
     heartbeatMs: 50,

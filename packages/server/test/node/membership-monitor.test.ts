@@ -59,7 +59,9 @@ test("a node reports that it waits, has joined, was removed, and has joined agai
   const a = await start("a", ["a"]);
   const b = await start("b", ["a", "b"]);
   await clock.run(4000);
-  const detail = expect.stringMatching(/"b" is waiting to be added.*`quorate members add b --http b:8101`$/);
+  const detail = expect.stringMatching(
+    /"b" is waiting to be added.*`quorate members add b --http b:8101`$/,
+  );
   expect(b.notices).toEqual([{ type: "joining", detail }]);
   expect(b.monitor.diagnose()).toEqual([{ text: detail }]);
 

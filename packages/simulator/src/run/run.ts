@@ -15,7 +15,7 @@ import { beginOutage, isReadyForOutage } from "../faults/outage.ts";
 import type { Settings } from "../options/options.ts";
 import type { Clients } from "../workload/clients.ts";
 import type { HistoryEvent } from "../workload/history.ts";
-import { corruptionIn, type ReachedCounters } from "../world/reached.ts";
+import { faultEffectsIn, type ReachedCounters } from "../world/reached.ts";
 import { SimulationFailure } from "./failure.ts";
 
 /** How often to poll while waiting for a condition, in milliseconds. */
@@ -105,7 +105,7 @@ export async function execute(run: Run): Promise<SimulationResult> {
   nemesis.start();
   await world.run(settings.durationMs);
   failOnViolation(run);
-  const corruption = corruptionIn(world.reached);
+  const corruption = faultEffectsIn(world.reached);
 
   nemesis.heal();
   retireOutsiders(cluster);

@@ -186,7 +186,7 @@ export type ReachedCounters = typeof nothingReached;
  * Returns the counters that show the effects of network and disk faults. They're captured before
  * the faults are healed, so that the recovery phase doesn't inflate them.
  */
-export function corruptionIn(reached: ReachedCounters): Partial<ReachedCounters> {
+export function faultEffectsIn(reached: ReachedCounters): Partial<ReachedCounters> {
   const {
     lostWrites,
     tornWrites,

@@ -80,13 +80,13 @@ export class LeaderLink {
     const { ticket } = request;
     // Don't batch the lock holder's requests with others, which may be blocked waiting for the
     // write lock.
-    const travelsAlone = ticket !== undefined;
+    const isForwardedSeparately = ticket !== undefined;
     // The leader only assigns a token to a ticket when it grants the lock.
     const holdsLock = ticket !== undefined && ticket.token !== 0;
     const limitMs = this.#limitMsOf(options);
     const traceparents = traceparentsOf(options.traceparent);
     const body = encodeRequest(request, this.#fencingToken);
-    const call = { body, travelsAlone, holdsLock, limitMs, traceparents };
+    const call = { body, isForwardedSeparately, holdsLock, limitMs, traceparents };
     let result: CallResult;
     try {
       result = await this.node.callDatabase(call, { ...options, ...bounds });

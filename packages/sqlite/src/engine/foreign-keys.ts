@@ -21,7 +21,7 @@ export function checkingForeignKeys<Value>(connection: Connection, change: () =>
     if (!before.has(table)) changed.add(table);
   }
   const affected = connection
-    .runOwn(KEYS)
+    .runInternal(KEYS)
     .filter((tables) => tables.some((table) => changed.has(String(table).toLowerCase())))
     .map(([child]) => String(child));
   for (const child of new Set(affected)) checkTable(connection, child);
@@ -29,11 +29,11 @@ export function checkingForeignKeys<Value>(connection: Connection, change: () =>
 }
 
 function tablesOf(connection: Connection): Set<string> {
-  return new Set(connection.runOwn(TABLES).map(([name]) => String(name).toLowerCase()));
+  return new Set(connection.runInternal(TABLES).map(([name]) => String(name).toLowerCase()));
 }
 
 function checkTable(connection: Connection, child: string): void {
-  const [violation] = connection.runOwn(VIOLATION, [child]);
+  const [violation] = connection.runInternal(VIOLATION, [child]);
   if (violation !== undefined) throw missingParent(violation);
 }
 

@@ -28,18 +28,18 @@ export function migrate(connection: Connection, work: Work, catalog: Catalog): M
   const { steps, unless } = work;
   if (steps !== undefined && hasRun(catalog, steps)) return { results: [], catalog };
   if (unless !== undefined && findsRow(connection, unless)) return { results: [], catalog };
-  const [[wereOn] = []] = connection.runOwn("pragma foreign_keys");
-  connection.runOwn("pragma foreign_keys = off");
+  const [[wereOn] = []] = connection.runInternal("pragma foreign_keys");
+  connection.runInternal("pragma foreign_keys = off");
   try {
-    connection.runOwn("begin immediate");
+    connection.runInternal("begin immediate");
     const run = () => connection.runAll(work.statements, "migration");
     const results = wereOn === 1n ? checkingForeignKeys(connection, run) : run();
     if (steps !== undefined) markFile(connection, steps);
-    connection.runOwn("commit");
+    connection.runInternal("commit");
     return { results, catalog: steps === undefined ? catalog : { ...catalog, steps } };
   } finally {
-    if (connection.isInTransaction) connection.runOwn("rollback");
-    connection.runOwn(`pragma foreign_keys = ${Number(wereOn)}`);
+    if (connection.isInTransaction) connection.runInternal("rollback");
+    connection.runInternal(`pragma foreign_keys = ${Number(wereOn)}`);
   }
 }
 
@@ -76,10 +76,10 @@ function hasRun(catalog: Catalog, steps: readonly number[]): boolean {
  * Stores the step count and checksum in the database header, so that they're included in backups.
  */
 function markFile(connection: Connection, steps: readonly number[]): void {
-  connection.runOwn(`pragma user_version = ${steps.length}`);
-  const [[id] = []] = connection.runOwn("pragma application_id");
+  connection.runInternal(`pragma user_version = ${steps.length}`);
+  const [[id] = []] = connection.runInternal("pragma application_id");
   const isOfApplication = id !== 0n && !steps.includes(Number(id));
-  if (!isOfApplication) connection.runOwn(`pragma application_id = ${steps.at(-1)}`);
+  if (!isOfApplication) connection.runInternal(`pragma application_id = ${steps.at(-1)}`);
 }
 
 function findsRow(connection: Connection, query: Statement): boolean {

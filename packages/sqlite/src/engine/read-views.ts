@@ -81,10 +81,10 @@ export class ReadViews {
     this.#connections.add(connection);
     try {
       // Override any cache size from `setup`, which is meant for the two long-lived connections.
-      connection.runOwn(`pragma cache_size = -${CACHE_KIB}`);
-      connection.runOwn("begin");
+      connection.runInternal(`pragma cache_size = -${CACHE_KIB}`);
+      connection.runInternal("begin");
       // Force a read, because SQLite takes its snapshot at the first read rather than at `begin`.
-      connection.runOwn("pragma schema_version");
+      connection.runInternal("pragma schema_version");
     } catch (error) {
       this.#close(connection);
       throw error;

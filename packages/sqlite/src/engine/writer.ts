@@ -65,7 +65,7 @@ export class Writer {
   begin(session: SessionState | undefined): void {
     const connection = this.#connect();
     connection.reset(this.#pages.versions.pending.catalog.steps.length, session);
-    connection.runOwn("begin immediate");
+    connection.runInternal("begin immediate");
   }
 
   /** Runs statements in the open transaction. */
@@ -86,7 +86,7 @@ export class Writer {
     const connection = this.#connect();
     try {
       this.#checkTemporaryObjects(connection);
-      connection.runOwn("commit");
+      connection.runInternal("commit");
     } catch (error) {
       throw this.#afterFailure(error);
     }
@@ -126,9 +126,9 @@ export class Writer {
   #runWork(connection: Connection, { place, statements }: Work): Result[] {
     // Don't wrap standalone statements in a transaction, because `VACUUM` can't run inside one.
     if (place === "alone") return connection.runAll(statements, place);
-    connection.runOwn("begin immediate");
+    connection.runInternal("begin immediate");
     const results = connection.runAll(statements, place);
-    connection.runOwn("commit");
+    connection.runInternal("commit");
     return results;
   }
 
@@ -152,7 +152,7 @@ export class Writer {
   /** Rolls back after a failure and returns the error to report to the caller. */
   #afterFailure(cause: unknown): QuorateError {
     const error = sqlErrorOf(cause);
-    if (this.isInTransaction) this.#connection?.runOwn("rollback");
+    if (this.isInTransaction) this.#connection?.runInternal("rollback");
     if (error.code === "QUORATE_TOO_LARGE") this.#discardCommit();
     // `INSERT OR FAIL` and scripts that run outside a transaction both keep any changes made before
     // the failure.
@@ -176,13 +176,13 @@ export class Writer {
   }
 
   #abandon(): void {
-    if (this.isInTransaction) this.#connect().runOwn("rollback");
+    if (this.isInTransaction) this.#connect().runInternal("rollback");
     this.#pages.writes.releaseFrames();
   }
 
   #checkTemporaryObjects(connection: Connection): void {
     if (!connection.hasUsedTemporaryObject) return;
-    const [[name] = []] = connection.runOwn(TEMPORARY_OBJECTS);
+    const [[name] = []] = connection.runInternal(TEMPORARY_OBJECTS);
     if (name === undefined) {
       connection.hasUsedTemporaryObject = false;
       return;

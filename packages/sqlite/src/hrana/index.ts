@@ -5,7 +5,7 @@
 //   batons.ts           keeps streams between requests; see also portable-batons.ts
 //   stream.ts           runs requests in a session; see also batch.ts, cursor.ts and describe.ts
 //   reach.ts            rejects pragmas and transactions that would end with their stream
-//   requests.ts, responses.ts   JSON encoding; room-for-rows.ts limits the response size
+//   requests.ts, responses.ts   JSON encoding; size-budget.ts limits the response size
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { Hono, operation, requireRole } from "@quorate/server/http";

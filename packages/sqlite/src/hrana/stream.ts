@@ -19,7 +19,7 @@ import {
   type StreamRequest,
 } from "./requests.ts";
 import { type EncodedBatch, encodeError, encodeResult, type HranaError } from "./responses.ts";
-import { RoomForRows } from "./room-for-rows.ts";
+import { ResponseSizeBudget } from "./size-budget.ts";
 
 const MAX_STORED_STRINGS = 256;
 /** The maximum combined length of all stored strings, in characters. */
@@ -77,7 +77,7 @@ export class Stream {
    */
   async runPipeline(requests: readonly StreamRequest[]): Promise<object[]> {
     const results: object[] = [];
-    const room = new RoomForRows();
+    const room = new ResponseSizeBudget();
     const last = lastBeforeClose(requests);
     const wasOff = this.#session.hasForeignKeysOff;
     for (const request of requests) {
@@ -98,7 +98,7 @@ export class Stream {
   /** Runs a batch and returns its results as cursor entries. */
   async runCursor(steps: readonly HranaStep[]): Promise<Iterable<object>> {
     try {
-      return entriesOfBatch(await this.#runBatch(steps, new RoomForRows()));
+      return entriesOfBatch(await this.#runBatch(steps, new ResponseSizeBudget()));
     } catch (error) {
       return entriesOfFailure(this.#encodeError(error));
     }
@@ -115,7 +115,7 @@ export class Stream {
     this.#connection.abort();
   }
 
-  async #run(request: StreamRequest, room: RoomForRows): Promise<object> {
+  async #run(request: StreamRequest, room: ResponseSizeBudget): Promise<object> {
     const session = this.#session;
     if (session.isClosed) throw invalidRequest("the stream is closed");
     switch (request.type) {
@@ -146,7 +146,10 @@ export class Stream {
     }
   }
 
-  async #runBatch(hranaSteps: readonly HranaStep[], room: RoomForRows): Promise<EncodedBatch> {
+  async #runBatch(
+    hranaSteps: readonly HranaStep[],
+    room: ResponseSizeBudget,
+  ): Promise<EncodedBatch> {
     const steps = hranaSteps.map(({ condition, stmt }) => {
       return { condition: condition ?? undefined, statement: this.#statementOf(stmt) };
     });

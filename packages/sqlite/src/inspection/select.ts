@@ -26,7 +26,7 @@ const readingActions = new Set([
 const readingPragmas =
   /^(table_(list|x?info)|index_(list|x?info)|foreign_key_list|data_version|page_size)$/i;
 
-export function connectForPage(files: DatabaseFiles): DatabaseSync {
+export function connectForDashboard(files: DatabaseFiles): DatabaseSync {
   const limits = { length: MAX_VALUE_BYTES, attach: 0 };
   return files.connect({ readOnly: true, defensive: true, limits });
 }

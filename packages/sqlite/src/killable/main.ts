@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { Worker } from "node:worker_threads";
 import { messageOf } from "@quorate/contracts";
 import { fieldsOf } from "@quorate/contracts/internal";
-import { connectForPage, select } from "../inspection/select.ts";
+import { connectForDashboard, select } from "../inspection/select.ts";
 import { Connection } from "../sql/connection.ts";
 import { sqlErrorOf } from "../sql/errors.ts";
 import { BlockingChannel } from "./channel.ts";
@@ -35,7 +35,7 @@ function perform(task: Task): Report {
     if (task.opening === undefined) view?.show(task);
     else open(task, task.opening);
   } catch (error) {
-    view?.removeNames();
+    view?.unlinkScratchFiles();
     return { type: "notOpened", reason: messageOf(error) };
   }
   try {
@@ -59,7 +59,7 @@ function open(task: Task, opening: Opening): void {
   const setup = opening.setup && replaySetup(opening.setup, callNode);
   const { rowLimitBytes } = opening;
   connection = new Connection(view.files, "reader", { setup, rowLimitBytes });
-  view.removeNames();
+  view.unlinkScratchFiles();
 }
 
 function run(job: Job): Report {
@@ -67,8 +67,8 @@ function run(job: Job): Report {
     return { type: "done", output: connection.runAll(job.statements, "read") };
   }
   if (job.type === "inspect" && view !== undefined) {
-    const database = connectForPage(view.files);
-    view.removeNames();
+    const database = connectForDashboard(view.files);
+    view.unlinkScratchFiles();
     watchdog.postMessage("limit", []);
     return { type: "done", output: select(database, job.sql) };
   }

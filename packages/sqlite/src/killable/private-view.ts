@@ -49,7 +49,7 @@ export class PrivateView {
    * Unlinks the scratch files, so that nothing is left behind no matter how this process exits. No
    * new connections can be opened afterwards.
    */
-  removeNames(): void {
+  unlinkScratchFiles(): void {
     removeScratchFiles(this.#link);
   }
 }

@@ -183,10 +183,10 @@ export class Borrower {
 }
 
 function beginTransaction(connection: Connection): void {
-  if (connection.isInTransaction) connection.runOwn("commit");
-  connection.runOwn("begin");
+  if (connection.isInTransaction) connection.runInternal("commit");
+  connection.runInternal("begin");
   // Run a dummy query, because SQLite takes its snapshot at the first read rather than at `begin`.
-  connection.runOwn("select 1 from sqlite_schema limit 1");
+  connection.runInternal("select 1 from sqlite_schema limit 1");
 }
 
 /**

@@ -114,7 +114,7 @@ export class Repair {
     const { node, clock } = this.#parts;
     const isOfSqlite = isCorruptionReport(code) && clock.now() >= this.#trustedUntilMs;
     if (node.signal.aborted || !(isOfSqlite || code === "QUORATE_SNAPSHOT_CORRUPT")) return false;
-    this.#scrub.hurry();
+    this.#scrub.startFastPass();
     return true;
   }
 
@@ -141,7 +141,7 @@ export class Repair {
         corruptionFound({ pageNumber, path: engine.corruption.pathOf(pageNumber) }),
       );
       // Check the rest of the file too, since corruption is rarely limited to one page.
-      this.#scrub.hurry();
+      this.#scrub.startFastPass();
     }
     this.#hasPassFoundCorruption = true;
     if (!this.#isRepairing) this.#run().catch((error: unknown) => this.#fail(error));

@@ -45,7 +45,7 @@ export class Scrub {
   }
 
   /** Starts a fast pass over all pages, unless one is already running. */
-  hurry(): void {
+  startFastPass(): void {
     if (!this.isFast) this.restart();
   }
 

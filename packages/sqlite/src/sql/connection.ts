@@ -85,7 +85,7 @@ export class Connection {
   /** True once the open transaction has run an insert. */
   #hasInserted = false;
   #stepCount = 0;
-  readonly #flags = new Flags((sql) => this.runOwn(sql));
+  readonly #flags = new Flags((sql) => this.runInternal(sql));
   readonly #totalChanges: TotalChanges;
   /** The current caller's session state, if the caller has a session. */
   #session: SessionState | undefined;
@@ -118,8 +118,8 @@ export class Connection {
       if (readOnly) this.#reportWritesOfSession();
       if (setup !== undefined) this.#inCall(() => this.#runSetup((own) => setup(own, role)));
       if (!readOnly) {
-        this.runOwn("pragma query_only = off");
-        this.runOwn(
+        this.runInternal("pragma query_only = off");
+        this.runInternal(
           `create temp table ${RESET_TABLE} (id integer primary key, one unique default 1)`,
         );
       }
@@ -147,11 +147,11 @@ export class Connection {
     this.#stepCount = stepCount;
     this.#adopt(session);
     if (changes > 0) {
-      this.runOwn(REPLACE_REPEATEDLY, [changes, lastInsertRowid]);
+      this.runInternal(REPLACE_REPEATEDLY, [changes, lastInsertRowid]);
       return;
     }
-    this.runOwn(`replace into temp.${RESET_TABLE} (id) values (?)`, [lastInsertRowid]);
-    this.runOwn(`delete from temp.${RESET_TABLE} where false`);
+    this.runInternal(`replace into temp.${RESET_TABLE} (id) values (?)`, [lastInsertRowid]);
+    this.runInternal(`delete from temp.${RESET_TABLE} where false`);
   }
 
   /**
@@ -181,7 +181,7 @@ export class Connection {
   /**
    * Runs one of this package's internal statements, bypassing the authorizer, and returns its rows.
    */
-  runOwn(sql: string, args: readonly Value[] = []): Value[][] {
+  runInternal(sql: string, args: readonly Value[] = []): Value[][] {
     this.#noteEndOfTransaction();
     const cached = this.#own.get(sql);
     const statement = cached ?? this.#inCall(() => this.#prepare(sql));
@@ -238,13 +238,13 @@ export class Connection {
    */
   #restoreChanges(session: SessionState | undefined): void {
     if (session === undefined || session.isBlank || session.changes === 0) return;
-    const [, changes, rowid = 0n] = this.runOwn(COUNTS)[0] ?? [];
+    const [, changes, rowid = 0n] = this.runInternal(COUNTS)[0] ?? [];
     if (Number(changes) === session.changes) return;
-    this.runOwn(REPLACE_REPEATEDLY, [session.changes, rowid]);
+    this.runInternal(REPLACE_REPEATEDLY, [session.changes, rowid]);
   }
 
   #countAllChanges(): number {
-    return Number(this.runOwn("select total_changes()")[0]?.[0]);
+    return Number(this.runInternal("select total_changes()")[0]?.[0]);
   }
 
   /**
@@ -374,7 +374,7 @@ export class Connection {
       !this.isInTransaction &&
       /defer_foreign_keys/i.test(statement.sourceSQL)
     ) {
-      this.runOwn("pragma defer_foreign_keys = off");
+      this.runInternal("pragma defer_foreign_keys = off");
     }
     const described = statement.columns();
     const empty = {
@@ -424,7 +424,7 @@ export class Connection {
     }
     const before = this.#countAllChanges();
     const rows = this.#budget.collect(rowsOf(statement, args));
-    const [after, ...counts] = this.runOwn(COUNTS)[0] ?? [];
+    const [after, ...counts] = this.runInternal(COUNTS)[0] ?? [];
     // A statement that starts with `with` may just be a query, in which case SQLite still reports
     // the counts from the previous write. Only use them if the total has changed.
     return { ...empty, rows, ...(Number(after) !== before && changesOf(traits, counts)) };

@@ -6,17 +6,17 @@ import type { SessionState, Value } from "./statement.ts";
 type RunOwn = (sql: string) => Value[][];
 
 export class Flags {
-  readonly #runOwn: RunOwn;
+  readonly #runInternal: RunOwn;
   /** Each flag's default value, as it was after `setup` ran. */
   readonly #usual = new Map<string, boolean>();
   readonly #changed = new Set<string>();
 
-  constructor(runOwn: RunOwn) {
-    this.#runOwn = runOwn;
+  constructor(runInternal: RunOwn) {
+    this.#runInternal = runInternal;
   }
 
   isOn(name: string): boolean {
-    const usual = this.#usual.get(name) ?? this.#runOwn(`pragma ${name}`)[0]?.[0] === 1n;
+    const usual = this.#usual.get(name) ?? this.#runInternal(`pragma ${name}`)[0]?.[0] === 1n;
     this.#usual.set(name, usual);
     return usual !== this.#changed.has(name);
   }
@@ -30,7 +30,7 @@ export class Flags {
       if (name === "foreign_keys" && isInTransaction) continue;
       const isOn = this.isOn(name);
       if (isOn === (wanted?.[name] ?? this.#usual.get(name))) continue;
-      this.#runOwn(`pragma ${name} = ${Number(!isOn)}`);
+      this.#runInternal(`pragma ${name} = ${Number(!isOn)}`);
       if (!this.#changed.delete(name)) this.#changed.add(name);
       hasChanged = true;
     }

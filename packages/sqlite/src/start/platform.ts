@@ -9,7 +9,7 @@ import { nodeFileSystem } from "@quorate/storage-file/internal";
 import type { Setup } from "../sql/connection.ts";
 import { mayBeForLackOfSpace } from "../sql/errors.ts";
 import { nodeSqlite } from "../sql/node-sqlite.ts";
-import { rehearse } from "./rehearsal.ts";
+import { runSelfTest } from "./self-test.ts";
 
 /** The properties of the current runtime that replication depends on. */
 export type Runtime = {
@@ -159,7 +159,7 @@ function checkIsLocal(directory: string): void {
 
 function checkFileSystem(scratch: string, setup: Setup | undefined): void {
   try {
-    rehearse(scratch, setup);
+    runSelfTest(scratch, setup);
   } catch (cause) {
     const code = codeOf(cause) ?? "";
     const { syscall }: { readonly syscall?: string } = Object(cause);

@@ -1,7 +1,7 @@
 // The requests of Hrana that the client of libsql does not send, and the mistakes of other clients.
 
 import { describe, expect, it, vi } from "vitest";
-import { RoomForRows } from "../../src/hrana/room-for-rows.ts";
+import { ResponseSizeBudget } from "../../src/hrana/size-budget.ts";
 import { noResult } from "../../src/sql/statement.ts";
 import { HranaService } from "../support/hrana-service.ts";
 import { VirtualCluster } from "../support/virtual-cluster.ts";
@@ -171,7 +171,7 @@ describe("rows that exceed the limit of a response", () => {
   });
 
   it("are counted over all requests of the pipeline", () => {
-    const room = new RoomForRows();
+    const room = new ResponseSizeBudget();
     const result = { ...noResult, rows: [[new Uint8Array(30_000_000)]] };
 
     room.take([result], "none");

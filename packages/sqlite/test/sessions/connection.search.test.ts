@@ -80,7 +80,9 @@ describe("foreign keys", () => {
       () => cluster.settle(cluster.follower.execute(OFF)),
     ];
 
-    for (const attempt of attempts) await expect(attempt()).rejects.toThrow("delete its child rows");
+    for (const attempt of attempts) {
+      await expect(attempt()).rejects.toThrow("delete its child rows");
+    }
   });
 
   it("stay off after a script that has switched them off and then failed", async () => {

@@ -87,7 +87,7 @@ export type CallRequest = CallIdentity & {
    * True if a follower must forward this request in a separate message, because other requests may
    * be blocked waiting for it. This field isn't sent over the wire.
    */
-  readonly travelsAlone?: boolean | undefined;
+  readonly isForwardedSeparately?: boolean | undefined;
   /**
    * True if the caller holds one of the engine's locks. The node then accepts the request even if
    * too many calls are already queued, because those calls are waiting for the lock to be released.

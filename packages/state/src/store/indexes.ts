@@ -4,7 +4,7 @@
 import type { Checksum } from "./checksum.ts";
 import { field } from "./layout.ts";
 import { type Address, type BlockPool, NONE } from "./pages.ts";
-import { placeOf, RecentRecords } from "./recent-records.ts";
+import { bucketOf, RecentRecords } from "./recent-records.ts";
 import { type RecordContent, Records } from "./records.ts";
 import { type Order, Tree } from "./tree.ts";
 
@@ -80,7 +80,7 @@ export class IndexedRecords {
 
   find(table: TableIndex, key: string): Address {
     const position = this.records.atKey(key);
-    const place = placeOf(table.id, key);
+    const place = bucketOf(table.id, key);
     const recent = this.#recent.get(place);
     const isOfTable = recent !== NONE && this.records.tableIdOf(recent) === table.id;
     if (isOfTable && position(recent) === 0) return recent;

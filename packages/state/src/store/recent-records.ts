@@ -40,7 +40,7 @@ export class RecentRecords {
  * Hashes a key to its cache entry. Collisions are harmless, since the lookup falls back to the
  * tree.
  */
-export function placeOf(tableId: number, key: string): number {
+export function bucketOf(tableId: number, key: string): number {
   const hash = new Hash();
   hash.add(tableId);
   hash.addString(key);

@@ -76,7 +76,7 @@ export class Database {
       // The previous process may have crashed between a write and its fsync. That data is readable
       // now, but could vanish in a power failure after we've relied on it, so checkpoint the WAL.
       // Fsync the directory too, in case the database file is new.
-      this.moveWalIntoDatabase();
+      this.checkpointWal();
       withFile(directory, fsyncSync);
       if (maxPages !== undefined) this.#sqlite.exec(`PRAGMA max_page_count = ${maxPages}`);
     } catch (error) {
@@ -139,7 +139,7 @@ export class Database {
   }
 
   /** Durably checkpoints the write-ahead log into the database file, then truncates it. */
-  moveWalIntoDatabase(): void {
+  checkpointWal(): void {
     const { busy, log } = this.#sqlite.prepare("PRAGMA wal_checkpoint(TRUNCATE)").get() ?? {};
     if (busy === 0 && log === 0) return;
     throw storageFailed({

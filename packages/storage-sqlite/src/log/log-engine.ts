@@ -133,7 +133,7 @@ export class LogEngine {
     };
     if (hasChanges) this.#database.transaction(work);
     else work();
-    if (operations.some(({ type }) => type === "seal")) this.#database.moveWalIntoDatabase();
+    if (operations.some(({ type }) => type === "seal")) this.#database.checkpointWal();
     return { reads, hasLeftovers: this.#hasLeftovers };
   }
 

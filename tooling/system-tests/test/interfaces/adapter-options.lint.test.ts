@@ -43,5 +43,7 @@ test.each<[string, () => unknown]>([
 
 test("nats rejects options that an open connection would ignore", () => {
   const connection = { publish() {}, subscribe() {} };
-  expect(overNats({ connection, servers: undefined, tls: {} })).toThrow("`tls` can't be combined with `connection`");
+  expect(overNats({ connection, servers: undefined, tls: {} })).toThrow(
+    "`tls` can't be combined with `connection`",
+  );
 });

@@ -225,9 +225,7 @@ test("empty nodes bootstrap no cluster after bootstrapUntil, and print the line 
   };
   const bootstrapUntil = await vi.waitFor(readHint, { timeout: 60_000, interval: 50 });
   const check = "config check ~/cluster.json";
-  expect(await operator.site.quorate(check)).toContain(
-    "has passed: empty nodes won't bootstrap",
-  );
+  expect(await operator.site.quorate(check)).toContain("has passed: empty nodes won't bootstrap");
   expect(await operator.site.quorate(`${check} --bootstrap-until ${bootstrapUntil}`)).toContain(
     "is active",
   );

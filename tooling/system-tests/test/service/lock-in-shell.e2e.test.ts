@@ -86,7 +86,9 @@ describe.runIf(process.platform === "linux")("without a terminal", () => {
     const output = await bash(`
       $LOCK bytes -- echo $'caf\\351' 2>&1; echo "exit $?"
       NAME=$'caf\\351' $LOCK bytes -- true 2>&1; echo "exit $?"`);
-    expect(output).toMatch(/argument .* valid UTF-8.*exit 2.*variable "NAME" .* valid UTF-8.*exit 2$/s);
+    expect(output).toMatch(
+      /argument .* valid UTF-8.*exit 2.*variable "NAME" .* valid UTF-8.*exit 2$/s,
+    );
   });
 });
 

@@ -127,7 +127,9 @@ test.each([
   expect(site.read("~/saved")).toContain('"ticket":');
   expect(await site.quorate("archive list")).not.toContain("witness");
   expect(await site.quorate("archive verify")).not.toContain("witness");
-  expect(await site.quorate("recover --data ~/data-n2 --into ~/no", /./)).toContain("two-node cluster");
+  expect(await site.quorate("recover --data ~/data-n2 --into ~/no", /./)).toContain(
+    "two-node cluster",
+  );
   await site.quorate(variant.command + flagsOf("n1"));
   expect(before).not.toEqual([]);
   expect(witnessFiles()).toEqual(before);

@@ -35,6 +35,9 @@ test("mutants are caught, also in a constant or by a hang, and all others are re
   const listed = ["return ⟦a > b → a >= b⟧ ? a : b;", "return ⟦a > b → true⟧ ? a : b;"];
   expect(accountFor(mutants, source, [{ reason: "A tie.", mutants: listed }])).toMatchObject({
     equivalent: 1,
-    problems: [...open, `listed as equivalent, but is now caught or no longer exists: ${listed[1]}`],
+    problems: [
+      ...open,
+      `listed as equivalent, but is now caught or no longer exists: ${listed[1]}`,
+    ],
   });
 });

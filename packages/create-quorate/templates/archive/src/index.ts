@@ -15,14 +15,14 @@ import {
   portable,
 } from "@quorate/contracts/adapter-kit";
 
-const REMEDY = "check that the directory exists, is mounted and writable, and has free space";
+const HINT = "check that the directory exists, is mounted and writable, and has free space";
 
 /** Returns an archive that stores its objects in `directory`, which must already exist. */
 export function flatArchive(directory: string): Archive {
   const pathOf = (key: string): string => join(directory, fileNameOf(key));
   const failedTo = (action: ArchiveFailure["action"], key: string) => (cause: unknown) => {
     const reason = reasonOf(action, cause);
-    const hint = reason === "denied" ? REMEDY : undefined;
+    const hint = reason === "denied" ? HINT : undefined;
     throw archiveFailed({ archive: directory, action, key, reason, cause, hint });
   };
   const archive: Archive = {

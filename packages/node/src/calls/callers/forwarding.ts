@@ -236,7 +236,7 @@ export async function handleForwarded(
 function groupOf(submission: Submission): unknown {
   const { request } = submission;
   if (request.type !== "call") return TABLES;
-  return request.travelsAlone === true ? submission : request.engine;
+  return request.isForwardedSeparately === true ? submission : request.engine;
 }
 
 /** Splits submissions into groups small enough to send as one message each. */

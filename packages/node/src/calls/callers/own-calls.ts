@@ -235,7 +235,7 @@ export class OwnCalls implements CallOwner {
       this.#onWindowFull(call, session);
       return undefined;
     }
-    const { engine, body, key, isBundle, travelsAlone } = task;
+    const { engine, body, key, isBundle, isForwardedSeparately } = task;
     return {
       type: "call",
       engine,
@@ -244,7 +244,7 @@ export class OwnCalls implements CallOwner {
       beganMs: call.start?.beganMs,
       requestId,
       isBundle,
-      travelsAlone,
+      isForwardedSeparately,
       holdsLock: task.holdsLock,
       limitMs: task.limitMs,
       traceparents: task.traceparents,

@@ -25,7 +25,13 @@ async function calling(options: Parameters<ScriptedCaller["firstCall"]>[0] = {})
 
 test("a first attempt carries the fields of its call, and no history", async () => {
   const member = new ScriptedCaller();
-  const fields = { engine: 1, key: "k", isBundle: true, travelsAlone: true, holdsLock: true };
+  const fields = {
+    engine: 1,
+    key: "k",
+    isBundle: true,
+    isForwardedSeparately: true,
+    holdsLock: true,
+  };
   const end = member.call(fields);
   await member.open();
   const requestId = { session: 1, secret: "s", sequence: 1, acknowledgedBelow: 1 };
@@ -319,7 +325,9 @@ test("a call that times out after it was sent is cancelled on the leader", async
 test("a call that times out in a queue names the likely causes", async () => {
   const { clock, end } = await calling({ timeoutMs: 100 });
   await clock.run(100);
-  expect(end).toMatchObject({ error: { hint: expect.stringContaining("long-running transaction") } });
+  expect(end).toMatchObject({
+    error: { hint: expect.stringContaining("long-running transaction") },
+  });
 });
 
 test("a call without a key carries no start time", async () => {

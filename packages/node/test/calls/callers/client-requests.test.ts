@@ -33,7 +33,11 @@ function started(leadingTerm?: number) {
 test.each([
   {
     hasRun: false,
-    error: { code: "QUORATE_BUSY", message: expect.stringMatching(/pending calls$/), outcome: "none" },
+    error: {
+      code: "QUORATE_BUSY",
+      message: expect.stringMatching(/pending calls$/),
+      outcome: "none",
+    },
   },
   {
     hasRun: true,

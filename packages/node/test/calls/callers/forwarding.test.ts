@@ -119,7 +119,7 @@ test("a turn's requests share a message, which waits as long as the most patient
   expect(link.findLeader).toHaveBeenCalledTimes(1);
 });
 
-const alone = { ...task, travelsAlone: true };
+const alone = { ...task, isForwardedSeparately: true };
 const opening = { type: "openSession" } as const;
 
 test.each([

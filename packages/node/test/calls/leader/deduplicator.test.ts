@@ -68,9 +68,7 @@ describe("a call with a request id", () => {
   test("is rejected if another request has its number", () => {
     const { deduplicator, lookUp } = started();
     deduplicator.saveById(requestIdOf(1), cachedResult(1));
-    expect(lookUp(requestIdOf(1), 8)).toEqual(
-      rejected("QUORATE_KEY_REUSED", /sequence number/),
-    );
+    expect(lookUp(requestIdOf(1), 8)).toEqual(rejected("QUORATE_KEY_REUSED", /sequence number/));
   });
 
   test("is rejected if its result was acknowledged", () => {
@@ -181,7 +179,9 @@ describe("a session", () => {
     expect(open()).toMatchObject({ value: { session: 2 } });
     deduplicator.seal();
     expect(open()).toMatchObject({ value: { session: 3 } });
-    expect(open()).toEqual(rejectionMatching("QUORATE_BUSY", /maxSessions.* 3/, { maxSessions: 3 }));
+    expect(open()).toEqual(
+      rejectionMatching("QUORATE_BUSY", /maxSessions.* 3/, { maxSessions: 3 }),
+    );
   });
 
   test("is unknown as soon as it is closed", () => {

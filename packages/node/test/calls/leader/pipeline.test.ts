@@ -10,7 +10,12 @@ import { hashOfRequest } from "../../../src/calls/leader/request-hash.ts";
 import { type GuardOptions, PoisonGuard } from "../../../src/calls/poison-guard/poison-guard.ts";
 import { CLEARING_MS } from "../../../src/calls/poison-guard/verdict.ts";
 import { sessionOf } from "../../support/batch-parts.ts";
-import { callOf, RecordedEngine, RecordedSubmission, rejectionMatching } from "../../support/leader-parts.ts";
+import {
+  callOf,
+  RecordedEngine,
+  RecordedSubmission,
+  rejectionMatching,
+} from "../../support/leader-parts.ts";
 
 const KiB = 1024;
 const requestId = { session: 1, secret: "s", sequence: 1, acknowledgedBelow: 1 };

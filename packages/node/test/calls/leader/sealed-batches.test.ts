@@ -116,9 +116,7 @@ describe("the callers of a batch", () => {
     callers.resolve(batch.name, place);
     expect(submission).toMatchObject({
       results: [],
-      errors: [
-        { message: expect.stringMatching(/could be resent.* outcome is unknown/) },
-      ],
+      errors: [{ message: expect.stringMatching(/could be resent.* outcome is unknown/) }],
     });
   });
 });

@@ -20,7 +20,7 @@ const limits = { checkpointFrames: Infinity, largeFrames: Infinity, partPages: I
  * Runs the self-test in `directory`, which must be empty. Throws if any step gives the wrong result
  * or if `setup` fails.
  */
-export function rehearse(directory: string, setup: Setup | undefined): void {
+export function runSelfTest(directory: string, setup: Setup | undefined): void {
   const name = { directory, generation: 0 };
   const checksum = Buffer.alloc(CHECKSUM_BYTES);
   checksum.writeUInt32LE(checksumOf(emptyDatabase()));

@@ -16,7 +16,7 @@ const LIMIT_BYTES = 64 * 1024 * 1024;
  */
 const VALUE_BYTES = 32;
 
-export class RoomForRows {
+export class ResponseSizeBudget {
   #usedBytes = 0;
 
   /**
