@@ -85,7 +85,9 @@ function unsetAwsVariables(): NodeJS.ProcessEnv {
 function endpointOf(rclone: ChildProcessWithoutNullStreams): Promise<string> {
   const { promise, resolve, reject } = Promise.withResolvers<string>();
   const fail = (cause: string): void => {
-    const message = `A two-node cluster needs rclone to serve its witness, but rclone failed to start: ${cause}.`;
+    const message =
+      "A two-node cluster needs rclone to serve its witness, but " +
+      `rclone failed to start: ${cause}.`;
     const hint =
       "Install rclone 1.73 or later (https://rclone.org/install; macOS: `brew install " +
       "rclone`), or set `RCLONE` to the path of the binary.";

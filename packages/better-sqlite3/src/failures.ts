@@ -50,7 +50,10 @@ function hintOf(error: QuorateError): string {
   // Users don't set `from`, because the driver points it at the application's database file.
   if (option === undefined || option === "from" || "variable" in details) return hint;
   if (option === "listen") return `${hint} (use QUORATE_LISTEN to set \`listen\`)`;
-  return `${hint} (options that have no environment variable go in your QUORATE_OPTIONS_FILE module)`;
+  return (
+    `${hint} (options that have no environment variable go in ` +
+    "your QUORATE_OPTIONS_FILE module)"
+  );
 }
 
 /** Creates the error for a call that's known to have had no effect. */

@@ -29,8 +29,8 @@ export type AdapterFactory<Adapter, Context = unknown> = (
 export type StorageContext = {
   /** The data directory, from the `data` config key. It may not exist yet. */
   readonly directory: string;
-  /** Writes the event and its fields to the node's log as a warning. */
-  readonly onEvent: (event: { readonly type: string }) => void;
+  /** Logs the event and its fields as a warning, using `detail` as the message if it's set. */
+  readonly onEvent: (event: { readonly type: string; readonly detail?: string }) => void;
 };
 
 export type TransportRow = {

@@ -18,11 +18,11 @@ export type CliOptions<S extends State> = Omit<ServiceDefinition<S>, "state"> & 
   readonly state?: S;
   /** The program name shown in the help. It may contain lowercase letters, digits and hyphens. */
   readonly name: string;
-  /** An optional description, shown as the first line of the help. */
+  /** A description to show as the first line of the help. Defaults to none. */
   readonly description?: string;
   /** The adapters that a configuration can choose from. Defaults to `file`, `tcp` and `msgpack`. */
   readonly adapters?: Adapters;
-  /** An optional callback that registers the application's own commands. It may be `async`. */
+  /** Registers the application's own commands, and may be `async`. Defaults to none. */
   readonly commands?: (context: CommandContext<S>) => unknown;
   /** Lets tests wrap or replace the configured transport before a node uses it. */
   readonly wrapTransport?: (transport: Transport) => Transport;

@@ -210,8 +210,8 @@ export function changesOfStatus(
 
 function watchLost({ path }: Call, timeoutMs: number, cause: QuorateError): QuorateError {
   const message =
-    `lost the watch on ${path} because no node could serve it for ${timeoutMs} ms; last error: ` +
-    `${cause.message}`;
+    `lost the watch on ${path} because no node could serve it for ${timeoutMs} ms; last ` +
+    `error: ${cause.message}`;
   const hint =
     "check that the nodes are running and the endpoints are correct, then start a new watch";
   return new QuorateError({ code: "QUORATE_UNREACHABLE", message, hint, cause, outcome: "none" });

@@ -129,8 +129,8 @@ export type TransportEvent =
    */
   | {
       readonly type: "peerRejected";
-      /** The node ID that the remote side claimed. */
-      readonly peer: string;
+      /** The node ID that the remote side claimed, unless it was rejected before that was read. */
+      readonly peer?: string;
       /** Where the connection came from, such as a remote address. */
       readonly from: string;
       readonly code: string;

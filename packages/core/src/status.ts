@@ -228,7 +228,10 @@ function explainFollower(server: Server): string {
   }
   if (server.isSuspended) return `Node "${id}" is suspended and won't start an election.`;
   if (!server.mayCampaign) {
-    return `Node "${id}" can't start an election and is waiting for a leader in term ${term} or later.`;
+    return (
+      `Node "${id}" can't start an election and is waiting for a ` +
+      `leader in term ${term} or later.`
+    );
   }
   const remainingMs = Math.max(0, Math.round((server.electionDeadline ?? now) - now));
   return (

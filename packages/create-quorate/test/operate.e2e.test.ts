@@ -44,7 +44,7 @@ test("an operator finds the dead host, and restores a backup after losing all di
 
   await nodes[2]?.stop("SIGKILL");
   await printed("status").toMatch(new RegExp(`^${third} .*1\\.4\\.0 +- +unreachable, silent`, "m"));
-  await printed("doctor").toContain(`Cause: ${third}: `);
+  await printed("doctor").toContain(`Cause (on ${third}): `);
   const events = await fetch(
     `http://127.0.0.1:${variables[0]?.QUORATE_ADMIN}/v1/events?follow=false`,
   );

@@ -139,5 +139,8 @@ export function problemWithEcho(
   result: Json | undefined,
 ): string | undefined {
   if (result === undefined || canonicalText(result) === canonicalText(input)) return undefined;
-  return `${f} completed with ${canonicalText(result)}, but was invoked with ${canonicalText(input)}`;
+  return (
+    `${f} completed with ${canonicalText(result)}, but was ` +
+    `invoked with ${canonicalText(input)}`
+  );
 }

@@ -90,8 +90,8 @@ export class Pairing {
       const invoked =
         operation.key === undefined ? "no key" : `key ${JSON.stringify(operation.key)}`;
       return (
-        `the completion has key ${JSON.stringify(key)}, but the invocation on line ${line} has ` +
-        `${invoked}`
+        `the completion has key ${JSON.stringify(key)}, but the invocation on line ${line} ` +
+        `has ${invoked}`
       );
     }
     return type === "ok" ? this.#shapes.problemWithResult?.(f, operation.input, value) : undefined;

@@ -116,7 +116,9 @@ export class VirtualClock implements Clock {
     } while (this.#fireNext(Number.POSITIVE_INFINITY));
     throw new QuorateError({
       code: "QUORATE_ARGUMENT_INVALID",
-      message: `The promise is still pending at ${this.#nowMs} ms, and there are no timers left to fire.`,
+      message:
+        `The promise is still pending at ${this.#nowMs} ms, and ` +
+        "there are no timers left to fire.",
       hint:
         "Make sure that the code under test uses this clock. If it waits for I/O, raise " +
         "`idleTurns`.",

@@ -46,7 +46,7 @@ export type Transaction = Queries;
 export type TransactionOptions = CallOptions & {
   /**
    * How many times to rerun the callback if the cluster rolls the transaction back. Only set this
-   * if the callback has no side effects other than its SQL. Default: 0.
+   * if the callback has no side effects other than its SQL. Defaults to 0.
    */
   readonly retries?: number | undefined;
 };

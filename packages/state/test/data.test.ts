@@ -107,7 +107,7 @@ test.each([
   ["a large bigint", 2n ** 63n, "64 bits"],
   ["not a number", { sum: Number.NaN }, "NaN"],
   ["data without end", endless(), "levels"],
-  ["data that is referred to too often", repeated(), "bytes"],
+  ["data that is referred to too often", repeated(), "value is too large"],
 ])("%s is not plain data", (_kind, value, reason) => {
   const expected = expect.objectContaining({
     code: "QUORATE_INPUT_INVALID",
@@ -134,7 +134,7 @@ test.each([
   ["empty bytes", new Uint8Array(), 100_000],
 ])("an array of %s counts with the memory that it needs when decoded", (_kind, item, length) => {
   const value: Data[] = Array.from<Data>({ length }).fill(item);
-  expect(() => copyData(value)).toThrow("limit of 16777216 bytes");
+  expect(() => copyData(value)).toThrow("more than 16777216 bytes");
   const body = bytesOf((writer) => writer.values(0, "a.b", value));
   expect(() => decodeBody(body)).toThrow("more than 16777216 bytes");
 });

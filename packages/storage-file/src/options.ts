@@ -15,6 +15,8 @@ export type FileLogEvent =
       /** The byte offset in `file` where the log now ends. */
       readonly offset: number;
       readonly bytes: number;
+      /** A description of the event, for the log. */
+      readonly detail: string;
     }
   | {
       /**
@@ -30,6 +32,8 @@ export type FileLogEvent =
       /** The OS error code, such as `ENOSPC`. */
       readonly reason: string;
       readonly remainingBytes: number;
+      /** A description of the event, for the log. */
+      readonly detail: string;
       /** Advice for the operator on how to fix the problem. */
       readonly hint: string;
     }
@@ -37,6 +41,8 @@ export type FileLogEvent =
       /** There was enough disk space to create `file`, and the store is back to normal. */
       readonly type: "spaceReturned";
       readonly file: string;
+      /** A description of the event, for the log. */
+      readonly detail: string;
     };
 
 /** Options for `fileLogStorage`. Only `directory` is required. */

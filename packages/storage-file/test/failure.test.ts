@@ -125,6 +125,7 @@ describe("a full disk", () => {
         file: "/disk/segment-0000000002.log",
         reason: "ENOSPC",
         remainingBytes: expect.any(Number),
+        detail: `can't create "/disk/segment-0000000002.log" (ENOSPC)`,
         hint: expect.stringContaining("don't need to restart"),
       },
     ]);
@@ -149,7 +150,11 @@ describe("a full disk", () => {
     await Promise.all(writes);
     expect(order).toEqual([3, 4]);
     await vi.waitUntil(() => !storage.isDiskLow, 60_000);
-    expect(events.at(-1)).toEqual({ type: "spaceReturned", file: "/disk/segment-0000000003.log" });
+    expect(events.at(-1)).toEqual({
+      type: "spaceReturned",
+      file: "/disk/segment-0000000003.log",
+      detail: expect.stringContaining("available again"),
+    });
     await storage.close();
     expect((await findOn(disk)).entries).toHaveLength(4);
   });

@@ -117,6 +117,7 @@ describe("a torn write", () => {
         file: `/disk/${segment}`,
         offset: before.end,
         bytes: 1000 - trailingZeros(1000),
+        detail: expect.stringContaining("discarded an incomplete write"),
       },
     ]);
   });

@@ -30,7 +30,9 @@ export function readMessage(
   }
   const { from, to } = envelope.message;
   if (envelope.clusterName !== clusterName) {
-    const detail = `message is from cluster "${envelope.clusterName}", but this is cluster "${clusterName}"`;
+    const detail =
+      `message is from cluster "${envelope.clusterName}", but ` +
+      `this is cluster "${clusterName}"`;
     return garbage("QUORATE_CLUSTER_MISMATCH", detail);
   }
   if (subjectToken(from) !== sender || from === nodeId) {

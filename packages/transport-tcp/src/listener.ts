@@ -177,9 +177,9 @@ export class Listener {
     socket.resume();
     socket.write(rejectionFrame({ ...failure, clusterName: "", nodeId: "" }));
     socket.destroySoon();
-    const peer = `a node at ${host}`;
-    if (!this.#rejections.isNew(peer, failure)) return;
-    this.#context.emit({ type: "peerRejected", peer, from, ...failure });
+    // Deduplicate by host, because every attempt comes from a different port.
+    if (!this.#rejections.isNew(`host ${host}`, failure)) return;
+    this.#context.emit({ type: "peerRejected", from, ...failure });
   }
 
   /**

@@ -7,9 +7,9 @@ const en = {
     "Raft is an algorithm that keeps several servers, called nodes, in agreement even when some " +
       "of them fail. It gives every node the same list of commands, called the log. Because the " +
       "nodes apply those commands in the same order, they all end up in the same state.",
-    "A cluster keeps working as long as a majority of its nodes can talk to each other, such as " +
-      "two out of three or three out of five. Raft can cope with crashes and with lost or delayed " +
-      "messages, but it assumes that nodes never lie.",
+    "A cluster keeps working as long as a majority of its nodes can talk to each other, such " +
+      "as two out of three or three out of five. Raft can cope with crashes and with lost or " +
+      "delayed messages, but it assumes that nodes never lie.",
   ],
   howTo:
     "Each chapter answers one question using a live cluster that runs Quorate's Raft core in " +

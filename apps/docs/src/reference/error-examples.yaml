@@ -34,7 +34,7 @@ QUORATE_CLUSTER_CHANGED: >-
 QUORATE_CLUSTER_MISMATCH: >-
   the store belongs to cluster "staging", but this node is configured for cluster "production"
 QUORATE_COMMAND_FAILED: >-
-  writes are disabled because `onRestore` threw an error: items is not iterable
+  command "shop.order" threw TypeError: items is not iterable
 QUORATE_COMMIT_STALLED: no entries have been committed for 12000 ms
 QUORATE_CONFIG_INVALID: >-
   quorate.json: must be a JSON object

@@ -96,7 +96,8 @@ function valueOf(node: Node | undefined, nodes: readonly Node[]): Node | undefin
  */
 export function wordsOf(node: Node | undefined): string | undefined {
   const text = node === undefined ? "" : patternOf(node);
-  return /[a-z]+ [a-z]+/i.test(text) ? text : undefined;
+  const withoutPlaceholders = text.replaceAll(/ ["`]?‹\w+›["`]?/g, "");
+  return /[a-z]+ [a-z]+/i.test(withoutPlaceholders) ? text : undefined;
 }
 
 function patternOf(node: Node): string {

@@ -77,13 +77,22 @@ function termsOf(fields: readonly Field[], anchor: string): Term[] {
         name: isOptional ? `${name}?` : name,
         id,
         type: nested.length > 0 ? "object" : type,
-        // Put the default value in its own paragraph so that it's easy to spot.
-        description: [...docs].join("\n\n").replaceAll(/(?<=^|\.\s)(Default\b:?)/g, "\n\n**$1**"),
+        description: highlightDefaults([...docs].join("\n\n")),
         facts: factsOf({ Unit: unitOf(name) }),
         children: termsOf(nested, id),
       };
     },
   );
+}
+
+/**
+ * Makes default values easy to spot by putting the words that introduce them in bold. A sentence
+ * that starts with those words also starts a new paragraph.
+ */
+function highlightDefaults(doc: string): string {
+  return doc
+    .replaceAll(/\b(?:defaults\s+to|by\s+default|default\s+is)\b|\bdefault:/gi, "**$&**")
+    .replaceAll(/(?<=\.)\s(?=\*\*(?:Default|By\s+default))/g, "\n\n");
 }
 
 function typeOf({ node, source }: Field): Part[] {

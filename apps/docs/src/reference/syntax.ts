@@ -47,6 +47,11 @@ export function nameOf(node: Node | null | undefined): string | undefined {
   return node?.type === "Identifier" ? node.name : stringOf(node);
 }
 
+/** Returns the value of a string literal, or of several that are joined with `+`. */
 export function stringOf(node: Node | null | undefined): string | undefined {
+  if (node?.type === "BinaryExpression" && node.operator === "+") {
+    const [left, right] = [stringOf(node.left), stringOf(node.right)];
+    return left === undefined || right === undefined ? undefined : left + right;
+  }
   return node?.type === "Literal" && typeof node.value === "string" ? node.value : undefined;
 }

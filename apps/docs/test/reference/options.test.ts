@@ -18,11 +18,21 @@ test.each([
   expect(declaration && optionsOf(declaration, "a").map(({ name }) => name)).toEqual(names);
 });
 
+test.each([
+  ["The size. Defaults to 1.", "The size.\n\n**Defaults to** 1."],
+  ["The size. By\n * default, it's 1.", "The size.\n\n**By\ndefault**, it's 1."],
+  ["Must be even, and defaults to 2.", "Must be even, and **defaults to** 2."],
+  ["Overrides the default port.", "Overrides the default port."],
+])("the comment %j is rendered as %j", (comment, description) => {
+  const declaration = resolve("A", parse("a.ts", `type A = { /** ${comment} */ a: 1 };`));
+  expect(declaration && optionsOf(declaration, "a")).toMatchObject([{ description }]);
+});
+
 test("an option of start has the default and the unit of the package that declares it", () => {
   const types = optionTypes().flatMap(([, ofPackage]) => ofPackage);
   const options = types.flatMap((type) => type.options);
   expect(options.find(({ id }) => id === "quorate-StartOptions.closeTimeoutMs")).toMatchObject({
-    description: expect.stringContaining("**Default**"),
+    description: expect.stringContaining("**Defaults to**"),
     facts: ["Unit: milliseconds"],
   });
 });

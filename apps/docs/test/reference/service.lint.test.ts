@@ -36,6 +36,10 @@ test("every metric is listed with its type and its labels", async () => {
   }
 });
 
+test("a metric is listed even if its help text is split across several strings", () => {
+  expect(allMetrics().map(({ name }) => name)).toContain("quorate_on_one_disk");
+});
+
 test("commands of the command line and of the service are listed, but no hidden command", () => {
   expect(parametersOf("restore")).toContain("--data <directory>");
   expect(parametersOf("counter add")).toContain("--endpoints <urls>");

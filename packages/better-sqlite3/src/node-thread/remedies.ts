@@ -31,8 +31,8 @@ export function outdatedRead(hasPeers: boolean): QuorateError {
   return rejection(
     "SQLITE_BUSY_SNAPSHOT",
     hasPeers ? `database is locked: ${remedy}` : "database is locked",
-    "another connection changed data that this transaction had read; retry the transaction, or " +
-      `${remedy}`,
+    "another connection changed data that this transaction had read; retry the transaction, " +
+      `or ${remedy}`,
   );
 }
 
@@ -48,7 +48,9 @@ export function interruptedWrite(): QuorateError {
   return new QuorateError({
     code: "QUORATE_WORKER_FAILED",
     message: "the process running the node exited during this write",
-    hint: "check whether the write took effect before retrying it; you can keep using this connection",
+    hint:
+      "check whether the write took effect before retrying it; you " +
+      "can keep using this connection",
     outcome: "unknown",
   });
 }

@@ -87,8 +87,8 @@ function checkIsOwner(directory: string): void {
   if (owner === 0) return;
   throw rejection(
     "QUORATE_DATA_LOCKED",
-    `refusing to start the node as root, because the files in "${directory}" belong to user ` +
-      `${owner}`,
+    `refusing to start the node as root, because the files in "${directory}" belong to ` +
+      `user ${owner}`,
     "run the application as that user, or change the files' owner with `chown -R`",
   );
 }

@@ -80,7 +80,9 @@ function untrusted(url: string, cause: unknown): QuorateError {
   return new QuorateError({
     code: "QUORATE_TLS_FAILED",
     reason: "certificateRejected",
-    message: `The certificate presented by ${new URL(url).origin} isn't trusted (${systemCodeOf(cause)}).`,
+    message:
+      `The certificate presented by ${new URL(url).origin} isn't ` +
+      `trusted (${systemCodeOf(cause)}).`,
     hint:
       "Specify its certificate authority with `--ca-file` or QUORATE_CA_FILE, and connect to a " +
       "host that's listed in the certificate.",

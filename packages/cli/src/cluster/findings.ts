@@ -78,6 +78,9 @@ export type Finding = {
   readonly hint?: string;
 };
 
+/** The problem to fix first. `node` is only set if the problem was found on a particular node. */
+export type Cause = { readonly node?: string; readonly text: string };
+
 /**
  * Returns all findings, with the likeliest root cause first. `metrics` maps each node ID to the
  * body of its `/metrics` response.
@@ -94,10 +97,9 @@ export function listFindings(
   return findings.toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind));
 }
 
-/** Formats a finding as "node: detail. Hint: …", even if the detail also mentions the node. */
-export function describeFinding({ node, detail, hint }: Finding): string {
-  const fact = `${node}: ${detail.replace(/\.$/, "")}.`;
-  return hint === undefined ? fact : `${fact} Hint: ${hint}`;
+export function causeFrom({ node, detail, hint }: Finding): Cause {
+  const fact = `${detail.replace(/\.$/, "")}.`;
+  return { node, text: hint === undefined ? fact : `${fact} Hint: ${hint}` };
 }
 
 export function needsAttention({ kind }: Finding): boolean {
@@ -113,7 +115,7 @@ function* archiveFindingsOf({ statuses }: ClusterHealth): Iterable<Finding> {
         "the `archive` option isn't set, so nothing is uploaded while this node is the leader";
       yield { kind: "archive", node, detail, hint: "Configure the same archive on every node." };
     } else if (archive.gaps > 0) {
-      const detail = `has left ${countText(archive.gaps, "gap")} in the archive since it started`;
+      const detail = `the node has left ${countText(archive.gaps, "gap")} in the archive since it started`;
       const hint = "Run `quorate archive list` to see which time ranges can be restored.";
       yield { kind: "past", node, detail, hint };
     }
@@ -127,12 +129,14 @@ function* archiveFindingsOf({ statuses }: ClusterHealth): Iterable<Finding> {
  */
 function unlocatedFindingsOf(node: string, { leader }: ClusterHealth): readonly Finding[] {
   if (leader === undefined) {
-    return [{ kind: "minor", node, detail: "has no known HTTP address", hint: ADDRESS_HINT }];
+    return [
+      { kind: "minor", node, detail: "the node's HTTP address is unknown", hint: ADDRESS_HINT },
+    ];
   }
   if (node === leader.id) return leader.conditions.map((condition) => findingOf(node, condition));
   if (stateOf(leader, node) !== "silent") return [];
   const hint = "Check that this node is running and can reach the other nodes.";
-  return [{ kind: "down", node, detail: "isn't responding to the leader", hint }];
+  return [{ kind: "down", node, detail: "the node isn't responding to the leader", hint }];
 }
 
 /**
@@ -144,7 +148,7 @@ function failingJobsIn(metrics: string, node: string): readonly Finding[] {
   return Array.from(series, ([, quotedName]) => ({
     kind: "job",
     node,
-    detail: `reports that job ${quotedName} is failing`,
+    detail: `job ${quotedName} is failing`,
     hint: "Run `quorate jobs show` to find the failed run and the node it ran on.",
   }));
 }
@@ -175,7 +179,7 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
     findings.push({
       kind: "symptom",
       node,
-      detail: `can't confirm that node "${status.leaderId}" is still the leader`,
+      detail: `the node can't confirm that node "${status.leaderId}" is still the leader`,
     });
   }
   const diagnosis = diagnosisOf(status);
@@ -187,7 +191,7 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
     // the blame on a healthy node.
     return [
       ...findings,
-      { kind: "data", node, detail: `has data from cluster ${status.clusterId}` },
+      { kind: "data", node, detail: `the node has data from cluster ${status.clusterId}` },
     ];
   }
   for (const key of ["cluster", "version"] as const) {
@@ -195,7 +199,7 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
       findings.push({
         kind: key === "cluster" ? "data" : "minor",
         node,
-        detail: `reports ${key} "${status[key]}", but node "${view.id}" reports "${view[key]}"`,
+        detail: `the node reports ${key} "${status[key]}", but node "${view.id}" reports "${view[key]}"`,
       });
     }
   }

@@ -118,7 +118,7 @@ export function wrongPortHintOf(url: string, error: unknown): string | undefined
   if (!mayExpectTls) return undefined;
   return (
     `${UNREACHABLE_HINT} If the nodes use TLS, the endpoints must start with https://. ` +
-    `${OTHER_PORT_HINT}`
+    OTHER_PORT_HINT
   );
 }
 

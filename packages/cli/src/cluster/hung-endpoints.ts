@@ -72,7 +72,9 @@ function hungError(endpoints: readonly string[]): QuorateError {
   return new QuorateError({
     code: "QUORATE_UNREACHABLE",
     message: `${endpoints.join(", ")} neither responded nor refused the connection.`,
-    hint: "Check for a frozen node or a firewall that's dropping packets, or try different endpoints.",
+    hint:
+      "Check for a frozen node or a firewall that's dropping " +
+      "packets, or try different endpoints.",
     retryable: true,
     outcome: "none",
   });

@@ -6,7 +6,7 @@
 
 import type { Condition } from "@quorate/raft";
 import type { NodeStatus } from "@quorate/server/http";
-import { describeFinding, findingOf } from "./findings.ts";
+import { type Finding, findingOf } from "./findings.ts";
 import {
   ADDRESS_HINT,
   type ClusterHealth,
@@ -25,9 +25,10 @@ const LATE_VOTES =
   "for packet loss, slow disks and high CPU load.";
 
 /**
- * Explains why there's no leader and how to fix it. Returns undefined if the cluster has a leader.
+ * Explains why there's no leader and how to fix it, either as text or as the finding that's
+ * responsible. Returns undefined if the cluster has a leader.
  */
-export function explainMissingLeader(health: ClusterHealth): string | undefined {
+export function explainMissingLeader(health: ClusterHealth): Finding | string | undefined {
   const { leaderId, dispute, view, statuses, voters } = health;
   if (leaderId !== undefined) return undefined;
   if (dispute !== undefined) return dispute;
@@ -52,7 +53,7 @@ export function explainMissingLeader(health: ClusterHealth): string | undefined 
 function explainAbsentVoters(
   health: ClusterHealth,
   running: readonly NodeStatus[],
-): string | undefined {
+): Finding | string | undefined {
   const { reports, clusterId, statuses, voters, quorum } = health;
   const down = voters.filter((id) => !running.some((status) => status.id === id));
   const foreign = reports.filter((report) => foreignClusterOf(report, clusterId) !== undefined);
@@ -96,7 +97,7 @@ function explainAbsentVoters(
   return (
     `${cause} Check their volumes, because a node that starts with an empty data directory ` +
     "gets a new ID. Other nodes can't take their place, so if their data is gone for good, " +
-    `${RECOVER}`
+    RECOVER
   );
 }
 
@@ -110,7 +111,9 @@ function explainAbsentPartner(health: ClusterHealth): string | undefined {
   const [partner, ...others] = voters.filter((id) => id !== view.id);
   if (partner === undefined || others.length > 0) return undefined;
   if (statuses.some((status) => status.id === partner && hasData(status))) return undefined;
-  const fact = `Node "${view.id}" is waiting for its partner "${partner}", which may have been running alone.`;
+  const fact =
+    `Node "${view.id}" is waiting for its partner "${partner}", ` +
+    "which may have been running alone.";
   if (isSeenRunning(partner, reports, statuses)) {
     return (
       `${fact} The partner is rejecting connections. Fix the setting named in the conditions ` +
@@ -129,7 +132,7 @@ function explainUnlocatedVoters(health: ClusterHealth, unlocated: readonly strin
   return (
     `${quorumText(health)}. No HTTP address is known for ${unlocated.join(", ")}, so this ` +
     `command can't tell how many voters are up. Check that they're all running. ${LAST_RESORT} ` +
-    `${ADDRESS_HINT}`
+    ADDRESS_HINT
   );
 }
 
@@ -169,14 +172,14 @@ function explainImpairedVoters(
   );
 }
 
-/** Describes the first matching condition on any of the given nodes, including its hint. */
+/** Returns the finding for the first matching condition on any of the given nodes. */
 function reportedCause(
   statuses: readonly NodeStatus[],
   matches: (condition: Condition, status: NodeStatus) => boolean,
-): string | undefined {
+): Finding | undefined {
   for (const status of statuses) {
     const condition = status.conditions.find((each) => matches(each, status));
-    if (condition !== undefined) return describeFinding(findingOf(status.id, condition));
+    if (condition !== undefined) return findingOf(status.id, condition);
   }
   return undefined;
 }

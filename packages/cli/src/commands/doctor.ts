@@ -14,7 +14,8 @@ import {
   summaryOf,
 } from "../cluster/health.ts";
 import {
-  describeFinding,
+  type Cause,
+  causeFrom,
   type Finding,
   listFindings,
   needsAttention,
@@ -48,7 +49,7 @@ export function addDoctorCommand(cli: Cli): void {
       const findings = listFindings(health, metrics);
       const streams = Object.values(await download(cli, health, "/v1/events?follow=false"));
       const events = streams.flatMap(eventsIn).toSorted((a, b) => a.timeMs - b.timeMs);
-      const result = { ...jsonOf(health), cause: causeOf(health, findings) ?? null, findings };
+      const result = { ...jsonOf(health), cause: jsonOfCause(causeOf(health, findings)), findings };
       cli.print(result, cli.forPeople(textOf(health, findings, events)));
       const hasOnlyFindings = health.exitCode === exitCodes.ok && findings.some(needsAttention);
       cli.exitCode = hasOnlyFindings ? exitCodes.failure : health.exitCode;
@@ -65,10 +66,17 @@ export function addDoctorCommand(cli: Cli): void {
 }
 
 /** Describes the problem that should be fixed first, including its hint. */
-function causeOf(health: ClusterHealth, [first]: readonly Finding[]): string | undefined {
-  if (health.leaderId === undefined) return explainMissingLeader(health);
+function causeOf(health: ClusterHealth, [first]: readonly Finding[]): Cause | undefined {
+  const explanation = explainMissingLeader(health);
+  if (typeof explanation === "string") return { text: explanation };
+  if (explanation !== undefined) return causeFrom(explanation);
   if (first === undefined || first.kind === "minor" || !needsAttention(first)) return undefined;
-  return describeFinding(first);
+  return causeFrom(first);
+}
+
+function jsonOfCause(cause: Cause | undefined): string | null {
+  if (cause === undefined) return null;
+  return cause.node === undefined ? cause.text : `${cause.node}: ${cause.text}`;
 }
 
 function textOf(
@@ -77,7 +85,8 @@ function textOf(
   events: readonly ServiceEvent[],
 ): string {
   const cause = causeOf(health, findings);
-  const lines = cause === undefined ? [] : [`Cause: ${cause}`, ""];
+  const label = cause?.node === undefined ? "Cause" : `Cause (on ${cause.node})`;
+  const lines = cause === undefined ? [] : [`${label}: ${cause.text}`, ""];
   lines.push(summaryOf(health), ...databaseLinesOf(health), ...archiveLinesOf(health));
   const recent = recentEventsOf(health, events);
   if (recent.length > 0) lines.push("", "Recent events (UTC)");

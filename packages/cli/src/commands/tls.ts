@@ -188,7 +188,9 @@ async function waitUntilLoaded(cli: Cli, step: RotationStep): Promise<void> {
     if (performance.now() >= deadlineMs) {
       throw new QuorateError({
         code: "QUORATE_MEMBER_BEHIND",
-        message: `Timed out after ${timeoutMs} ms waiting until every node ${step.result}. ${obstacles}`,
+        message:
+          `Timed out after ${timeoutMs} ms waiting until every node ` +
+          `${step.result}. ${obstacles}`,
         hint:
           "The cluster will keep working. Check that every node is running and receives the " +
           "files from the TLS directory, then rerun this command.",

@@ -63,7 +63,10 @@ function revoke(cli: Cli, name: string, { config, keepLatest }: RevokeFlags): vo
     const named = tokens.filter((token) => token.name === name);
     const revoked = keepLatest === true ? named.slice(0, -1) : named;
     if (revoked.length === 0) {
-      const hint = `Tokens in this file: ${tokens.map((token) => token.name).join(", ")}.`;
+      const hint =
+        tokens.length === 0
+          ? "This file doesn't contain any tokens. Check the path in `--config`."
+          : `Tokens in this file: ${tokens.map((token) => token.name).join(", ")}.`;
       throw new UsageError(`"${config}" has no token named "${name}" to revoke`, hint);
     }
     return tokens.filter((token) => !revoked.includes(token));

@@ -49,7 +49,7 @@ export function checkAccess(config: Config, problems: Problems): Access | undefi
     }
     problems.add({
       path: `${port}.tls`,
-      message: "is missing, so tokens would be sent over the network unencrypted",
+      message: "required because tokens would otherwise be sent over the network unencrypted",
       hint:
         "Create certificates with `quorate tls init`, or set `access.insecure` to true if you " +
         "trust the network.",
@@ -73,7 +73,7 @@ function requireLoopback({ id, members, listen }: Config, problems: Problems): v
   if (exposed === undefined) return;
   problems.add({
     path: "access",
-    message: `is missing, but ${formatHostPort(exposed)} is reachable from other hosts`,
+    message: `required because ${formatHostPort(exposed)} is reachable from other hosts`,
     hint: `${createToken}, or set \`access\` to "open" if you trust the network.`,
   });
 }

@@ -30,7 +30,9 @@ export async function checkCertificates(config: Config): Promise<readonly string
         throw new QuorateError({
           code: "QUORATE_TLS_FAILED",
           reason: "unusable",
-          message: `\`${options.name}.cert\` ("${options.files.cert}") wasn't issued for "${identity}"`,
+          message:
+            `\`${options.name}.cert\` ("${options.files.cert}") ` +
+            `wasn't issued for "${identity}"`,
           hint: `Use the certificate for node "${id}".`,
         });
       },

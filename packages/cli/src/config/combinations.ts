@@ -60,11 +60,15 @@ export function checkOwnCombinations(
   // directory.
   if (wouldRunAlone(unchecked, adapters)) {
     const hint = "List every node in `members` and set `id`, or set `peers` instead.";
-    problems.add({ path: "members", message: "is missing (expected an object)", hint });
+    problems.add({
+      path: "members",
+      message: "required key is missing (expected an object)",
+      hint,
+    });
   }
   if (unchecked["data"] === undefined) {
     const hint = "Set it to the directory where this node should store its data.";
-    problems.add({ path: "data", message: "is missing (expected a string)", hint });
+    problems.add({ path: "data", message: "required key is missing (expected a string)", hint });
   }
   rejectReservedIds(unchecked["members"], problems);
 }

@@ -163,7 +163,7 @@ function readVariable(key: ConfigKey, env: Environment, problems: Problems): unk
   } catch (error) {
     if (!(error instanceof InvalidArgumentError)) throw error;
     // Leave the value out of the message, since it may contain a password.
-    problems.add({ path: variable, message: "is invalid", hint: error.message });
+    problems.add({ path: variable, message: "invalid value", hint: error.message });
     return undefined;
   }
 }

@@ -53,10 +53,12 @@ function* removeOtherSections(sources: Sources, { type, by }: Selection): Iterab
     if (ownType !== undefined) {
       delete sources[name]["transport"];
       if (keys.length === 0) continue;
-      yield `the "${type}" transport ignores these "${ownType}" keys set in the ${sourceLabels[name]}: ${names}`;
+      yield `the "${type}" transport ignores these "${ownType}" keys set in ` +
+        `the ${sourceLabels[name]}: ${names}`;
     } else if (replacesTcp && ("tls" in section || "insecure" in section)) {
-      yield `the "${type}" transport is using ${names} from the ${sourceLabels[name]}. Set \`transport.type\` ` +
-        `there to "${type}" if that's intended, or to "tcp" if those keys are meant for TCP`;
+      yield `the "${type}" transport is using ${names} from the ${sourceLabels[name]}. Set ` +
+        `\`transport.type\` there to "${type}" if that's intended, or to "tcp" if those keys ` +
+        "are meant for TCP";
     }
   }
 }
@@ -73,8 +75,8 @@ function* removeInsecure(sources: Sources, { type }: Selection): Iterable<string
     if (!isObject(section) || section["insecure"] !== true) continue;
     const { insecure: _insecure, ...others } = section;
     sources[name]["transport"] = others;
-    yield `\`transport.insecure\` in the ${sourceLabels[name]} has no effect because \`transport.tls\` protects ` +
-      "the traffic";
+    yield `\`transport.insecure\` in the ${sourceLabels[name]} has no effect because ` +
+      "`transport.tls` protects the traffic";
   }
 }
 

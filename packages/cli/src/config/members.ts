@@ -140,13 +140,13 @@ function checkOwnHttpAddress(settings: Settings, address: HttpAddress, problems:
   if (listensOnAddress && address.path !== undefined) {
     problems.add({
       path: "listen.http",
-      message: "is required because this member's HTTP address includes a path",
+      message: "required because this member's HTTP address includes a path",
       hint: "Set it to the address that your proxy forwards to, such as 127.0.0.1:8101.",
     });
   } else if (listensOnAddress && address.isTls === true && !hasCertificate) {
     problems.add({
       path: "http.tls",
-      message: "is missing, but this member's HTTP address starts with https://",
+      message: "required because this member's HTTP address starts with https://",
       hint:
         "Configure a certificate. If the node is behind a proxy that terminates TLS, set " +
         "`listen.http` instead, for example to 127.0.0.1:8101.",
@@ -186,7 +186,7 @@ function unreachable(
 export function requirePeerAddresses(members: Config["members"], problems: Problems): void {
   for (const [id, { peer }] of Object.entries(members)) {
     if (peer !== undefined) continue;
-    const message = "is missing (expected a string)";
+    const message = "required key is missing (expected a string)";
     problems.add({ path: `members.${id}.peer`, message, hint: seeExample });
   }
 }

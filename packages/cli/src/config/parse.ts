@@ -90,7 +90,11 @@ function wrongValue(issue: Issue, items: Path): Problem {
   }
   if (issue.type === "strict_object") {
     // Every required key in the schema is a string, so the expected type can be hard-coded.
-    return { path, message: "is missing (expected a string)", hint: hint ?? seeExample };
+    return {
+      path,
+      message: "required key is missing (expected a string)",
+      hint: hint ?? seeExample,
+    };
   }
   const found = isSecret === true ? "" : `, but got ${quote(issue.input)}`;
   return { path, message: issue.message + found, hint: hint ?? seeExample };

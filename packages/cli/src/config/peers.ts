@@ -42,7 +42,7 @@ export function checkPeers(
   if (settings.listen.http === undefined) {
     const hint =
       'When you use `peers`, you must set an HTTP listen address, such as "0.0.0.0:8101".';
-    problems.add({ path: "listen.http", message: "is missing", hint });
+    problems.add({ path: "listen.http", message: "required key is missing", hint });
   }
   // The advertised addresses are derived from `listen`, so checking them would only report the same
   // problems again.

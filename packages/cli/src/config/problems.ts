@@ -11,7 +11,7 @@ export type Problem = {
    * configuration.
    */
   readonly path: string;
-  /** The text printed after the path, such as "is missing". */
+  /** The text printed after the path and a colon, such as "required key is missing". */
   readonly message: string;
   /**
    * True if the message already names the option, as library errors do, so it doesn't need the path

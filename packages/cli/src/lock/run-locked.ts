@@ -36,7 +36,9 @@ export async function runLocked(
   throw new QuorateError({
     code: "QUORATE_LOCK_LOST",
     message: `lock "${lock.name}": the program was killed because it was suspended for too long`,
-    hint: "A suspended command can't renew its lock, so it must be resumed within half of `--ttl-ms`.",
+    hint:
+      "A suspended command can't renew its lock, so it must be " +
+      "resumed within half of `--ttl-ms`.",
   });
 }
 

@@ -95,8 +95,8 @@ function checkIntact({ corruption }: DatabaseReport): void {
   throw new QuorateError({
     code: corruption.code,
     message:
-      `"${corruption.file}" is corrupted: expected ${corruption.expected}, found ` +
-      `${corruption.found}`,
+      `"${corruption.file}" is corrupted: expected ${corruption.expected}, ` +
+      `found ${corruption.found}`,
     hint: corruption.remedy,
   });
 }

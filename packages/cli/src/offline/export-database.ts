@@ -34,7 +34,9 @@ async function writePages(path: string, source: Source): Promise<number> {
   throw new QuorateError({
     code: "QUORATE_OPTIONS_INVALID",
     reason: "noDatabase",
-    message: `cluster "${source.cluster}" doesn't have a SQLite database at index ${source.last.index}`,
+    message:
+      `cluster "${source.cluster}" doesn't have a SQLite database ` +
+      `at index ${source.last.index}`,
     hint:
       "If the cluster uses `openDatabase`, choose a later restore point. Otherwise, use " +
       "`--data` instead of `--to`.",
@@ -51,7 +53,9 @@ export function rejectExisting(file: string): void {
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
       message: `"${path}" already exists`,
-      hint: "Move it aside, or pass a different path to `--to`. Existing files are never overwritten.",
+      hint:
+        "Move it aside, or pass a different path to `--to`. Existing " +
+        "files are never overwritten.",
     });
   }
 }

@@ -79,7 +79,9 @@ function rejectJournal(file: string): void {
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
       message: `"${file}" isn't a complete SQLite backup because it depends on "${journal}"`,
-      hint: `Make a self-contained copy and use that instead: \`sqlite3 ${file} ".backup copy.db"\``,
+      hint:
+        "Make a self-contained copy and use that instead: `sqlite3 " +
+        `${file} ".backup copy.db"\``,
     });
   }
 }

@@ -10,7 +10,9 @@ export async function importSqlite() {
   } catch (cause) {
     throw new QuorateError({
       code: "QUORATE_RUNTIME_UNSUPPORTED",
-      message: `the @quorate/sqlite package is required to read a SQLite database: ${messageOf(cause)}`,
+      message:
+        "the @quorate/sqlite package is required to read a SQLite " +
+        `database: ${messageOf(cause)}`,
       hint:
         "Run `npx quorate` from your application's directory, or install @quorate/sqlite " +
         "alongside @quorate/cli.",

@@ -17,8 +17,8 @@ export type ServiceDefinition<S extends State> = {
   /** The application's version, shown by `--version` and in the node's status. */
   readonly version: string;
   /**
-   * An optional Hono app with the application's routes, or a function that imports one. Pass a
-   * function to avoid loading the routes for commands that don't start a node.
+   * A Hono app with the application's routes, or a function that imports one. Pass a function to
+   * avoid loading the routes for commands that don't start a node. Defaults to none.
    */
   readonly routes?: ServeOptions["routes"] | (() => Promise<ServeOptions["routes"]>);
 } & Pick<ServeOptions, "beforeAuthentication" | "describeRejection">;
@@ -89,7 +89,9 @@ async function loadRoutes(
   check(schema.optional(schema.port("a Hono app", "fetch", "route")), {
     name: "the result of routes()",
     value: app,
-    hint: 'return the app rather than its module: `async () => (await import("./routes.js")).routes`',
+    hint:
+      "return the app rather than its module: `async () => (await " +
+      'import("./routes.js")).routes`',
   });
   return app;
 }

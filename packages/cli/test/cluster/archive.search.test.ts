@@ -35,10 +35,10 @@ test("doctor names the failure of the archive before its lag, but after a dead n
 
   const { exitCode, stdout } = await cluster.cli(["doctor"]);
   expect(exitCode).toBe(1);
-  expect(stdout).toMatch(/^Cause: n2: .*s3:\/\/shop.* Hint: Check the archive's address/);
+  expect(stdout).toMatch(/^Cause \(on n2\): .*s3:\/\/shop.* Hint: Check the archive's address/);
   expect(stdout).toMatch(/n1 {2}archive "s3:\/\/shop" is missing the last 3\d s of writes/);
   await cluster.kill("n3");
-  expect((await cluster.cli(["doctor"])).stdout).toMatch(/^Cause: n3: /);
+  expect((await cluster.cli(["doctor"])).stdout).toMatch(/^Cause \(on n3\): /);
 });
 
 test("a failing archive fails no probe, and delays no replacement of a node", async () => {
@@ -66,7 +66,9 @@ test("doctor lists a gap, but does not fail, because no step can close it", asyn
   await leaveGap(cluster, archive);
 
   const { exitCode, stdout } = await cluster.cli(["doctor"]);
-  expect(stdout).toMatch(/^cluster .*\narchive .* 1 gap\n[^]*n1 {2}has left 1 gap in the archive/);
+  expect(stdout).toMatch(
+    /^cluster .*\narchive .* 1 gap\n[^]*n1 {2}the node has left 1 gap in the archive/,
+  );
   expect(exitCode).toBe(0);
 });
 
@@ -80,11 +82,11 @@ test("doctor says what to do if empty nodes have found the archive of their clus
   await cluster.clock.run(5000);
 
   const { stdout } = await cluster.cli(["doctor"]);
-  expect(stdout).toMatch(/^Cause: .*archive[^]*Hint: .*restore/);
+  expect(stdout).toMatch(/^Cause \(on n\d\): .*archive[^]*Hint: .*restore/);
   expect(await cluster.get("n1", "/readyz")).toMatchObject({ status: 503 });
   await cluster.kill("n3");
   expect((await cluster.cli(["doctor"])).stdout).toMatch(
-    /^Cause: n1: .*already contains a cluster/,
+    /^Cause \(on n1\): .*already contains a cluster/,
   );
 });
 
@@ -94,7 +96,7 @@ test("doctor names a node without the option, even before it leads", async () =>
   await cluster.clock.run(3000);
 
   const stdout = expect.stringMatching(
-    /^Cause: n3: the `archive` option isn't set[^]*\narchive s3:/,
+    /^Cause \(on n3\): the `archive` option isn't set[^]*\narchive s3:/,
   );
   expect(await cluster.cli(["doctor"])).toMatchObject({ exitCode: 1, stdout });
   await cluster.lead("n3");

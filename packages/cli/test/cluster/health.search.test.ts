@@ -99,7 +99,7 @@ test.each<Fault>([
   [
     "the broker is down",
     (c) => ids.map((id) => c.report(id, brokerDown)),
-    "n1: no connection to broker",
+    "(on n1): no connection to broker",
   ],
   [
     "all links are broken",
@@ -135,13 +135,13 @@ test.each<Fault>([
   await inject(cluster);
   await cluster.clock.run(1500);
   const { exitCode, stdout } = await cluster.cli(["doctor"]);
-  expect([exitCode, /^Cause: .*/.exec(stdout)?.[0]]).toEqual([3, expect.stringContaining(cause)]);
+  expect([exitCode, /^Cause\b.*/.exec(stdout)?.[0]]).toEqual([3, expect.stringContaining(cause)]);
 });
 
 test.each<Fault>([
-  ["a stopped node", (c) => c.kill("n3"), "n3: http://n3.test didn't respond"],
-  ["a full disk", (c) => c.fullDisks.add("n3"), 'n3: node "n3" is out of disk space'],
-  ["a lost broker", (c) => c.report("n3", brokerDown), "n3: no connection to broker"],
+  ["a stopped node", (c) => c.kill("n3"), "http://n3.test didn't respond"],
+  ["a full disk", (c) => c.fullDisks.add("n3"), 'node "n3" is out of disk space'],
+  ["a lost broker", (c) => c.report("n3", brokerDown), "no connection to broker"],
 ])(
   "doctor begins with %s, and not with its symptom on the leader",
   async (_name, inject, cause) => {
@@ -149,7 +149,9 @@ test.each<Fault>([
     cluster.loses = ({ from }) => from === "n3";
     await inject(cluster);
     await cluster.clock.run(1500);
-    expect((await cluster.cli(["doctor"])).stdout).toMatch(new RegExp(`^Cause: ${cause}.*Hint: `));
+    expect((await cluster.cli(["doctor"])).stdout).toMatch(
+      new RegExp(`^Cause \\(on n3\\): ${cause}.*Hint: `),
+    );
   },
 );
 
@@ -179,7 +181,7 @@ test("doctor advises no recovery for a node that is cut off from a working clust
   cluster.loses = ({ from, to }) => from === "n3" || to === "n3";
   await cluster.clock.run(7000);
   const { stdout } = await cluster.cli(["doctor"]);
-  expect(stdout).toMatch(/^Cause: n3: .*has no leader.*check that this node can reach/);
+  expect(stdout).toMatch(/^Cause \(on n3\): .*has no leader.*check that this node can reach/);
   expect(stdout).not.toContain("recover");
   expect(await adviceOf(cluster)).not.toContain("recover");
 });

@@ -59,7 +59,7 @@ test("a pair without its witness tolerates no failure, and names both ways out o
   await outage(cluster, archive, 3000);
 
   expect((await ask("n2", "status")).stdout).toMatch(/witness unusable[^]*ready {2}tolerates 0/);
-  const stdout = expect.stringMatching(/^Cause: n1: the witness is unusable/);
+  const stdout = expect.stringMatching(/^Cause \(on n1\): the witness is unusable/);
   expect(await ask("n2", "doctor")).toMatchObject({ exitCode: 1, stdout });
   expect(await metricsOf("n1")).toEqual(["on_one_disk 0", "witness_ready 0"]);
 

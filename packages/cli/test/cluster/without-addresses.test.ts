@@ -58,7 +58,7 @@ test("through a follower alone, doctor finds the other follower dead", async () 
 
   await expect
     .poll(async () => (await running.ask(["doctor"], [viewer])).stdout)
-    .toContain(`Cause: ${dead}: isn't responding to the leader`);
+    .toContain(`Cause (on ${dead}): the node isn't responding to the leader`);
 });
 
 test("without a leader, doctor does not call voters without an address down", async () => {

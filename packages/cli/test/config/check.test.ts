@@ -121,7 +121,11 @@ const bad: readonly {
     value: "ignore",
     text: 'n1.json: log.level: "ignore" is not a valid value',
   },
-  { path: ["data"], value: undefined, text: "n1.json: data: is missing (expected a string)" },
+  {
+    path: ["data"],
+    value: undefined,
+    text: "n1.json: data: required key is missing (expected a string)",
+  },
   { path: ["members"], value: [], text: "n1.json: members: must be an object, but got []" },
   {
     path: ["members", "n2"],
@@ -131,7 +135,7 @@ const bad: readonly {
   {
     path: ["members", "n2", "http"],
     value: undefined,
-    text: "n1.json: members.n2.http: is missing (expected a string)",
+    text: "n1.json: members.n2.http: required key is missing (expected a string)",
   },
   {
     path: ["memebers"],
@@ -227,7 +231,7 @@ const bad: readonly {
   {
     path: ["client"],
     value: { tls: { cert: "c.pem" } },
-    text: "n1.json: client.tls.key: is missing (expected a string)",
+    text: "n1.json: client.tls.key: required key is missing (expected a string)",
   },
   {
     path: ["client"],
@@ -243,7 +247,7 @@ const bad: readonly {
   {
     path: ["members", "n2", "peer"],
     value: undefined,
-    text: "n1.json: members.n2.peer: is missing (expected a string)",
+    text: "n1.json: members.n2.peer: required key is missing (expected a string)",
   },
   {
     path: ["storage"],
@@ -344,7 +348,7 @@ test("all unknown keys of an object are reported, together with values out of bo
 
 test("a transport without members or peers is one mistake", () => {
   expect(() => check({ data: "d", transport: { insecure: true } })).toThrow(
-    "n1.json: members: is missing (expected an object)",
+    "n1.json: members: required key is missing (expected an object)",
   );
 });
 

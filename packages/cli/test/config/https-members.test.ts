@@ -25,7 +25,7 @@ test("an address may have a path, if the node listens behind its proxy", () => {
   const http = "http://shop.example/quorate/";
   const { config } = check(http, { http: "127.0.0.1:8101" });
   expect(config.members["n1"]?.http).toEqual({ host: "shop.example", port: 80, path: "/quorate" });
-  expect(() => check(http)).toThrow(/listen\.http: is required/);
+  expect(() => check(http)).toThrow(/listen\.http: required because/);
 });
 
 test.each([
@@ -42,6 +42,6 @@ test.each([
 
 test("a node needs a certificate or, behind a proxy, an address to listen on", () => {
   expect(() => check("https://n1.example")).toThrow(
-    /^n1\.json: http\.tls: is missing, .*https:\/\//,
+    /^n1\.json: http\.tls: required because .*https:\/\//,
   );
 });

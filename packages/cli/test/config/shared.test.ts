@@ -95,7 +95,7 @@ test("config check accepts a shared file for every member, and ignores the varia
 
 test.each([
   [{ QUORATE_RAFT_PRE_VOTE: "yes" }, 2, "variables: invalid value for `raft.preVote`"],
-  [{ QUORATE_MEMBERS: "{" }, 2, "QUORATE_MEMBERS: is invalid"],
+  [{ QUORATE_MEMBERS: "{" }, 2, "QUORATE_MEMBERS: invalid value"],
   [{ QUORATE_RAFT_HEARTBEAT_MS: "0" }, 2, "variables: invalid value for `raft.heartbeatMs`: 0"],
   [{ QUORATE_ID: "n4" }, 2, '"n4" is not a member'],
   [{ QUORATE_RAFT_HEARTBEAT: "9" }, 0, "did you mean QUORATE_RAFT_HEARTBEAT_MS?"],

@@ -26,14 +26,14 @@ const tokens = [{ name: "app", role: "write", hash: createToken().hash }];
 const certificates = [{ name: "billing", role: "read" }];
 
 test.each([
-  ["access: is missing, but 10.0.0.1:8101 is reachable", at("10.0.0.1:8101")],
-  ["access: is missing, but 0.0.0.0:1 is reachable", { listen: { client: "0.0.0.0:1" } }],
+  ["access: required because 10.0.0.1:8101 is reachable", at("10.0.0.1:8101")],
+  ["access: required because 0.0.0.0:1 is reachable", { listen: { client: "0.0.0.0:1" } }],
   [
-    "access: is missing, but proxy:443 is reachable",
+    "access: required because proxy:443 is reachable",
     { ...at("https://proxy"), listen: { http: "127.0.0.1:1" } },
   ],
-  ["http.tls: is missing, so tokens", { ...at("10.0.0.1:8101"), access: { tokens } }],
-  ["client.tls: is missing, so tokens", { listen: { client: "0.0.0.0:1" }, access: { tokens } }],
+  ["http.tls: required because tokens", { ...at("10.0.0.1:8101"), access: { tokens } }],
+  ["client.tls: required because tokens", { listen: { client: "0.0.0.0:1" }, access: { tokens } }],
   ["members.n1.http: must start with https://", { http: { tls } }],
   ["access.tokens[0].role: must be", { access: { tokens: [{ ...tokens[0], role: "root" }] } }],
   ['access: unknown key "token"; did you mean "tokens"?', { access: { token: tokens } }],

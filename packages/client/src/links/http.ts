@@ -155,7 +155,9 @@ async function errorIn(response: Response, endpoint: string): Promise<QuorateErr
   } else await body?.cancel();
   return new QuorateError({
     code: "QUORATE_RESPONSE_INVALID",
-    message: `${endpoint}${clientPath} responded with status ${status} instead of a result from a node`,
+    message:
+      `${endpoint}${clientPath} responded with status ${status} ` +
+      "instead of a result from a node",
     hint: "check that the endpoint is a node's HTTP address, and check any proxies in front of it",
     retryable: status >= 500 || status === 408 || status === 429,
     outcome: isRejection ? "none" : "unknown",

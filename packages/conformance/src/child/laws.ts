@@ -41,11 +41,11 @@ const NO_FAILURE =
   "To check this yourself, stop your database or fill its disk, and confirm that writes reject.";
 
 const HOW_TO_CHECK_SYNCS =
-  "Killing a process can't reveal a missing fsync, because the OS keeps unflushed data.\n" +
-  "To check this yourself, write a script that makes one write and then prints a line, and run\n" +
-  "`strace -f -y -e trace=write,pwrite64,rename,fsync,fdatasync node FILE`. Before the line is\n" +
-  "printed, there must be an fsync for every written file, and for the parent directory of every\n" +
-  "new or renamed file.";
+  "Killing a process can't reveal a missing fsync, because the OS keeps unflushed data.\nTo " +
+  "check this yourself, write a script that makes one write and then prints a line, and run\n" +
+  "`strace -f -y -e trace=write,pwrite64,rename,fsync,fdatasync node FILE`. Before the line " +
+  "is\nprinted, there must be an fsync for every written file, and for the parent directory of " +
+  "every\nnew or renamed file.";
 
 const SOME_SYNCS =
   "power failures. The store calls fsync, but could still miss a directory or a native write.\n" +

@@ -114,8 +114,8 @@ function declareHiddenTables({ lawOf, seeds }: CodecSuite): void {
         "the entry data": mapBytes(empty, () => random.bytes(256)),
       };
       const emptyBytes = codec.encode(empty).length;
-      // Cap the threshold, because in a fixed-width format even an empty message is large and doesn't
-      // grow with its values.
+      // Cap the threshold, because in a fixed-width format even an empty message is large and
+      // doesn't grow with its values.
       const leastBytes = Math.min(emptyBytes + 128, 1024);
       for (const [field, envelope] of Object.entries(carriers)) {
         const sizes = range(1, 3).map(() => codec.encode(envelope).length);

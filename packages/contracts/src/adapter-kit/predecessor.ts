@@ -64,6 +64,6 @@ function waitingFor({ code, message, hint }: QuorateError): Incident {
   return {
     code,
     detail: `${message} Waiting up to ${MAX_WAIT_MS / 1000} s for it to be released`,
-    hint: `This is normal during a deploy. Otherwise: ${hint}`,
+    hint: `This is normal during a deploy, so you only need to act if it persists. ${hint}`,
   };
 }

@@ -74,7 +74,9 @@ export function printable(text: string): string {
  * @param factory The name of the transport's factory function, which is mentioned in the hint.
  */
 export function alreadyStarted(factory: string): QuorateError {
-  const hint = `Transports can't be reused. Create a new one with \`${factory}\` each time you start a node.`;
+  const hint =
+    "Transports can't be reused. Create a new one with " +
+    `\`${factory}\` each time you start a node.`;
   return new QuorateError({
     code: "QUORATE_CLOSED",
     message: "This transport has already been started or closed.",

@@ -117,7 +117,10 @@ export function checkOptionValues(
 function hintForString({ json }: OptionRow, value: unknown): string | undefined {
   if (typeof value !== "string") return undefined;
   if (value === "") {
-    return "provide a value; if it comes from an environment variable, fill in the variable or unset it";
+    return (
+      "provide a value; if it comes from an environment variable, " +
+      "fill in the variable or unset it"
+    );
   }
   if (json?.type === "boolean" && ["true", "false"].includes(value)) {
     return 'remove the quotes, or convert the string with `value === "true"`';

@@ -59,8 +59,8 @@ function checkConfiguration({ configurations, log }: Server): void {
   assert(
     isLast,
     () =>
-      `the current configuration is from index ${index}, but the last one in the log is at ` +
-      `${last ?? "an index that is no longer cached"}`,
+      `the current configuration is from index ${index}, but the last one in the log is ` +
+      `at ${last ?? "an index that is no longer cached"}`,
   );
 }
 
@@ -75,8 +75,8 @@ function checkCommit(server: Server, leader: Leader): void {
   assert(
     !isDue,
     () =>
-      `entry ${stored} is durable on a majority, but the commit index is only ` +
-      `${server.commitIndex}`,
+      `entry ${stored} is durable on a majority, but the commit index is ` +
+      `only ${server.commitIndex}`,
   );
 }
 
@@ -85,14 +85,14 @@ function checkOrderOfIndexes(server: Server): void {
   assert(
     log.base.index <= lastApplied,
     () =>
-      `the log is compacted up to index ${log.base.index}, but only applied up to index ` +
-      `${lastApplied}`,
+      `the log is compacted up to index ${log.base.index}, but only applied up to ` +
+      `index ${lastApplied}`,
   );
   assert(
     lastApplied <= applyingIndex,
     () =>
-      `the applied index is ${lastApplied}, but the driver was only given entries up to index ` +
-      `${applyingIndex}`,
+      `the applied index is ${lastApplied}, but the driver was only given entries up to ` +
+      `index ${applyingIndex}`,
   );
   assert(
     applyingIndex <= commitIndex,
@@ -119,8 +119,8 @@ function checkRole({ id, role, votedFor, log }: Server): void {
     assert(
       matchIndex < nextIndex,
       () =>
-        `peer "${peer}" has matchIndex ${matchIndex}, which is not below its nextIndex ` +
-        `${nextIndex}`,
+        `peer "${peer}" has matchIndex ${matchIndex}, which is not below its ` +
+        `nextIndex ${nextIndex}`,
     );
     assert(
       matchIndex <= log.lastIndex,

@@ -91,7 +91,10 @@ function problemWithResult(
   if (!isPair) return "the result of add must be a pair of integers, [delta, valueAfter]";
   const [echo] = result;
   if (echo === input) return undefined;
-  return `add completed with delta ${canonicalText(echo)}, but was invoked with ${canonicalText(input)}`;
+  return (
+    `add completed with delta ${canonicalText(echo)}, but was ` +
+    `invoked with ${canonicalText(input)}`
+  );
 }
 
 function describeAction(action: Action): string {

@@ -31,5 +31,8 @@ function describeIncomplete(run: NamedRun): string {
     return `job "${run.name}": the run scheduled for ${dueAt} was interrupted`;
   }
   const after = new Date(run.after).toISOString();
-  return `job "${run.name}": missed every run scheduled after ${after}, up to and including ${dueAt}`;
+  return (
+    `job "${run.name}": missed every run scheduled after ` +
+    `${after}, up to and including ${dueAt}`
+  );
 }

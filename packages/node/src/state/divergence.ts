@@ -111,7 +111,9 @@ function outvoted(id: NodeId, sample: Sample, witnesses: readonly NodeId[]): Quo
     message:
       `at revision ${sample.revision}, the records on node "${id}" differ from those on ` +
       `${witnesses.join(" and ")}, which agree with each other and form a majority`,
-    hint: "check the host for faulty memory, then move the data directory aside and restart the node",
+    hint:
+      "check the host for faulty memory, then move the data " +
+      "directory aside and restart the node",
     details: { ...sample, witnesses },
   });
 }

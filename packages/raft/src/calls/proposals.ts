@@ -99,7 +99,9 @@ export class Proposals<Result> {
       if (index > lastIndex) continue;
       this.#byIndex.delete(index);
       for (const { term, caller } of waiting) {
-        const message = `the entry at index ${index} (term ${term}) was replaced by a snapshot from the leader`;
+        const message =
+          `the entry at index ${index} (term ${term}) was replaced ` +
+          "by a snapshot from the leader";
         caller.reject(outcomeUnknown(message, { index, term, reason: "resultLost" }));
       }
     }

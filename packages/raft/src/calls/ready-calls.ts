@@ -81,7 +81,9 @@ export class ReadyCalls {
   #timeout({ caller, index }: Call): QuorateError {
     const { id } = this.#loop.raft.options;
     if (index !== undefined) return notInPlace(id);
-    const message = `node "${id}" couldn't reach a leader within ${caller.timeoutMs} ms: ${this.#host.explain()}`;
+    const message =
+      `node "${id}" couldn't reach a leader within ` +
+      `${caller.timeoutMs} ms: ${this.#host.explain()}`;
     const { conditions, isRemoved } = this.#host.currentStatus();
     const cause = conditions.find(({ rejectsWrites }) => rejectsWrites);
     // The explanation already mentions the removal, so set `isRemoved` to stop `withRemoval` from

@@ -33,8 +33,8 @@ export function capacityOf(
     throw new QuorateError({
       code: "QUORATE_OPTIONS_INVALID",
       message:
-        `${origin}. That leaves ${commandBytes} bytes for data, but a node needs at least ` +
-        `${MIN_COMMAND_BYTES}`,
+        `${origin}. That leaves ${commandBytes} bytes for data, but a node needs at ` +
+        `least ${MIN_COMMAND_BYTES}`,
       hint: "raise the transport's `maxMessageBytes`, or use a more compact codec",
       details: { option: "transport" },
     });

@@ -136,10 +136,7 @@ export class EventHistory {
       this.#seen.get(event.type) ?? new Map<string, { timeMs: number; repeats: number }>();
     this.#seen.set(event.type, variants);
     const term = "term" in event ? Math.min(event.term, this.#leaderTerm + MAX_FAILED_TERMS) : "";
-    // Ignore `from` in transport errors. It's an address with an ephemeral port, so it would make
-    // every event look new.
-    const from = "from" in event && !("code" in event) ? event.from : "";
-    const exact = `${term} ${from} ${JSON.stringify(event, identifying)}`;
+    const exact = `${term} ${senderOf(event)} ${JSON.stringify(event, identifying)}`;
     const key = variants.has(exact) || variants.size < MAX_VARIANTS ? exact : "";
     const last = variants.get(key);
     if (last === undefined || (mayRepeat && Math.abs(timeMs - last.timeMs) >= REPEAT_AFTER_MS)) {
@@ -150,6 +147,18 @@ export class EventHistory {
     this.skipped += 1;
     return undefined;
   }
+}
+
+/**
+ * Identifies an event's sender for repeat detection. In transport errors, `from` is an address with
+ * an ephemeral port, which would make every event look new. It's therefore ignored, unless the host
+ * is the only way to tell rejected peers apart.
+ */
+function senderOf(event: MonitoredEvent): string {
+  if (event.type === "peerRejected" && event.peer === undefined) {
+    return event.from.replace(/:\d+$/, "");
+  }
+  return "from" in event && !("code" in event) ? event.from : "";
 }
 
 /**

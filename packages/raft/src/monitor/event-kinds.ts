@@ -224,8 +224,10 @@ const kinds: {
   peerRejected: {
     level: "warn",
     sampling: "once",
-    describe: (event) =>
-      coded(event, `rejected peer "${event.peer}" from ${event.from}: ${event.detail}`),
+    describe: (event) => {
+      const subject = event.peer === undefined ? "a connection" : `peer "${event.peer}"`;
+      return coded(event, `rejected ${subject} from ${event.from}: ${event.detail}`);
+    },
   },
   brokerConnected: {
     level: "info",

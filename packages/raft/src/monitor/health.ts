@@ -222,8 +222,8 @@ function* connectionConditions(monitor: NodeMonitor, id: NodeId): Generator<Cond
     yield {
       code,
       detail:
-        `the ${use} certificate for node "${id}" ${days < 0 ? "expired" : "expires"} at ` +
-        `${new Date(validUntilMs).toJSON()}`,
+        `the ${use} certificate for node "${id}" ${days < 0 ? "expired" : "expires"} ` +
+        `at ${new Date(validUntilMs).toJSON()}`,
     };
   }
 }

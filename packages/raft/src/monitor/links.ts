@@ -65,7 +65,7 @@ export class Links {
         this.peers.set(event.peer, { lastError: errorOf(event, wallMs) });
         break;
       case "peerRejected":
-        this.onPeerRejected(event.peer, errorOf(event, wallMs));
+        if (event.peer !== undefined) this.onPeerRejected(event.peer, errorOf(event, wallMs));
         break;
       case "messagesDropped":
         if (event.reason === "tooLarge" && event.lane === "append") {

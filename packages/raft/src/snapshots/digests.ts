@@ -159,7 +159,9 @@ export class Digests {
     if (this.#hasReported) return;
     this.#hasReported = true;
     const { raft, publish } = this.#loop;
-    const detail = `the state on node "${raft.options.id}" can't be compared with the other nodes: ${cause}`;
+    const detail =
+      `the state on node "${raft.options.id}" can't be compared ` +
+      `with the other nodes: ${cause}`;
     publish({ type: "incident", code: "QUORATE_SNAPSHOTS_NOT_COMPARED", reason, detail });
   }
 }

@@ -19,7 +19,9 @@ export function unusable({ reason, id, cause = "" }: Problem, archive: string): 
   const causes = {
     unreachable: `node "${id}" can't use the archive: ${printable(cause)}`,
     optionMissing: `node "${id}" doesn't have the \`witness\` option set`,
-    probeFailed: `a listing of "${archive}" didn't include an object that the other node had just written`,
+    probeFailed:
+      `a listing of "${archive}" didn't include an object that ` +
+      "the other node had just written",
     missing: `node "${id}" can't find the ticket in "${archive}"`,
     marked: `the ticket in "${archive}" has an unfinished claim on it`,
   };

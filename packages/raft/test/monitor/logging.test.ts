@@ -31,6 +31,20 @@ test.each<[NodeEvent, string]>([
   expect(printed(event)).toContain(`. Hint: ${remedy}`);
 });
 
+test.each([
+  [{ peer: "b" }, 'rejected peer "b" from 10.0.0.2:1: no'],
+  [{}, "rejected a connection from 10.0.0.2:1: no"],
+])("a rejection with %j is printed as %j", (claimed, text) => {
+  const { peer: _peer, ...event } = rejected;
+  expect(printed({ ...event, ...claimed, code: "QUORATE_TLS_FAILED" })).toContain(text);
+});
+
+test("rejections without a peer ID are printed once per host", () => {
+  const event = { type: "peerRejected", code: "QUORATE_TLS_FAILED", detail: "no" } as const;
+  const events = ["a:1", "a:2", "b:3"].map((from) => ({ ...event, from }));
+  expect(printed(...events).match(/from \w:\d/g)).toEqual(["from a:1", "from b:3"]);
+});
+
 test.each<NodeEvent>([
   { ...rejected, code: "QUORATE_NODE_MISMATCH", reason: "peer" },
   { type: "peerDisconnected", peer: "b", code: "QUORATE_PEER_UNREACHABLE", detail: "closed" },

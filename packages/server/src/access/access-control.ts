@@ -237,7 +237,9 @@ export class Caller {
   require(required: Role): void {
     if (this.hasRole(required)) return;
     const { name, role } = this.#account;
-    const message = `this request requires the "${required}" role, but client "${name}" has the "${role}" role`;
+    const message =
+      `this request requires the "${required}" role, but client ` +
+      `"${name}" has the "${role}" role`;
     throw new QuorateError({ code: "QUORATE_FORBIDDEN", message });
   }
 

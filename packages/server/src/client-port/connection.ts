@@ -243,7 +243,9 @@ export class ClientConnection {
     const { access, remote } = this.#parts;
     const { versions, token } = readHello(payload);
     if (!versions.includes(protocolVersion)) {
-      const detail = `the node doesn't support any of the client's protocol versions: ${versions.join(", ")}`;
+      const detail =
+        "the node doesn't support any of the client's protocol " +
+        `versions: ${versions.join(", ")}`;
       this.reject({ code: "QUORATE_VERSION_MISMATCH", detail });
       return;
     }

@@ -31,7 +31,9 @@ export function checkCluster(raft: Raft, expectedId: string | undefined): void {
   }
   const own =
     clusterId === undefined ? "hasn't joined a cluster yet" : `belongs to cluster "${clusterId}"`;
-  const message = `node "${id}" doesn't know of a leader for cluster "${expectedClusterId}" because it ${own}`;
+  const message =
+    `node "${id}" doesn't know of a leader for cluster ` +
+    `"${expectedClusterId}" because it ${own}`;
   throw new QuorateError({ code: "QUORATE_NO_LEADER", message });
 }
 

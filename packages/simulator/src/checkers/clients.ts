@@ -27,8 +27,8 @@ export const clientCheckers: Checkers = {
     const expectNotBoth = (command: ClientCommand | undefined, index: number | undefined): void => {
       if (command === undefined || index === undefined) return;
       report(
-        `${describe(command)} was rejected as having no effect, but was committed at index ` +
-          `${index}`,
+        `${describe(command)} was rejected as having no effect, but was committed at ` +
+          `index ${index}`,
       );
     };
     return {
@@ -98,8 +98,8 @@ export const clientCheckers: Checkers = {
         const first = getOrInsert(firstTexts, operation, text);
         if (first === text) return;
         report(
-          `${what} first returned ${first}, but node "${id}" returned ${text} for it at index ` +
-            `${index}`,
+          `${what} first returned ${first}, but node "${id}" returned ${text} for it at ` +
+            `index ${index}`,
         );
       },
     };

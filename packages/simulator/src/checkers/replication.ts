@@ -260,8 +260,8 @@ export const replicationCheckers: Checkers = {
           if (matchIndex === before) continue;
           if (matchIndex < before && !wiped.has(peerId)) {
             report(
-              `node "${id}" lowered the matchIndex for peer "${peerId}" from ${before} to ` +
-                `${matchIndex}`,
+              `node "${id}" lowered the matchIndex for peer "${peerId}" from ${before} ` +
+                `to ${matchIndex}`,
             );
           }
           match.set(peerId, matchIndex);

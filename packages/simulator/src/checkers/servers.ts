@@ -112,8 +112,8 @@ export const serverCheckers: Checkers = {
         if (!isSameConfiguration(configuration, expected)) {
           const [stated, actual] = [configuration, expected].map(describeConfiguration);
           report(
-            `${what} has configuration ${stated}, but the configuration at that index was ` +
-              `${actual}`,
+            `${what} has configuration ${stated}, but the configuration at that index ` +
+              `was ${actual}`,
           );
         }
         const first = getOrInsert(contents, index, { content, id });
@@ -168,8 +168,8 @@ export const serverCheckers: Checkers = {
         }
         if (lastApplied > commitIndex) {
           report(
-            `node "${id}" applied index ${lastApplied}, but has only committed up to ` +
-              `${commitIndex}`,
+            `node "${id}" applied index ${lastApplied}, but has only committed up ` +
+              `to ${commitIndex}`,
           );
         }
         // Skip nodes that have just failed, since they may not have stored the entries they

@@ -66,8 +66,8 @@ export class Writes {
         );
       } else if (this.#values.has(value) || value <= highestBefore) {
         const finding =
-          `a write returned counter value ${value}, but the counter had already reached ` +
-          `${this.#highest}`;
+          `a write returned counter value ${value}, but the counter had already ` +
+          `reached ${this.#highest}`;
         this.#report("no lost write", finding);
       }
       this.#values.add(value);

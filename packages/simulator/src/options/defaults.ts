@@ -162,8 +162,8 @@ function checkScript(script: unknown): void {
       Number(action?.atMs) >= 0;
     if (!isAction) {
       throw invalidOption(
-        "each action in `script` must have a valid `fault` and `atMs`, but got " +
-          `${JSON.stringify(action)}`,
+        "each action in `script` must have a valid `fault` and `atMs`, but " +
+          `got ${JSON.stringify(action)}`,
       );
     }
   }

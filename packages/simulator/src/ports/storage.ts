@@ -188,7 +188,9 @@ function rejectUnexpected(
 function rejectStale({ visible }: Disk, { index }: SnapshotPosition): void {
   const latest = visible.snapshot?.stored.index ?? 0;
   if (index > latest) return;
-  const message = `The snapshot at index ${index} is not newer than the existing snapshot at index ${latest}.`;
+  const message =
+    `The snapshot at index ${index} is not newer than the ` +
+    `existing snapshot at index ${latest}.`;
   throw new QuorateError({ code: "QUORATE_SNAPSHOT_STALE", message });
 }
 

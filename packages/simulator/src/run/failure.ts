@@ -80,14 +80,14 @@ function describeFailure(details: FailureDetails): string {
     ["Most recent events:", ...trace.slice(-25)].join("\n"),
     ["Nodes:", ...nodes].join("\n"),
     details.isApplication
-      ? "To reproduce this run, call `simulateApplication()` with the same options and seed: " +
-        `${settings.seed}`
+      ? "To reproduce this run, call `simulateApplication()` with the same options and " +
+        `seed: ${settings.seed}`
       : `To reproduce this run:\n${describeSettings(settings, builds)}`,
   ];
   if (shrunk !== undefined) {
     paragraphs.push(
       "A smaller run that fails the same way, for use in a test:\n" +
-        `${describeSettings(shrunk, builds)}`,
+        describeSettings(shrunk, builds),
       `Or save this to a file and run \`quorate-simulate --script FILE\`:\n${scenarioText(shrunk)}`,
     );
   }

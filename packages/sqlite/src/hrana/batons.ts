@@ -80,7 +80,9 @@ export class Batons {
     }
     return new QuorateError({
       code,
-      message: `the stream is on node "${issuer}", but the request was sent to node "${this.#nodeId}"`,
+      message:
+        `the stream is on node "${issuer}", but the request was ` +
+        `sent to node "${this.#nodeId}"`,
       hint:
         "enable sticky sessions on the load balancer, so that all requests in a transaction go " +
         "to the same node",

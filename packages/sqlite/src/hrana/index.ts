@@ -14,7 +14,7 @@ import { type Database, databaseSchema } from "../database.ts";
 import { cursor, pipeline, StreamRoutes } from "./stream-routes.ts";
 
 export type HranaOptions = {
-  /** The maximum request body size in bytes. Default: 1 MiB. */
+  /** The maximum request body size in bytes. Defaults to 1 MiB. */
   readonly maxBodyBytes?: number | undefined;
 };
 

@@ -42,7 +42,9 @@ function lengthOf(value: Value): number {
 function tooLarge(sizeBytes: number, outcome: Outcome): QuorateError {
   return new QuorateError({
     code: "QUORATE_TOO_LARGE",
-    message: `the response contains about ${sizeBytes} bytes of rows, but the limit is ${LIMIT_BYTES}`,
+    message:
+      `the response contains about ${sizeBytes} bytes of rows, ` +
+      `but the limit is ${LIMIT_BYTES}`,
     hint: "use `LIMIT` or `substr` to fetch the data in several requests",
     outcome,
   });

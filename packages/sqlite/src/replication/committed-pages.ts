@@ -33,6 +33,8 @@ function readRecord(versions: Versions, pageNumber: number): Uint8Array {
   throw new QuorateError({
     code: "QUORATE_SNAPSHOT_CORRUPT",
     message: `database page ${pageNumber} doesn't match its checksum`,
-    hint: "save the data from another node instead, or restore a backup (which loses all later writes)",
+    hint:
+      "save the data from another node instead, or restore a backup " +
+      "(which loses all later writes)",
   });
 }

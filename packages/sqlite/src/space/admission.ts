@@ -53,7 +53,9 @@ function rejected(shortage: Shortage): QuorateError {
   return new QuorateError({
     code: "SQLITE_FULL",
     message: describeShortage(shortage),
-    hint: "change fewer rows per transaction, or increase the size of that disk. Nothing was written",
+    hint:
+      "change fewer rows per transaction, or increase the size of " +
+      "that disk. Nothing was written",
     outcome: "none",
     details: { errcode: 13, nodeId: shortage.place },
   });

@@ -63,5 +63,8 @@ export function noSpace(shortage: Shortage): QuorateError {
 export function describeShortage({ work, place, sizeBytes, freeBytes }: Shortage): string {
   const needed = Math.ceil(sizeBytes / MiB);
   const free = Math.max(0, Math.floor(freeBytes / MiB));
-  return `${work} needs ${needed} MiB of free space, but the disk for "${place}" only has ${free} MiB`;
+  return (
+    `${work} needs ${needed} MiB of free space, but the disk for ` +
+    `"${place}" only has ${free} MiB`
+  );
 }

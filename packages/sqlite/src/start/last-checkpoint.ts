@@ -58,8 +58,8 @@ function incomplete(cause: unknown): QuorateError {
   return new QuorateError({
     code: "QUORATE_SNAPSHOT_FAILED",
     message:
-      "this node is shutting down, but its database file is missing the latest writes: " +
-      `${messageOf(cause)}`,
+      "this node is shutting down, but its database file is missing the latest " +
+      `writes: ${messageOf(cause)}`,
     hint:
       "keep the whole data directory, and the node will recover those writes from the Raft log " +
       "when it next starts",

@@ -110,8 +110,8 @@ export function checkRuntime({ platform, nodeVersion, otherRuntime, sqlite }: Ru
   }
   if (isOlder(sqlite.version, { than: MIN_SQLITE })) {
     const reason =
-      `SQLite ${MIN_SQLITE} or later is required, but Node.js ${nodeVersion} includes ` +
-      `${sqlite.version}`;
+      `SQLite ${MIN_SQLITE} or later is required, but Node.js ${nodeVersion} ` +
+      `includes ${sqlite.version}`;
     throw unsupported(reason, UPDATE_NODE);
   }
 }

@@ -36,8 +36,8 @@ export function revisionOf(
   // the writes in between.
   if (revision > present.revision) {
     throw expired(
-      `the cursor is at revision ${revision}, but the cluster has only reached revision ` +
-        `${present.revision}`,
+      `the cursor is at revision ${revision}, but the cluster has only reached ` +
+        `revision ${present.revision}`,
     );
   }
   return revision;

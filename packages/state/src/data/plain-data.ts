@@ -182,7 +182,13 @@ class DataCopier {
   #grow(bytes: number, depth: number): void {
     this.#sizeBytes += bytes;
     if (this.#sizeBytes > maxDataBytes) {
-      throw this.#invalid(`over the size limit of ${maxDataBytes} bytes`, depth);
+      throw new QuorateError({
+        code: "QUORATE_INPUT_INVALID",
+        reason: "notPlainData",
+        message: `value is too large: it takes up more than ${maxDataBytes} bytes of memory`,
+        hint: "use a smaller value, or split it across several records or calls",
+        details: { path: this.#path.slice(0, depth) },
+      });
     }
   }
 

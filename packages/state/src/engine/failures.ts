@@ -55,7 +55,9 @@ export function tooLarge(maxBytes: number): RejectionError {
 }
 
 export function releaseOutdated(missing: readonly string[]): RejectionError {
-  const message = `this release is missing a breaking migration that has already started: ${missing.join(", ")}`;
+  const message =
+    "this release is missing a breaking migration that has already " +
+    `started: ${missing.join(", ")}`;
   return new RejectionError("QUORATE_RELEASE_OUTDATED", message, { missing });
 }
 

@@ -329,8 +329,8 @@ export class TableEngine implements Engine<Call> {
     const leaderHash = describeChecksum(leaderChecksum);
     const revision = this.#committed.feed.lastRevision;
     const detail =
-      `at revision ${revision}, this node's state hash is ${hash} but the leader's is ` +
-      `${leaderHash}`;
+      `at revision ${revision}, this node's state hash is ${hash} but the leader's ` +
+      `is ${leaderHash}`;
     this.#divergence = { code: "QUORATE_STATE_DIVERGED", detail };
     this.#options.onAlarm?.(this.#divergence);
   }

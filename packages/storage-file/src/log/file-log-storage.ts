@@ -297,6 +297,9 @@ class FileLogStorage implements LogStorage {
         file: segment.path,
         offset,
         bytes: log.tornBytes,
+        detail:
+          `discarded an incomplete write (${log.tornBytes} bytes at offset ${offset}) from ` +
+          `"${segment.path}"; it was interrupted by a crash and had never been acknowledged`,
       });
     }
     // Keep only one spare segment, because on a full disk the extra spares could be taking up the

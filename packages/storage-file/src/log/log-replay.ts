@@ -43,8 +43,8 @@ export class LogReplay {
       case recordKinds.truncateFrom:
         if (index <= base.index || index > lastIndex) {
           return (
-            `a truncation from index ${index} in a log with entries ${base.index + 1} to ` +
-            `${lastIndex}`
+            `a truncation from index ${index} in a log with entries ${base.index + 1} ` +
+            `to ${lastIndex}`
           );
         }
         this.index.truncateFrom(index);

@@ -80,7 +80,10 @@ export class LogWriter {
     this.#parts = parts;
     this.supply = new FileSupply({
       onFailed: (error) => this.#warn(error),
-      onSpaceReturned: ({ path }) => settings.onEvent({ type: "spaceReturned", file: path }),
+      onSpaceReturned: ({ path }) => {
+        const detail = `disk space is available again; created "${path}"`;
+        settings.onEvent({ type: "spaceReturned", file: path, detail });
+      },
     });
     this.#hardState = hardState;
     this.#end = log?.end ?? {
@@ -321,7 +324,8 @@ export class LogWriter {
       `${remedy}; the log only has room for ${remainingBytes} more bytes. Until you do, this ` +
       "node won't accept commands as leader. You don't need to restart it.";
     const details = { file: String(path), reason: String(reason), remainingBytes, hint };
-    this.#parts.settings.onEvent({ type: "nextSegmentFailed", ...details });
+    const detail = `can't create "${details.file}" (${details.reason})`;
+    this.#parts.settings.onEvent({ type: "nextSegmentFailed", ...details, detail });
   }
 
   // Returns the group to add the next batch to, starting a new one if necessary.

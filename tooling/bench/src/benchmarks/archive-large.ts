@@ -94,8 +94,8 @@ async function measureSteps({ sizeMiB, sampleMs, usesSources }: Settings): Promi
   const { peakMiB, details } = steps;
   assert(
     peakMiB < LIMIT_MIB,
-    `a process used ${peakMiB} MiB, but must stay under ${LIMIT_MIB} MiB: ` +
-      `${JSON.stringify(details)}`,
+    `a process used ${peakMiB} MiB, but must stay under ${LIMIT_MIB} ` +
+      `MiB: ${JSON.stringify(details)}`,
   );
   return { value: peakMiB, details };
 }

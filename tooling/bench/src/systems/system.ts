@@ -233,7 +233,7 @@ export class Deployment<S extends Store = Store> implements AsyncDisposable {
         if (performance.now() > deadline) {
           throw new Error(
             "timed out waiting for the servers; their most recent error output was:\n" +
-              `${this.#errorOutput}`,
+              this.#errorOutput,
             { cause },
           );
         }

@@ -216,7 +216,7 @@ test("empty nodes bootstrap no cluster after bootstrapUntil, and print the line 
   const operator = await Operator.create("tcp");
   await operator.start(three, three, { bootstrapUntil: passed });
   for (const id of three) await operator.logs(id, "check the volumes first");
-  const cause = /Cause: .*`bootstrapUntil` time has passed.*"bootstrapUntil": "([^"]+)"/;
+  const cause = /Cause \(on \w+\): .*`bootstrapUntil` time has passed.*"bootstrapUntil": "([^"]+)"/;
   // A node reports the cause a moment after it has logged it.
   const readHint = async () => {
     const diagnosis = await operator.run(three, "doctor", /./);

@@ -14,7 +14,7 @@ test("nodes bootstrap a cluster, replace a lost disk, and grow from a restored b
   const instances = new Instances(site);
   instances.start("n1", "--data ~/n1");
   const waiting = () => site.quorate("doctor", /./);
-  await soon(async () => expect(await waiting()).toMatch(/Cause: .*127\.0\.0\.1:\d+/));
+  await soon(async () => expect(await waiting()).toMatch(/Cause\b.*127\.0\.0\.1:\d+/));
   for (const place of ["n2", "n3"]) instances.start(place, `--data ~/${place}`);
   const initialVoters = await instances.settled();
   expect(instances.log).toContain(`"node":"${initialVoters[0]?.name}"`);

@@ -53,7 +53,9 @@ export function copyWithMistake(folder: string, mistake: Mistake): Disposable & 
 function withMistake(text: string, { file, correct, wrong }: Mistake): string {
   const parts = text.split(correct);
   if (parts.length !== 2) {
-    const found = `expected "${correct}" to occur once in "${file}", but found it ${parts.length - 1} times`;
+    const found =
+      `expected "${correct}" to occur once in "${file}", but found ` +
+      `it ${parts.length - 1} times`;
     throw new Error(`${found}. Update the injected bug to match the file.`);
   }
   return parts.join(wrong);

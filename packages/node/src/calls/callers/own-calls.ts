@@ -363,7 +363,9 @@ function stillQueued(timeoutMs: number): QuorateError {
   return new QuorateError({
     code: "QUORATE_BUSY",
     reason: "stillQueued",
-    message: `the call timed out after ${timeoutMs} ms while queued behind other work; it had no effect`,
+    message:
+      `the call timed out after ${timeoutMs} ms while queued ` +
+      "behind other work; it had no effect",
     hint:
       "retry the call; if this keeps happening, check for a long-running transaction, a slow " +
       "command or a slow disk",

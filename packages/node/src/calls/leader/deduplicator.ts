@@ -93,7 +93,9 @@ export class Deduplicator {
     // twice.
     const { maxResultBytes } = this.#limits;
     if (this.#sizeBytes >= maxResultBytes && !this.#unblocksAcknowledgement(requestId)) {
-      const message = `the cache of results kept for retries is full (\`maxResultBytes\` is ${maxResultBytes})`;
+      const message =
+        "the cache of results kept for retries is full " +
+        `(\`maxResultBytes\` is ${maxResultBytes})`;
       return rejected("QUORATE_BUSY", message, { maxResultBytes });
     }
     return requestId === undefined ? byKey : byId;

@@ -51,7 +51,9 @@ export function forksOf(clusters: readonly Cluster[]): readonly Fork[] {
   }
   const [firstId, ...otherIds] = headsOf(clusters).map(({ clusterId }) => clusterId);
   for (const clusterId of otherIds) {
-    const problem = `clusters ${firstId} and ${clusterId} both exist, but neither was restored from the other`;
+    const problem =
+      `clusters ${firstId} and ${clusterId} both exist, but ` +
+      "neither was restored from the other";
     forks.push({ clusterId, problem });
   }
   return forks;

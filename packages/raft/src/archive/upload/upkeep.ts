@@ -78,7 +78,9 @@ export class Upkeep {
     });
     if (survey.endIndex >= endIndex) return survey;
     this.needsSurvey = true;
-    const message = `archive "${archive.name}" has lost objects that are needed to restore index ${endIndex}`;
+    const message =
+      `archive "${archive.name}" has lost objects that are needed ` +
+      `to restore index ${endIndex}`;
     throw new QuorateError({ code: "QUORATE_ARCHIVE_FAILED", reason: "missing", message });
   }
 

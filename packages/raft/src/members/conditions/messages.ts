@@ -43,10 +43,10 @@ export function wrongDisk(
       `its members (${list(peers)}) belong to cluster "${otherClusterId}", which has the same ` +
       "name",
     hint:
-      "if this is the right data directory (for example, after a restore), stop all the other " +
-      `nodes, move their data aside and restart node "${own.id}". Otherwise, give node ` +
-      `"${own.id}" its own data directory or move this one aside. Either way, you lose the ` +
-      "writes of the cluster you abandon",
+      `if node "${own.id}" has the wrong data directory, give it its own or move this one aside. ` +
+      "Only if this is the data you want to keep (for example, after a restore), " +
+      `stop all the other nodes, move their data aside and restart node "${own.id}". ` +
+      "Either way, you lose the writes of the cluster you abandon",
     details: { clusterId: own.clusterId, otherClusterId, peers },
   });
 }
@@ -100,9 +100,10 @@ export function splitBrain(id: NodeId, competingVoters: readonly Contact[]): Con
       `node "${id}" is rejecting writes because another cluster could be serving the same ` +
       `clients: ${others}`,
     hint:
-      "choose which cluster's data to keep; writes to the others will be lost. Stop all the " +
-      "other clusters' nodes, move their data directories aside and restart them. If they're " +
-      `permanently gone, restart node "${id}"`,
+      "choose which cluster's data to keep, which may not be this node's. Then stop every node " +
+      "of the clusters you're abandoning, move their data directories aside and restart them; " +
+      "their writes will be lost. If the competing nodes are permanently gone, restart node " +
+      `"${id}"`,
   };
 }
 

@@ -129,7 +129,9 @@ export class Connections {
     } else if (this.#makeRoomFor(connection)) {
       this.#arrived.push(connection);
     } else {
-      const detail = `The server is busy: ${this.#busyCount - 1} connections are already waiting for responses.`;
+      const detail =
+        `The server is busy: ${this.#busyCount - 1} connections are ` +
+        "already waiting for responses.";
       sendProblem(outgoing, "QUORATE_BUSY", detail);
     }
   }

@@ -95,7 +95,9 @@ export function checkHttpLimits(prefix: string, given: Partial<HttpLimits>): voi
   if (limits.probeConnections >= limits.maxConnections) {
     reject("probeConnections", {
       cause: `but must be less than \`${prefix}maxConnections\` (${limits.maxConnections})`,
-      hint: "lower `probeConnections` to leave some connections for requests other than health checks",
+      hint:
+        "lower `probeConnections` to leave some connections for " +
+        "requests other than health checks",
     });
   }
 }

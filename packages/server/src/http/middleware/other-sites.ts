@@ -67,7 +67,9 @@ function checkHost(service: Service, url: string, rules: HostRules): void {
   if (loopbackUrl.test(url)) return;
   const name = URL.parse(url)?.hostname;
   if (name !== undefined && isOwnName(service, name, rules)) return;
-  const message = `Node "${service.node.id}" doesn't accept requests for host name "${name?.slice(0, 256)}".`;
+  const message =
+    `Node "${service.node.id}" doesn't accept requests for host ` +
+    `name "${name?.slice(0, 256)}".`;
   throw requestError("QUORATE_FORBIDDEN", message, { reason: "host" });
 }
 

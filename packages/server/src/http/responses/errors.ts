@@ -117,8 +117,12 @@ function redirectToLeader(c: Context, service: Service, error: unknown): Respons
   if (leader === null && leaderId !== undefined) {
     const noAddress = new QuorateError({
       code: "QUORATE_NO_LEADER",
-      message: `Node "${leaderId}" is the leader, but node "${nodeId}" doesn't know its HTTP address.`,
-      hint: "Configure an `http` address for every member, or send the request directly to the leader.",
+      message:
+        `Node "${leaderId}" is the leader, but node "${nodeId}" ` +
+        "doesn't know its HTTP address.",
+      hint:
+        "Configure an `http` address for every member, or send the " +
+        "request directly to the leader.",
     });
     return problemResponse(c, service, noAddress);
   }
@@ -128,7 +132,9 @@ function redirectToLeader(c: Context, service: Service, error: unknown): Respons
     const noLeader = new QuorateError({
       code: "QUORATE_NO_LEADER",
       message: `Node "${nodeId}" doesn't know of a leader in term ${term}.`,
-      hint: "Retry in a moment. If the error persists, check that a majority of the nodes are running.",
+      hint:
+        "Retry in a moment. If the error persists, check that a " +
+        "majority of the nodes are running.",
       retryable: true,
     });
     return problemResponse(c, service, noLeader);

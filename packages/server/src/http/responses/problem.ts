@@ -110,7 +110,10 @@ export function rejectionFields(error: QuorateError): object {
 function publicMessageOf({ code, message, details }: QuorateError): string {
   switch (fullCodeOf({ code, details })) {
     case "QUORATE_COMMAND_FAILED":
-      return `Command "${String(details["path"])}" threw an error. See the leader's log for details.`;
+      return (
+        `Command "${String(details["path"])}" threw an error. See ` +
+        "the leader's log for details."
+      );
     case "QUORATE_COMMAND_FAILED/onRestore":
       return (
         "Writes are being rejected because `onRestore` threw an error. See the leader's log " +
