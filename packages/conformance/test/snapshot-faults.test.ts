@@ -60,7 +60,7 @@ async function* crashesOf(
 }
 
 const crash =
-  "after a power failure, holds a complete copy of the " + "last committed or in-progress snapshot";
+  "after a power failure, holds a complete copy of the last committed or in-progress snapshot";
 const bits = "a flipped bit in a closed store is either detected or harmless";
 const full =
   "when the disk is full, fails the new snapshot or the " +

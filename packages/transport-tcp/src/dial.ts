@@ -93,9 +93,8 @@ export class DialledConnection {
     const address = formatHostPort(route.address);
     const node = route.peer === undefined ? "the node" : `node "${route.peer}"`;
     this.#name = `${node} at ${address}`;
-    this.#attempt =
-      `dialled ${address} expecting ` +
-      `${route.peer === undefined ? "any node" : `node "${route.peer}"`}`;
+    const expected = route.peer === undefined ? "any node" : `node "${route.peer}"`;
+    this.#attempt = `dialled ${address} expecting ${expected}`;
     this.#reader = new FrameReader(
       { welcome: maxHandshakeBytes, rejection: maxHandshakeBytes },
       (type, payload) => {

@@ -117,10 +117,7 @@ export const clientCheckers: Checkers = {
     /** The latest heartbeat round in each term. */
     const rounds = new Map<number, number>();
     const requests = new ReadRequests();
-    /**
-     * Returns true if a majority has responded to the leader since `sinceMs`. The leader counts
-     * towards that majority.
-     */
+    /** Returns true if a majority, counting the leader, has responded to it since `sinceMs`. */
     const isConfirmed = (leader: ObservedNode, sinceMs: number): boolean => {
       // Check earlier configurations too, because the read could have been confirmed under one of
       // them and then had to wait for the state machine to catch up.
@@ -160,10 +157,8 @@ export const clientCheckers: Checkers = {
         const last = history.at(-1);
         if (last?.configuration === configuration) return;
         if (last !== undefined) last.untilMs = nowMs();
-        used.set(id, [
-          ...history.slice(-REMEMBERED_CONFIGURATIONS),
-          { configuration, untilMs: Infinity },
-        ]);
+        const recent = history.slice(-REMEMBERED_CONFIGURATIONS);
+        used.set(id, [...recent, { configuration, untilMs: Infinity }]);
       },
       onRead: (node, { client, consistency, isForwarded, arrivedMs, index, seenBefore }) => {
         if (index < seenBefore) {

@@ -20,11 +20,7 @@ const HINT = "check that the directory exists, is mounted and writable, and has 
 /** Returns an archive that stores its objects in `directory`, which must already exist. */
 export function flatArchive(directory: string): Archive {
   const pathOf = (key: string): string => join(directory, fileNameOf(key));
-  const failedTo = (action: ArchiveFailure["action"], key: string) => (cause: unknown) => {
-    const reason = reasonOf(action, cause);
-    const hint = reason === "denied" ? HINT : undefined;
-    throw archiveFailed({ archive: directory, action, key, reason, cause, hint });
-  };
+  const failedTo = failureHandlers(directory);
   const archive: Archive = {
     name: directory,
     // This stops the archive from being used as the witness for a two-node cluster. Remove it if
@@ -88,10 +84,18 @@ export function flatArchive(directory: string): Archive {
       await syncDirectory(directory).catch(fail);
     },
   };
-  // `portable` records how the archive was created, so that a node running in a worker thread can
-  // recreate it there.
+  // `portable` records how the archive was created, so that a worker thread can recreate it.
   const origin = { meta: import.meta, file: "index", export: "flatArchive", options: directory };
   return portable(archive, origin);
+}
+
+/** Returns a factory for `catch` handlers that rethrow file system errors as archive errors. */
+function failureHandlers(directory: string) {
+  return (action: ArchiveFailure["action"], key: string) => (cause: unknown) => {
+    const reason = reasonOf(action, cause);
+    const hint = reason === "denied" ? HINT : undefined;
+    throw archiveFailed({ archive: directory, action, key, reason, cause, hint });
+  };
 }
 
 function fileNameOf(key: string): string {
