@@ -60,9 +60,7 @@ export function busy(): TypeError {
 export const cannotOpen = {
   code: "SQLITE_CANTOPEN",
   message: "unable to open database file",
-  hint:
-    "check the filename, or omit the `readonly` and `fileMustExist` " +
-    "options to create the database",
+  hint: "check the filename, or omit `readonly` and `fileMustExist` to create the database",
   outcome: "none",
 } as const;
 
