@@ -54,7 +54,7 @@ test.each(["TCP", "NATS"])("key-value.ts over %s loses no write with its leader"
   const env = { HTTP_PORTS: ports.slice(0, 3).join(), RAFT_PORTS: ports.slice(3).join() };
   const program = join(folder, "key-value.ts");
   for (const id of ids) start(id, [program, id, broker?.url ?? "tcp"], env, directory);
-  for (const id of ids) await line(([own, verb]) => own === id && verb === "serves");
+  for (const id of ids) await line((words) => words[0] === id && words.includes("listening"));
   /** Retries during an election. */
   const request = (id: string, key: string, init: RequestInit = {}) =>
     vi.waitFor(async () => {
