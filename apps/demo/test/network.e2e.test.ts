@@ -1,6 +1,6 @@
 // The demo's network between real processes. Keys cut the leader off and heal the cut. An ordinary
 // node ignores such requests.
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { actionsOf } from "../src/actions.ts";
 import { Cluster } from "../src/cluster.ts";
 import { parseOptions } from "../src/options.ts";
@@ -73,9 +73,12 @@ describe("the keys", () => {
     await press("r");
     await expect.poll(() => lines).toContain(`${lonely} is back, but is still cut off`);
     const { term } = await session.observer.leader();
-    const statuses = await session.observer.statuses();
-    expect(statuses.get(lonely)).toMatchObject({ leader: null });
-    expect(statuses.get(lonely)?.term).toBeLessThan(term);
+    // The observer leaves out a node that's slow to respond, so ask until this one has answered.
+    const status = await vi.waitUntil(async () => (await session.observer.statuses()).get(lonely), {
+      timeout: 60_000,
+    });
+    expect(status).toMatchObject({ leader: null });
+    expect(status.term).toBeLessThan(term);
     expect((await session.prove()).problems).toEqual([]);
   });
 });
