@@ -2,7 +2,7 @@
 
 import { maxKeyLength } from "@quorate/state";
 import { browserTest, type PageOptions, violationsIn, visit } from "@quorate/testkit/browser";
-import { expect, vi } from "vitest";
+import { expect, onTestFinished, vi } from "vitest";
 import { servedMember, servedMembers } from "./support/data-service.ts";
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -52,7 +52,11 @@ browserTest("in Chinese at 360 pixels, every tab fits and is accessible", async 
   const request = { name: "import", ttlMs: 600_000, waits: true };
   const lock = await commands.acquire({ ...request, id: "1", owner: "worker-1" });
   const claim = { id: "2", owner: "worker-2", ttlMs: 600_000 };
-  await commands.acquire({ ...request, ...claim });
+  // A waiter loses its place after 10 s, so keep asking for the lock, as a real waiter would.
+  const joinQueue = () => commands.acquire({ ...request, ...claim });
+  await joinQueue();
+  const renewal = setInterval(() => joinQueue().catch(() => {}), 1000);
+  onTestFinished(() => clearInterval(renewal));
   await commands.startRun({ ...claim, name: "report", dueAt: 1000, previousDueAt: 0 });
   await commands.finishRun({ name: "report", id: claim.id, hasFailed: true });
   const viewport = { width: 360, height: 800 };

@@ -35,7 +35,7 @@ test("a cluster with a secret moves to NATS and back", { timeout: 240_000 }, asy
   const status = await site.quorate("status");
   const doctor = await site.quorate("doctor", /Cause/);
   expect(status).toMatch(/^n1 .* nats .*\nn2 .* tcp\b.*\nn3 .* tcp\b/m);
-  expect(doctor).toMatch(/^Cause: .*different transports: nats on n1; tcp on n2, n3/);
+  expect(doctor).toMatch(/^Cause \(on n1\): .*different transports: nats on n1; tcp on n2, n3/);
   expect(status).toMatch(/^n1: .*different transports: .*Restart the nodes .* same transport/m);
   expect(status + doctor).not.toMatch(/same codec|voters that are down/);
   expect(status + doctor + site.logs["n1"]).not.toMatch(/\brecover\b/);
