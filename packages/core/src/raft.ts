@@ -550,6 +550,11 @@ export class Raft {
     return this.#server.role.name === "leader";
   }
 
+  /** The leader of the current term, or undefined if this server doesn't know of one. */
+  get leaderId(): NodeId | undefined {
+    return this.#server.leaderId;
+  }
+
   /** Returns this server's status as of `now`. */
   status(now?: number): RaftStatus {
     this.#advance(now);

@@ -5,7 +5,8 @@
 // by applying that index itself, so results never need to be serialized.
 //
 // A bundle is only valid in the leader's current term and is never resent. Commands don't have IDs
-// that the leader could use to detect duplicates, so a retry could apply them twice.
+// that the leader could use to detect duplicates, so resending could apply them twice. Only
+// commands that were definitely rejected get another attempt (see retries/retries.ts).
 
 import { type CommittedCommand, type Outcome, QuorateError } from "@quorate/contracts";
 import type { Entry, EntryId, NodeId, Ready } from "@quorate/core";
@@ -80,6 +81,12 @@ export class ForwardedProposals<Result> {
 
   get size(): number {
     return this.#size;
+  }
+
+  /** Returns true if any proposals are waiting to be sent to this node or answered by it. */
+  isForwardingTo(peer: NodeId): boolean {
+    const bundles = [this.#unsent, ...this.#sent.keys()];
+    return bundles.some((bundle) => bundle?.leaderId === peer);
   }
 
   /** Queues a proposal for the next {@link flush}, or rejects it if it can't be forwarded. */

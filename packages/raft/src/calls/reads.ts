@@ -17,6 +17,14 @@ import { MAX_MACHINE_MS } from "../loop/turn-limits.ts";
 import { Waiting } from "../loop/waiting.ts";
 import { LeaseClock } from "./lease-clock.ts";
 import { ReadBudget } from "./read-budget.ts";
+import { Retries } from "./retries/retries.ts";
+
+type Host = {
+  /** Used to explain to the caller why a suspended node has no leader. */
+  readonly conditions: () => readonly Condition[];
+  /** Returns true if a forwarded read should wait for a leader instead of failing. */
+  readonly expectsLeader: () => boolean;
+};
 
 type PendingRead<Query, Result> = {
   readonly query: Query;
@@ -41,28 +49,25 @@ export function mayForward({ forward, consistency }: QueryOptions): boolean {
 export class PendingReads<Query, Result> {
   readonly #loop: Loop;
   readonly #replica: Replica<Query, Result, unknown>;
-  /** Used to explain to the caller why a suspended node has no leader. */
   readonly #conditions: () => readonly Condition[];
+  readonly #retries: Retries<Queried<Result>>;
   readonly #leaseClock: LeaseClock;
   readonly #budget: ReadBudget;
   readonly #unconfirmed = new RecentMap<PendingRead<Query, Result>>();
   /** Reads that are waiting for the state machine to apply `index` and become idle. */
   #confirmed: { readonly index: number; readonly read: PendingRead<Query, Result> }[] = [];
 
-  constructor(
-    loop: Loop,
-    replica: Replica<Query, Result, unknown>,
-    conditions: () => readonly Condition[],
-  ) {
+  constructor(loop: Loop, replica: Replica<Query, Result, unknown>, host: Host) {
     this.#loop = loop;
-    this.#conditions = conditions;
+    this.#conditions = host.conditions;
+    this.#retries = new Retries(loop, host);
     this.#replica = replica;
     this.#leaseClock = new LeaseClock(loop.clock);
     this.#budget = new ReadBudget(loop.clock);
   }
 
   get size(): number {
-    return this.#unconfirmed.size + this.#confirmed.length;
+    return this.#unconfirmed.size + this.#confirmed.length + this.#retries.size;
   }
 
   /**
@@ -74,6 +79,7 @@ export class PendingReads<Query, Result> {
     if (consistency === "stale") return this.#stale(query, options);
     const { raft } = this.#loop;
     const index = mayForward(options) || raft.isLeader ? this.#leasedIndex(consistency) : undefined;
+    if (index === undefined && mayForward(options)) return this.#retried(query, options);
     if (index === undefined) return this.#linearizable(query, options);
     if (this.#tryAdmitImmediateRead(Math.max(index, minIndex))) {
       return this.#replica.serve(query, consistency);
@@ -88,6 +94,11 @@ export class PendingReads<Query, Result> {
   tryAdmitLocalRead(consistency: Consistency): boolean {
     const index = this.#leasedIndex(consistency);
     return index !== undefined && this.#tryAdmitImmediateRead(index);
+  }
+
+  /** Retries the forwarded reads that were interrupted by a leader change. */
+  retry(nowMs: number): void {
+    this.#retries.tick(nowMs);
   }
 
   /**
@@ -141,6 +152,7 @@ export class PendingReads<Query, Result> {
   }
 
   rejectAll(error: () => Error): void {
+    this.#retries.rejectAll(error);
     for (const { caller } of this.#unconfirmed.values()) caller.reject(error());
     for (const { read } of this.#confirmed) read.caller.reject(error());
     this.#unconfirmed.clear();
@@ -153,6 +165,22 @@ export class PendingReads<Query, Result> {
     const read = this.#pending(query, "linearizable", options);
     this.#unconfirmed.set(readId, read);
     return read.caller.promise;
+  }
+
+  /** Like `#linearizable`, but tries again if the leader changes before the read is confirmed. */
+  #retried(query: Query, options: QueryOptions): Promise<Queried<Result>> {
+    this.#rejectBeyondLimit();
+    const { minIndex = 0 } = options;
+    const attempt = (caller: Waiting<Queried<Result>>): void => {
+      try {
+        const readId = this.#requestConfirmation(options);
+        this.#unconfirmed.set(readId, { query, consistency: "linearizable", minIndex, caller });
+        this.#loop.scheduleTurn();
+      } catch (error) {
+        caller.reject(error);
+      }
+    };
+    return this.#retries.start({ options, outcomeIfAborted: "none", sizeBytes: 0, attempt }).promise;
   }
 
   /** Asks the core to confirm the leader with a majority, and returns the read ID. */

@@ -1,0 +1,92 @@
+// The graceful part of `close()`, which lets you restart nodes one at a time without failing any
+// calls. By the time it starts, the node is already rejecting new calls. It then:
+//
+// 1. Transfers leadership, if this node is the leader.
+// 2. Waits for its own pending calls to finish.
+// 3. Waits until no follower is forwarding proposals to it (see last-call.ts).
+// 4. Leaves the cluster, if the `voters` option is set.
+//
+// Any step can get stuck when other nodes are down, so they all share one deadline.
+
+import type { Loop } from "../../loop/loop.ts";
+import type { Leaving } from "../../members/announcements/announcement.ts";
+import { whenFrozen } from "./frozen-clock.ts";
+import type { LastCall } from "./last-call.ts";
+
+type Host = {
+  readonly lastCall: LastCall;
+  readonly leave: (step: Leaving) => Promise<void>;
+  readonly hasPendingCalls: () => boolean;
+  readonly lastLedTerm: () => number | undefined;
+  /** Called once, when the handover has finished or run out of time. */
+  readonly onEnd: () => void;
+};
+
+export class Handover {
+  readonly #loop: Loop;
+  readonly #host: Host;
+  readonly #cancelTimers: (() => void)[] = [];
+  #stage: "notStarted" | "running" | "ended" = "notStarted";
+  #onDrained: (() => void) | undefined;
+
+  constructor(loop: Loop, host: Host) {
+    this.#loop = loop;
+    this.#host = host;
+  }
+
+  /**
+   * Starts the handover and gives it `timeoutMs` to finish. If this is called more than once, the
+   * earliest deadline wins.
+   */
+  run(timeoutMs: number): void {
+    if (timeoutMs === 0) this.#end();
+    if (this.#stage === "ended") return;
+    const { clock } = this.#loop;
+    const end = () => this.#end();
+    if (timeoutMs < Infinity) this.#cancelTimers.push(clock.schedule(clock.now() + timeoutMs, end));
+    if (this.#stage === "running") return;
+    this.#stage = "running";
+    this.#cancelTimers.push(whenFrozen(clock, end));
+    void this.#runSteps().finally(end);
+  }
+
+  /** Called at the end of every turn. */
+  tick(): void {
+    if (this.#onDrained !== undefined && !this.#host.hasPendingCalls()) this.#onDrained();
+  }
+
+  /** Called when the node fails, which cuts short a handover that's in progress. */
+  onFailed(): void {
+    if (this.#stage === "running") this.#end();
+  }
+
+  async #runSteps(): Promise<void> {
+    const { leave, lastCall } = this.#host;
+    await leave("drain");
+    await this.#pendingCallsFinished();
+    if (this.#stage === "ended") return;
+    if (this.#wasPreviousLeader) await lastCall.announce();
+    await leave("cluster");
+  }
+
+  #pendingCallsFinished(): Promise<void> {
+    return new Promise((resolve) => {
+      this.#onDrained = resolve;
+      this.tick();
+    });
+  }
+
+  /** True if this node led the term before the current one, or just stepped down in this one. */
+  get #wasPreviousLeader(): boolean {
+    const { isLeader, term } = this.#loop.raft;
+    const lastLedTerm = this.#host.lastLedTerm() ?? -Infinity;
+    return !isLeader && lastLedTerm >= term - 1;
+  }
+
+  #end(): void {
+    if (this.#stage === "ended") return;
+    this.#stage = "ended";
+    for (const cancel of this.#cancelTimers) cancel();
+    this.#host.onEnd();
+  }
+}
