@@ -80,6 +80,7 @@ describe("a candidate", () => {
     server.tell({ type: "voteResponse", from: "n2", term: 2, granted: true });
     server.wait(700);
     expect(server.raft.isLeader, "it waits for the first responses").toBe(true);
+    expect(server.raft.leaderId).toBe("n1");
     server.tell({ type: "appendResponse", from: "n2", term: 2, accepted: true, matchIndex: 1 });
     expect(server.raft.status()).toMatchObject({ electionBackoffMs: 0, contactTimeoutMs: 300 });
   });

@@ -180,7 +180,8 @@ export class PendingReads<Query, Result> {
         caller.reject(error);
       }
     };
-    return this.#retries.start({ options, outcomeIfAborted: "none", sizeBytes: 0, attempt }).promise;
+    return this.#retries.start({ options, outcomeIfAborted: "none", sizeBytes: 0, attempt })
+      .promise;
   }
 
   /** Asks the core to confirm the leader with a majority, and returns the read ID. */

@@ -46,7 +46,7 @@ test("close retries a failed upload", async () => {
   const cluster = await new ArchivedCluster(1).startAll();
   cluster.isAway = true;
   await cluster.write("ab");
-  const closing = cluster.node("n1").close();
+  const closing = cluster.node("n1").close({ handOver: false });
   await cluster.clock.run(5000);
 
   cluster.isAway = false;

@@ -93,6 +93,9 @@ test.each(leaderships)("if %s, a late response delivers the results", async (_, 
   await change();
   calls.push(...(await forward("a")));
   await deliver(sent.toReversed(), "callResponse");
+  // After a transfer, the last call isn't sent until the earlier ones have been answered.
+  await cluster.clock.run(5);
+  await deliver(sent.toReversed(), "callResponse");
   const expected = [1, 2, 3, 4].map((position) => ({ result: { position } }));
   expect(await cluster.clock.settle(Promise.all(calls))).toMatchObject(expected);
 });
@@ -156,7 +159,7 @@ async function start(id: string): Promise<void> {
 }
 
 async function restart(id: string): Promise<void> {
-  await cluster.node(id).close();
+  await cluster.node(id).close({ timeoutMs: 0 });
   await start(id);
   if (id === follower) await followerIsReady();
 }

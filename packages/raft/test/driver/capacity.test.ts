@@ -97,7 +97,7 @@ describe.each([hex, numbers, escapes, padded, compressed])("with the $name codec
     { way: "a snapshot", everyEntries: 50, data: randomBytes(100) },
   ])("a follower catches up from $way", async ({ everyEntries, data }) => {
     const { leader, follower, followerId } = await startAll(codec, everyEntries);
-    await follower.close();
+    await follower.close({ timeoutMs: 0 });
     const writes = Array.from({ length: 300 }, () => leader.propose(data));
     await cluster.clock.settle(Promise.all(writes));
     await cluster.clock.run(100);

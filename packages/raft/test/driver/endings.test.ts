@@ -37,7 +37,7 @@ test("a closed leader immediately stops reporting as leader and ends its status 
   cluster = await TestCluster.started(3);
   const node = cluster.node(await cluster.elect());
   const seen = watch(node);
-  const closing = node.close();
+  const closing = node.close({ timeoutMs: 0 });
   expect(node.currentStatus()).toMatchObject({ state: "closed", ...noLeader });
   expect(node.explain()).toBe(`node "${node.currentStatus().id}" was closed`);
   await closing;
@@ -104,7 +104,7 @@ test("a command that crashes the state machine stops nodes until the bug is fixe
       stack: expect.stringContaining("endings.test.ts"),
     });
   }
-  for (const id of cluster.ids) await cluster.node(id).close();
+  for (const id of cluster.ids) await cluster.node(id).close({ timeoutMs: 0 });
   const mended = cluster.ids.map(() => new WordList());
   for (const [at, id] of cluster.ids.entries()) {
     await cluster.start(id, { stateMachine: mended[at] ?? new WordList() });

@@ -114,19 +114,20 @@ test("a delayed request has no effect if its leader is re-elected in a later ter
   expect(await words()).toEqual([]);
 });
 
-test("a leader that has stepped down rejects the request without applying it", async () => {
+test("a request that reaches a former leader is rejected there and retried", async () => {
   mustHold = ({ type }) => type === "callRequest";
-  const failure = rejectionOf(follower.propose(word("a"), forward));
+  const proposed = follower.propose(word("a"), forward);
   await cluster.clock.settle(leader.transferLeadership(followerId));
   await sendHeld();
-  expect(await failure).toMatchObject({ code: "QUORATE_NO_LEADER", outcome: "none" });
+  expect(await proposed).toMatchObject({ term: follower.currentStatus().term });
+  expect(await words()).toEqual(["a"]);
 });
 
 test("losing the leader gives an unknown outcome without a timeout or a retry", async () => {
   mustHold = ({ type }) => type === "callResponse";
   const failure = rejectionOf(follower.propose(word("a"), { ...forward, timeoutMs: Infinity }));
   await cluster.clock.run(100);
-  await leader.close();
+  await leader.close({ timeoutMs: 0 });
   expect(await cluster.clock.settle(failure)).toMatchObject(unknown);
   expect(await words()).toEqual(["a"]);
 });
@@ -139,7 +140,7 @@ test("the outcome is unknown after a timeout, an abort or a close", async () => 
   );
   abort.abort();
   await cluster.clock.run(100);
-  await follower.close();
+  await follower.close({ timeoutMs: 0 });
   expect(await Promise.all(failures)).toMatchObject([
     unknown,
     { code: "QUORATE_ABORTED", outcome: "unknown" },
@@ -159,7 +160,7 @@ test("the leader stops waiting for a commit when the caller's timeout expires", 
 test("a follower with no leader rejects the proposal without forwarding it", async () => {
   cluster.isolate(followerId);
   await cluster.clock.run(2000);
-  const failure = await rejectionOf(follower.propose(word("a"), forward));
+  const failure = await cluster.clock.settle(rejectionOf(follower.propose(word("a"), forward)));
   expect(failure).toMatchObject({ code: "QUORATE_NO_LEADER", outcome: "none" });
 });
 
@@ -240,7 +241,7 @@ describe("proposals made in the same turn", () => {
 
   test("have no effect if the node is closed in that turn", async () => {
     const ends = proposeAll(["a"]);
-    await follower.close();
+    await follower.close({ timeoutMs: 0 });
     expect(await ends).toMatchObject([{ reason: { code: "QUORATE_CLOSED", outcome: "none" } }]);
   });
 

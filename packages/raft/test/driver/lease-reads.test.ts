@@ -145,7 +145,7 @@ test("other threads see the lease before an acknowledgement or commit is sent", 
     await cluster.clock.settle(cluster.node(id).propose(word("x"), { forward: true }));
   }
   expect(Math.max(...lags)).toBe(0);
-  await cluster.node(leader).close();
+  await cluster.node(leader).close({ timeoutMs: 0 });
   expect(shared.get(leader), "a closed node has no lease").toBeUndefined();
 });
 

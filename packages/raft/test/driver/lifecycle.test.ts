@@ -20,7 +20,7 @@ async function leaderWith(size: number, ...words: readonly string[]): Promise<Te
 
 test("P26 a restarted sole voter applies all committed entries before serving reads", async () => {
   const node = await leaderWith(1, "a", "b", "c");
-  await node.close();
+  await node.close({ timeoutMs: 0 });
   const machine = new WordList();
   const again = await cluster.start("n1", { stateMachine: machine });
   await cluster.elect();
@@ -31,7 +31,7 @@ test("P26 a restarted sole voter applies all committed entries before serving re
 
 test("acknowledged writes survive a restart of the whole cluster", async () => {
   await leaderWith(3, "a", "b", "c");
-  for (const id of cluster.ids) await cluster.node(id).close();
+  for (const id of cluster.ids) await cluster.node(id).close({ timeoutMs: 0 });
   for (const id of cluster.ids) await cluster.start(id);
   const leader = cluster.node(await cluster.elect());
   await cluster.clock.run(100);
@@ -44,7 +44,7 @@ test("a follower that missed many entries catches up from the leader's storage",
   for (const id of cluster.ids) await cluster.start(id, { limits });
   const id = await cluster.elect();
   const down = cluster.ids.find((other) => other !== id) ?? "";
-  await cluster.node(down).close();
+  await cluster.node(down).close({ timeoutMs: 0 });
   const leader = cluster.node(id);
   const large = word("x".repeat(40_000));
   for (let batch = 0; batch < 40; batch++) {
@@ -70,7 +70,7 @@ test("the onEvent option receives events emitted during startup", async () => {
 describe("a store belongs to one node in one cluster", () => {
   test("P56 a different cluster name is rejected", async () => {
     await leaderWith(1, "a");
-    await cluster.node("n1").close();
+    await cluster.node("n1").close({ timeoutMs: 0 });
     await expect(cluster.start("n1", { cluster: "other" })).rejects.toMatchObject({
       code: "QUORATE_CLUSTER_MISMATCH",
       message:
@@ -80,7 +80,7 @@ describe("a store belongs to one node in one cluster", () => {
 
   test("a different node ID is rejected", async () => {
     await leaderWith(1, "a");
-    await cluster.node("n1").close();
+    await cluster.node("n1").close({ timeoutMs: 0 });
     const swapped = cluster.start("n1", {
       id: "n2",
       members: membersOf(["n2"]),
@@ -90,7 +90,7 @@ describe("a store belongs to one node in one cluster", () => {
 
   test("a store that has data but no cluster ID is rejected", async () => {
     await leaderWith(1, "a");
-    await cluster.node("n1").close();
+    await cluster.node("n1").close({ timeoutMs: 0 });
     const disk = cluster.disks.get("n1");
     if (disk !== undefined) disk.metadata = undefined;
     await expect(cluster.start("n1")).rejects.toMatchObject({
@@ -101,7 +101,7 @@ describe("a store belongs to one node in one cluster", () => {
 
   test("a log without an identity is rejected", async () => {
     await leaderWith(1, "a");
-    await cluster.node("n1").close();
+    await cluster.node("n1").close({ timeoutMs: 0 });
     const disk = cluster.disks.get("n1");
     if (disk !== undefined) disk.identity = undefined;
     await expect(cluster.start("n1")).rejects.toMatchObject({ code: "QUORATE_LOG_CORRUPT" });
@@ -109,7 +109,7 @@ describe("a store belongs to one node in one cluster", () => {
 
   test("a log that's ahead of the saved term is rejected, since its vote was lost", async () => {
     await leaderWith(1, "a");
-    await cluster.node("n1").close();
+    await cluster.node("n1").close({ timeoutMs: 0 });
     const disk = cluster.disks.get("n1");
     if (disk !== undefined) disk.hardState = { term: 0, votedFor: undefined };
     await expect(cluster.start("n1")).rejects.toMatchObject({
@@ -191,7 +191,7 @@ test("status() yields the current value and each change, and events() explains t
     for await (const { type } of node.events()) types.push(type);
   })();
   await cluster.elect();
-  await node.close();
+  await node.close({ timeoutMs: 0 });
   await Promise.all([statuses, events]);
   expect(roles[0]).toBe("follower running");
   expect(roles).toContain("leader running");
@@ -253,7 +253,10 @@ test("close is idempotent and cancels all timers", async () => {
   cluster = await TestCluster.started(3);
   await cluster.elect();
   for (const id of cluster.ids) {
-    await Promise.all([cluster.node(id).close(), cluster.node(id).close()]);
+    await Promise.all([
+      cluster.node(id).close({ timeoutMs: 0 }),
+      cluster.node(id).close({ timeoutMs: 0 }),
+    ]);
   }
   expect(cluster.clock.dueTimesMs).toEqual([]);
 });

@@ -56,7 +56,7 @@ test("restarted nodes use the configuration in the log, not the members option",
   const changed = cluster.node(leaderId).changeMembership([{ type: "addLearner", id: "n4" }]);
   await cluster.clock.run(100);
   await changed;
-  for (const id of cluster.ids) await cluster.node(id).close();
+  for (const id of cluster.ids) await cluster.node(id).close({ timeoutMs: 0 });
   for (const id of cluster.ids) {
     await cluster.start(id, { members: membersOf(initialVoters.voters) });
   }
@@ -125,7 +125,7 @@ test("a removed member stays a peer so it can be told, and is forgotten once sto
   await cluster.clock.run(270);
   expect(peers.get(leaderId)).toContain(removed);
   expect(cluster.node(removed).currentStatus().isRemoved).toBe(true);
-  await cluster.node(removed).close();
+  await cluster.node(removed).close({ timeoutMs: 0 });
   await cluster.clock.run(11_000);
   expect(peers.get(leaderId)).not.toContain(removed);
 });

@@ -49,7 +49,7 @@ function startWith(id: string, machine: object): Promise<Node> {
 
 /** Starts a node, closing it first if it's already running. */
 async function start(id: string, changes: Changes = {}): Promise<Node> {
-  await cluster.nodes.get(id)?.close();
+  await cluster.nodes.get(id)?.close({ timeoutMs: 0 });
   return startWith(id, Object.assign(new Sum(), changes));
 }
 
@@ -100,7 +100,7 @@ describe("commands", () => {
     cluster = new TestCluster(3);
     for (const id of cluster.ids) await start(id, changes);
     const { leader, followerId } = await cluster.roles();
-    await cluster.node(followerId).close();
+    await cluster.node(followerId).close({ timeoutMs: 0 });
     const bytes = new Uint8Array(1);
     for (const amount of [1, 2, 3, 4]) {
       await cluster.clock.settle(leader.propose(bytes.fill(amount)));
@@ -333,7 +333,7 @@ describe("starting a node", () => {
     const node = await startWith("n1", machine);
     await cluster.clock.settle(node.ready());
     await add(node, 1);
-    await node.close();
+    await node.close({ timeoutMs: 0 });
     expect(await rejectionOf(startWith("n1", machine))).toMatchObject({
       hint: expect.stringContaining("a new, empty state machine"),
     });

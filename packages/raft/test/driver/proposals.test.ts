@@ -84,7 +84,7 @@ test("P73 every proposal settles, even after quorum loss, an abort or a close", 
   });
   await cluster.clock.run(60);
   expect(await hasty).toMatchObject({ code: "QUORATE_PROPOSAL_TIMEOUT", outcome: "unknown" });
-  await leader.close();
+  await leader.close({ timeoutMs: 0 });
   expect(await closed).toMatchObject({ code: "QUORATE_CLOSED", outcome: "unknown" });
   await expect(leader.propose(word("d"))).rejects.toMatchObject({
     code: "QUORATE_CLOSED",
@@ -123,7 +123,7 @@ test("oversized commands and bursts over the uncommitted byte limit are rejected
     outcome: "none",
     retryable: true,
   });
-  await leader.close();
+  await leader.close({ timeoutMs: 0 });
   const outcomes = await Promise.all(flood);
   expect(
     outcomes.filter((outcome) => outcome instanceof Error).length,

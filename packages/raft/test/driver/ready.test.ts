@@ -27,7 +27,7 @@ test("a follower that loses its leader isn't ready until a new one is elected", 
 test("a restarted node is ready once it has caught up on the writes it missed", async () => {
   cluster = await TestCluster.started(3);
   const { leader, follower, followerId } = await cluster.roles();
-  await follower.close();
+  await follower.close({ timeoutMs: 0 });
   await cluster.clock.settle(leader.propose(word("a")));
   const node = await cluster.start(followerId);
   const read = node.ready().then(() => node.query("all", { consistency: "stale" }));
@@ -43,7 +43,7 @@ test("without a majority, ready() waits until a timeout, an abort or a close", a
   );
   await cluster.clock.run(6000);
   abort.abort();
-  await node.close();
+  await node.close({ timeoutMs: 0 });
   expect(await Promise.all(failures)).toMatchObject([
     { code: "QUORATE_NO_LEADER", message: expect.stringContaining("n2") },
     { code: "QUORATE_ABORTED" },

@@ -206,7 +206,7 @@ describe("while a batch is being applied", () => {
     const proposed = rejectionOf(leader.node.propose(word("a")));
     await cluster.clock.run(20);
     const taken = rejectionOf(leader.node.takeSnapshot());
-    const closed = leader.node.close().then(() => leader.machine.running);
+    const closed = leader.node.close({ timeoutMs: 0 }).then(() => leader.machine.running);
     expect(await proposed).toMatchObject({ code: "QUORATE_CLOSED", outcome: "unknown" });
     expect(await taken).toMatchObject({ code: "QUORATE_CLOSED" });
     await cluster.clock.run(20);
@@ -288,7 +288,7 @@ describe("while a snapshot is being installed", () => {
 
   test("a node that is closed restarts from that snapshot", async () => {
     const { id, node } = await installing();
-    await node.close();
+    await node.close({ timeoutMs: 0 });
     expect((await start(id)).machine.list.words).toEqual(["a"]);
   });
 

@@ -102,7 +102,7 @@ test("reads and elections still work when every node is low on disk space", asyn
   await cluster.clock.run(100);
   expect((await reading).consistency).toBe("linearizable");
 
-  await cluster.node(leaderId).close();
+  await cluster.node(leaderId).close({ timeoutMs: 0 });
   await cluster.clock.run(3_000);
   const next = await cluster.elect();
   expect(await rejectionOf(cluster.node(next).propose(word("no room")))).toMatchObject({

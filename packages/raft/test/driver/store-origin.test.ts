@@ -49,7 +49,7 @@ async function stoppedNode(cluster: TestCluster, words: number) {
   const node = await start(cluster, storesOn(disk));
   await write(cluster, words);
   const { clusterId } = node.currentStatus();
-  await node.close();
+  await node.close({ timeoutMs: 0 });
   return { disk, clusterId };
 }
 
@@ -115,12 +115,12 @@ test("an empty node saves a received snapshot with the cluster ID it adopted", a
   const cluster = newCluster(3);
   for (const id of cluster.ids) await start(cluster, storesOn(cluster.disks.get(id)), id);
   await write(cluster, 1);
-  await cluster.node("n3").close();
+  await cluster.node("n3").close({ timeoutMs: 0 });
   await write(cluster, 12);
   const disk = memoryDisk();
   await start(cluster, storesOn(disk), "n3");
   await cluster.clock.run(2000);
-  await cluster.node("n3").close();
+  await cluster.node("n3").close({ timeoutMs: 0 });
   const { clusterId } = cluster.node("n1").currentStatus();
   expect(await storesOn(disk).snapshots.load()).toMatchObject({ clusterId });
   expect((await start(cluster, storesOn(disk), "n3")).currentStatus()).toMatchObject({ clusterId });

@@ -22,7 +22,7 @@ async function withWords(
 }
 
 async function wipe(id: string): Promise<WordList> {
-  await cluster.node(id).close();
+  await cluster.node(id).close({ timeoutMs: 0 });
   cluster.disks.set(id, memoryDisk());
   const machine = new WordList();
   await cluster.start(id, { stateMachine: machine });
@@ -40,7 +40,7 @@ test("P55 a node whose disk was replaced catches up and becomes a voter again", 
 
 test("P55 two wiped nodes out of three don't bootstrap a new cluster", async () => {
   const { leaderId, others } = await withWords(["a"]);
-  await cluster.node(leaderId).close();
+  await cluster.node(leaderId).close({ timeoutMs: 0 });
   for (const id of others) await wipe(id);
   await cluster.clock.run(5_000);
   for (const id of others) {
@@ -51,7 +51,7 @@ test("P55 two wiped nodes out of three don't bootstrap a new cluster", async () 
 test("P12 a node that lost acknowledged entries stops with an error and doesn't vote", async () => {
   const { others } = await withWords(["a", "b", "c"]);
   const [victim = ""] = others;
-  await cluster.node(victim).close();
+  await cluster.node(victim).close({ timeoutMs: 0 });
   const disk = cluster.disks.get(victim);
   disk?.entries.splice(2);
   await cluster.start(victim);
@@ -71,7 +71,7 @@ test.each([
 ])("a member that restarts listing %s stays in its cluster", async (_title, voters) => {
   await withWords(["a"]);
   const { clusterId } = cluster.node("n1");
-  await cluster.node("n1").close();
+  await cluster.node("n1").close({ timeoutMs: 0 });
   const machine = new WordList();
   await cluster.start("n1", { members: membersOf(voters), stateMachine: machine });
   await cluster.clock.run(2_000);
@@ -113,10 +113,10 @@ test("a follower serves a linearizable read after checking with the leader", asy
   }
 });
 
-test("a follower's read fails if the leader is unreachable", async () => {
-  const { leaderId, others } = await withWords(["a"]);
-  cluster.isolate(leaderId);
+test("a follower's read fails if it can't reach any leader", async () => {
+  const { others } = await withWords(["a"]);
+  cluster.isolate(others[0] ?? "");
   const read = rejectionOf(cluster.node(others[0] ?? "").query("all", { forward: true }));
-  await cluster.clock.run(1_000);
+  await cluster.clock.run(3_000);
   expect(await read).toMatchObject({ code: "QUORATE_NO_LEADER", outcome: "none", retryable: true });
 });

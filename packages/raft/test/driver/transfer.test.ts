@@ -81,7 +81,7 @@ test("if a leader closes without a transfer, writes wait for an election timeout
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   await cluster.clock.run(60);
-  await cluster.node(id).close();
+  await cluster.node(id).close({ timeoutMs: 0 });
   await cluster.clock.run(90);
   expect(otherLeader(id)).toBeUndefined();
   await cluster.clock.run(1_000);
@@ -98,7 +98,7 @@ test("if the target doesn't take over, the transfer aborts and the leader carrie
   cluster = await TestCluster.started(3);
   const id = await cluster.elect();
   const target = cluster.ids.find((other) => other !== id) ?? "";
-  await cluster.node(target).close();
+  await cluster.node(target).close({ timeoutMs: 0 });
   const aborted = rejectionOf(cluster.node(id).transferLeadership(target));
   await cluster.clock.run(400);
   expect(await aborted).toMatchObject({

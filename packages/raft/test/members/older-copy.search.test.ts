@@ -20,7 +20,7 @@ function copyOf(id: string) {
 }
 
 async function restart(id: string, copy?: ReturnType<typeof copyOf>): Promise<WordList> {
-  await cluster.node(id).close();
+  await cluster.node(id).close({ timeoutMs: 0 });
   if (copy !== undefined) cluster.disks.set(id, copy);
   const machine = new WordList();
   await cluster.start(id, { stateMachine: machine });
@@ -35,9 +35,9 @@ async function restart(id: string, copy?: ReturnType<typeof copyOf>): Promise<Wo
  * returns, so n2 and n3 could form a majority that's missing the write.
  */
 async function loseWriteUnless(copy: ReturnType<typeof copyOf>): Promise<WordList> {
-  await cluster.node("n3").close();
+  await cluster.node("n3").close({ timeoutMs: 0 });
   await write("acknowledged");
-  await cluster.node("n1").close();
+  await cluster.node("n1").close({ timeoutMs: 0 });
   await restart("n2", copy);
   const machine = await restart("n3");
   await cluster.clock.run(5_000);
@@ -52,7 +52,7 @@ async function loseWriteUnless(copy: ReturnType<typeof copyOf>): Promise<WordLis
 test("a copy from before the last restart stops before voting, so no write is lost", async () => {
   cluster = await TestCluster.started(3);
   await write("first");
-  await cluster.node("n2").close();
+  await cluster.node("n2").close({ timeoutMs: 0 });
   const copy = copyOf("n2");
   await restart("n2");
   await cluster.clock.run(1_000);
@@ -107,7 +107,7 @@ test("a restart isn't mistaken for an older copy, even if the peers missed it", 
 
 /** Stops a node and replaces its disk with `copy`, which defaults to an empty disk. */
 async function replaceDisk(id: string, copy = memoryDisk()): Promise<void> {
-  await cluster.node(id).close();
+  await cluster.node(id).close({ timeoutMs: 0 });
   cluster.disks.set(id, copy);
 }
 
@@ -128,7 +128,7 @@ function cut(one: string, other: string): void {
 }
 
 async function stop(...ids: readonly string[]): Promise<void> {
-  for (const id of ids) await cluster.node(id).close();
+  for (const id of ids) await cluster.node(id).close({ timeoutMs: 0 });
 }
 
 function statusOf(id: string) {

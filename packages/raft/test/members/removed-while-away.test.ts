@@ -41,7 +41,7 @@ test("a node removed during a partition finds out later and can be added back", 
 
 test("a node removed while it was down finds out on restart and reports it once", async () => {
   const { removed, index } = await removing();
-  await cluster.node(removed).close();
+  await cluster.node(removed).close({ timeoutMs: 0 });
   cluster.network.heal();
   const events: NodeEvent[] = [];
   await cluster.start(removed, { onEvent: (event) => events.push(event) });

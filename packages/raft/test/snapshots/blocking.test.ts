@@ -38,7 +38,7 @@ describe.each([{ adaptive: true }, { adaptive: false }])("with %j", (raft) => {
   test("a slow snapshot on the only running follower doesn't disrupt the cluster", async () => {
     const { leader, follower, otherId } = await cluster.begin({ raft });
     await cluster.grow(leader, 1500);
-    await cluster.node(otherId).close();
+    await cluster.node(otherId).close({ timeoutMs: 0 });
     await expectCalm([leader, follower], follower.takeSnapshot());
   });
 
@@ -64,12 +64,12 @@ describe.each([{ adaptive: true }, { adaptive: false }])("with %j", (raft) => {
 
   test("a slow restore on the only running follower doesn't disrupt the cluster", async () => {
     const { leader, follower, followerId, otherId } = await cluster.begin({ raft });
-    await follower.close();
+    await follower.close({ timeoutMs: 0 });
     await cluster.grow(leader, 0);
     await cluster.clock.settle(leader.takeSnapshot());
     const restarted = await cluster.clock.settle(cluster.start(followerId, { raft }));
     cluster.costs.restore = 1500;
-    await cluster.node(otherId).close();
+    await cluster.node(otherId).close({ timeoutMs: 0 });
     await expectCalm([leader], restarted.ready());
   });
 
@@ -158,7 +158,7 @@ test("closing a node aborts a snapshot that's still waiting to announce its paus
   await cluster.grow(leader, 0);
   const taken = Promise.allSettled([leader.takeSnapshot()]);
   await cluster.clock.run(0);
-  await leader.close();
+  await leader.close({ timeoutMs: 0 });
   expect(await taken).toMatchObject([{ reason: { code: "QUORATE_CLOSED" } }]);
 });
 

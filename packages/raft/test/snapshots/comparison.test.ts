@@ -44,7 +44,7 @@ describe("a difference", () => {
     const cluster = await new SumCluster().startAll();
     const { leaderId, follower } = await cluster.roles();
     await cluster.clock.run(1100);
-    await follower.close();
+    await follower.close({ timeoutMs: 0 });
     cluster.files.set(leaderId, 7);
     await cluster.clock.run(9000);
     expect(await codesOfLeader(cluster)).toContain(DIFFER);
@@ -72,7 +72,7 @@ describe("a difference", () => {
     const { followerId, follower } = await cluster.roles();
     cluster.files.set(followerId, 7);
     await cluster.clock.run(1100);
-    await follower.close();
+    await follower.close({ timeoutMs: 0 });
     await cluster.clock.run(10_000);
     expect(await codesOfLeader(cluster)).toContain(DIFFER);
 

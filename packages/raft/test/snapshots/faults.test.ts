@@ -22,7 +22,7 @@ async function leftBehind(text = "a"): Promise<string> {
   cluster = new TestCluster(3);
   for (const id of cluster.ids) await start(id);
   const behind = await cluster.elect();
-  await cluster.node(behind).close();
+  await cluster.node(behind).close({ timeoutMs: 0 });
   const leader = cluster.node(await cluster.elect());
   const written = leader.propose(word(text));
   await cluster.clock.run(50);
@@ -41,7 +41,7 @@ test("a node can restart if it crashed after saving a snapshot but not its term"
   const id = await leftBehind();
   await start(id, { storage: stalled(id) });
   await cluster.clock.run(2_000);
-  await cluster.node(id).close();
+  await cluster.node(id).close({ timeoutMs: 0 });
   expect(cluster.disks.get(id)).toMatchObject({
     hardState: { term: 1 },
     snapshot: { stored: { term: 2 } },

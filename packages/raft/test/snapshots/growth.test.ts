@@ -101,7 +101,7 @@ test("a larger state is snapshotted once the log is four times its size", async 
 test("a restart doesn't change when the next snapshot is due", async () => {
   const leader = await startNew(new SizedState(6));
   expect(await write(leader, 16 + 10)).toEqual([16]);
-  await leader.close();
+  await leader.close({ timeoutMs: 0 });
   const again = await start(new SizedState(6));
   expect(await write(again, 20)).toEqual([24 - 10]);
 });
@@ -116,7 +116,7 @@ test("the log stays near retainBytes even if less is written between restarts", 
     await cluster.clock.run(5);
     const { firstIndex, lastIndex } = leader.currentStatus();
     retainedEntries = lastIndex - firstIndex + 1;
-    await leader.close();
+    await leader.close({ timeoutMs: 0 });
   }
   expect(retainedEntries).toBeGreaterThanOrEqual(8);
   expect(retainedEntries).toBeLessThanOrEqual(12);

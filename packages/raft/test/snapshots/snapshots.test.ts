@@ -69,7 +69,7 @@ test("every node compacts its log after a snapshot, keeping a short tail", async
 test("a restarted node restores its snapshot and replays the rest of the log", async () => {
   const leader = await startAll(1);
   await write(leader, 90);
-  await leader.close();
+  await leader.close({ timeoutMs: 0 });
   const again = await start("n1");
   expect(machines.get("n1")?.words.length, "the snapshot alone").toBeGreaterThan(70);
   await cluster.elect();
@@ -81,7 +81,7 @@ test("a restarted node restores its snapshot and replays the rest of the log", a
 test("a follower that needs compacted entries catches up from a snapshot", async () => {
   const leader = await startAll(3);
   const [down = ""] = cluster.ids.filter((id) => id !== leader.currentStatus().id);
-  await cluster.node(down).close();
+  await cluster.node(down).close({ timeoutMs: 0 });
   await write(leader, 200);
   expect(leader.currentStatus().firstIndex).toBeGreaterThan(100);
   await start(down);
@@ -94,7 +94,7 @@ test("a follower that needs compacted entries catches up from a snapshot", async
     if (type === "snapshotInstalled") break;
   }
   expect(seen).toContain("snapshotInstalled");
-  await cluster.node(down).close();
+  await cluster.node(down).close({ timeoutMs: 0 });
   await start(down);
   expect(machines.get(down)?.words.length, "it is durable there").toBeGreaterThan(150);
 });
@@ -102,7 +102,7 @@ test("a follower that needs compacted entries catches up from a snapshot", async
 test("a read that's waiting for an index is served once a snapshot covers it", async () => {
   const leader = await startAll(3);
   const [down = ""] = cluster.ids.filter((id) => id !== leader.currentStatus().id);
-  await cluster.node(down).close();
+  await cluster.node(down).close({ timeoutMs: 0 });
   await write(leader, 200);
   const { lastApplied: minIndex } = leader.currentStatus();
   await start(down);
@@ -148,7 +148,7 @@ test("snapshot chunks shrink to fit the transport's message size limit", async (
   };
   const leader = await startAll(3, { transport: small });
   const [down = ""] = cluster.ids.filter((id) => id !== leader.currentStatus().id);
-  await cluster.node(down).close();
+  await cluster.node(down).close({ timeoutMs: 0 });
   await write(leader, 60, "x".repeat(1_000));
   await start(down, { transport: small });
   await cluster.clock.run(3_000);
@@ -159,7 +159,7 @@ test("snapshot chunks shrink to fit the transport's message size limit", async (
 test("a large snapshot is sent in chunks and resumes after the link is cut", async () => {
   const leader = await startAll(3, { everyEntries: 40 });
   const [down = ""] = cluster.ids.filter((id) => id !== leader.currentStatus().id);
-  await cluster.node(down).close();
+  await cluster.node(down).close({ timeoutMs: 0 });
   await write(leader, 60, "x".repeat(40_000));
   await start(down, { everyEntries: 40 });
   for (let attempt = 0; attempt < 5; attempt++) {
@@ -177,7 +177,7 @@ test("a 200-chunk snapshot takes far fewer than 200 round trips of 20 ms", async
   const leader = await startAll(3, { transport: (id) => distant(id, 0) });
   const [down = ""] = cluster.ids.filter((id) => id !== leader.currentStatus().id);
   const { term } = leader.currentStatus();
-  await cluster.node(down).close();
+  await cluster.node(down).close({ timeoutMs: 0 });
   await write(leader, 400, "x".repeat(2_048));
   await start(down, { transport: (id) => distant(id, 20) });
   await cluster.clock.run(800);
@@ -195,7 +195,7 @@ function distant(id: string, delayMs: number): Transport {
 test("a node reports an incoming snapshot's progress until it's installed", async () => {
   const leader = await startAll(3, { everyEntries: 40 });
   const [down = ""] = cluster.ids.filter((id) => id !== leader.currentStatus().id);
-  await cluster.node(down).close();
+  await cluster.node(down).close({ timeoutMs: 0 });
   await write(leader, 60, "x".repeat(40_000));
   const incoming = () => cluster.node(down).currentStatus().incomingSnapshot;
   const reported: ReturnType<typeof incoming>[] = [];
@@ -247,14 +247,14 @@ test("takeSnapshot() takes a snapshot on demand, and rejects once the node is cl
   expect(await leader.takeSnapshot()).toEqual({ index: 31, term: 1 });
   await cluster.clock.run(5);
   expect(leader.currentStatus().firstIndex).toBe(30);
-  await leader.close();
+  await leader.close({ timeoutMs: 0 });
   expect(await rejectionOf(leader.takeSnapshot())).toMatchObject({ code: "QUORATE_CLOSED" });
 });
 
 test("a node refuses to start if no snapshot covers its compacted entries", async () => {
   const leader = await startAll(1);
   await write(leader, 60);
-  await leader.close();
+  await leader.close({ timeoutMs: 0 });
   const disk = cluster.disks.get("n1");
   if (disk !== undefined) disk.snapshot = undefined;
   expect(await rejectionOf(start("n1"))).toMatchObject({
@@ -266,7 +266,7 @@ test("a node refuses to start if no snapshot covers its compacted entries", asyn
 test("a node that crashed before compacting its log restarts from its snapshot", async () => {
   const leader = await startAll(3);
   const [down = ""] = cluster.ids.filter((id) => id !== leader.currentStatus().id);
-  await cluster.node(down).close();
+  await cluster.node(down).close({ timeoutMs: 0 });
   await write(leader, 100);
   const source = cluster.disks.get(leader.currentStatus().id);
   const disk = cluster.disks.get(down);
@@ -367,7 +367,7 @@ async function stalledTransfer(settings: Settings = {}) {
   const leader = await startAll(3, { decorate: slow, ...settings });
   const { id } = leader.currentStatus();
   const [down = ""] = cluster.ids.filter((one) => one !== id);
-  await cluster.node(down).close();
+  await cluster.node(down).close({ timeoutMs: 0 });
   await write(leader, 100);
   await start(down);
   for (let ms = 0; ms < 1_000 && modeOf(leader, down) !== "snapshot"; ms++) {

@@ -93,7 +93,7 @@ export class ArchivedCluster extends TestCluster {
   }
 
   async stop(id: string): Promise<void> {
-    await this.clock.settle(this.node(id).close());
+    await this.clock.settle(this.node(id).close({ handOver: false }));
   }
 
   keys(folder: "log" | "snapshots"): string[] {

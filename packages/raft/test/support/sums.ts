@@ -40,7 +40,7 @@ export class SumCluster extends TestCluster {
 
   /** Starts or restarts a node. */
   override async start(id: string, options: TestOptions = {}): Promise<TestNode> {
-    await this.clock.settle(Promise.resolve(this.nodes.get(id)?.close()));
+    await this.clock.settle(Promise.resolve(this.nodes.get(id)?.close({ handOver: false })));
     const starting = super.start(id, {
       stateMachine: this.machine(id),
       snapshots: { store: memorySnapshotStore(this.disks.get(id)) },
