@@ -30,9 +30,9 @@ const libraryRows: readonly Row[] = [
   besideHashicorp("Proposals, 1 in flight", "write-1"),
   besideHashicorp("Proposals, 16 in flight", "write-16"),
   besideHashicorp("Proposals, 256 in flight", "write-256"),
-  besideHashicorp("4 KiB proposals, 256 in flight", "medium"),
-  besideHashicorp("512 KiB proposals, 4 in flight", "large"),
-  besideHashicorp("Bulk load, 16 MiB in flight", "bulk"),
+  ...defaultAndTuned("4 KiB proposals, 256 in flight", "medium"),
+  ...defaultAndTuned("512 KiB proposals, 4 in flight", "large"),
+  ...defaultAndTuned("Bulk load, 16 MiB in flight", "bulk"),
   { title: "Total elections during the bulk load", of: "bulk-elections", by: sum },
   { title: "Total failed calls during the bulk load", of: "bulk-failed", by: sum },
   besideHashicorp("Forwarded proposals, 1 in flight", "forward-1"),
@@ -279,6 +279,12 @@ function figureOf(
 
 function besideHashicorp(title: string, of: string): Row {
   return { title, of, against: ["hashicorp/raft", `${of}-hashicorp`] };
+}
+
+/** Compares both of Quorate's heap settings with the same hashicorp/raft samples. */
+function defaultAndTuned(title: string, of: string): readonly Row[] {
+  const row = besideHashicorp(title, of);
+  return [row, { ...row, title: `${title}, tuned heap`, of: `${of}-tuned` }];
 }
 
 function besidePostgres(title: string, of: string): Row {

@@ -31,6 +31,19 @@ test("a figure compares the medians of two series", () => {
   ]);
 });
 
+test("the default and tuned heaps are compared with the same hashicorp/raft samples", () => {
+  const series = [
+    { name: "library-bulk", unit: "/s", samples: [100] },
+    { name: "library-bulk-tuned", unit: "/s", samples: [150] },
+    { name: "library-bulk-hashicorp", unit: "/s", samples: [200] },
+  ];
+
+  expect(figuresOf(series)).toMatchObject([
+    { title: "Bulk load, 16 MiB in flight", ratio: 0.5 },
+    { title: "Bulk load, 16 MiB in flight, tuned heap", ratio: 0.75 },
+  ]);
+});
+
 test("a run replaces only the rows of which it has measured both sides", () => {
   const old = figures({ read: [8], "read-etcd": [2], large: [1], "large-etcd": [2] });
   const again = figures({ read: [9], large: [3], "large-etcd": [4] });
