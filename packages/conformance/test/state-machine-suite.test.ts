@@ -90,6 +90,28 @@ const lawsOf = (mistake: Mistake, { zeroCopy = true } = {}) =>
     }),
   );
 
+/** Tests a state machine whose snapshot has one byte per command, so it starts out empty. */
+function lawsOfTally({ skipsEmptyChunks }: { skipsEmptyChunks: boolean }) {
+  function newMachine(): StateMachine<undefined, number, number> {
+    let count = 0;
+    return {
+      apply: (commands) => commands.map(() => (count += 1)),
+      query: () => count,
+      snapshot: () => new Uint8Array(count),
+      async restore(chunks) {
+        let restored = 0;
+        for await (const chunk of chunks) {
+          if (skipsEmptyChunks && chunk.length === 0) continue;
+          restored += chunk.length;
+          count = restored;
+        }
+      },
+    };
+  }
+  const options = { name: "tally", newMachine, command: () => Uint8Array.of(1) };
+  return collectLaws((framework) => stateMachineConformance(framework, options));
+}
+
 describe("the state machine suite", () => {
   test("passes a correct machine", async () => {
     expect(await brokenLaws(lawsOf("none"))).toEqual([]);
@@ -98,6 +120,15 @@ describe("the state machine suite", () => {
   test("passes chunks of the current state if the node copies them", async () => {
     const laws = lawsOf("makes snapshot chunks of the current state", { zeroCopy: false });
     expect(await brokenLaws(laws)).toEqual([]);
+  });
+
+  test("catches a machine that treats an empty chunk as nothing to restore", async () => {
+    const law = "restoring a snapshot of the empty state resets the state machine";
+    expect(await brokenLaws(lawsOfTally({ skipsEmptyChunks: true }), law)).toEqual([law]);
+  });
+
+  test("passes a machine that resets its state when the first chunk arrives", async () => {
+    expect(await brokenLaws(lawsOfTally({ skipsEmptyChunks: false }))).toEqual([]);
   });
 
   test.each<{ mistake: Mistake; law: string }>([

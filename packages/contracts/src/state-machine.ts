@@ -58,8 +58,9 @@ export type StateMachine<Query, QueryResult, Result> = {
    * If the node has a snapshot store, this is called on every startup. The first time, it receives
    * the output of the state machine's own `snapshot` method, with `last.index` set to 0.
    *
-   * Chunk boundaries may differ from the ones that `snapshot` produced. To read a small state in
-   * one go, pass the chunks to `json`, `text` or `buffer` from `node:stream/consumers`.
+   * Chunk boundaries may differ from the ones that `snapshot` produced, and an empty snapshot
+   * arrives as one empty chunk. To read a small state in one go, pass the chunks to `json`, `text`
+   * or `buffer` from `node:stream/consumers`.
    */
   restore(chunks: AsyncIterable<Uint8Array>, last: EntryId): Promise<void>;
   /**

@@ -2,6 +2,7 @@
 // nodes diverge. The wrapper ensures that the state machine never shares memory with the log or a
 // stored snapshot, and that each method has finished all of its work by the time it completes.
 
+import type { EntryId } from "@quorate/core";
 import { BytePool } from "../adapter-kit/byte-pool.ts";
 import { QuorateError } from "../errors.ts";
 import type { CommittedCommand, SnapshotContent, StateMachine } from "../state-machine.ts";
@@ -13,7 +14,7 @@ import {
   copyQueryResult,
   ignoreRejection,
 } from "./machine-results.ts";
-import { snapshotChunks } from "./snapshot-content.ts";
+import { snapshotBytes, snapshotChunks } from "./snapshot-content.ts";
 
 type Commands = readonly CommittedCommand[];
 type Calls<Q, A, R> = Pick<StateMachine<Q, A, R>, "apply" | "query">;
@@ -33,7 +34,7 @@ export function guardMachine<Q, A, R>(
   return {
     ...guardCalls(machine, takeResult),
     snapshot: () => copyAtOnce(machine.snapshot()),
-    restore: (chunks, last) => restoreWhole(chunks, (whole) => machine.restore(whole, last)),
+    restore: (chunks, last) => restoreWhole(machine, chunks, last),
   };
 }
 
@@ -103,25 +104,31 @@ function copyAtOnce(content: SnapshotContent): readonly Uint8Array[] {
 /**
  * Passes the snapshot to `restore` as a single copied chunk. Otherwise a state machine that decodes
  * each chunk separately would pass small tests, but corrupt multi-byte characters at chunk
- * boundaries once its state grew.
+ * boundaries once its state grew. An empty snapshot is still one chunk, or that same state machine
+ * would keep its old state.
  */
 async function restoreWhole(
+  machine: Pick<StateMachine<never, unknown, unknown>, "snapshot" | "restore">,
   chunks: AsyncIterable<Uint8Array>,
-  restore: (whole: AsyncIterable<Uint8Array>) => Promise<void>,
+  last: EntryId,
 ): Promise<void> {
   // Start reading without awaiting, so that we can detect a `restore` that returns before the data
   // is ready.
   const reading = readAll(chunks);
   ignoreRejection(reading);
   let isRead = false;
-  await restore({
+  const whole = {
     async *[Symbol.asyncIterator]() {
       const bytes = await reading;
       isRead = true;
-      if (bytes.byteLength > 0) yield bytes;
+      yield bytes;
     },
-  });
-  if (isRead || (await reading).byteLength === 0) return;
+  };
+  await machine.restore(whole, last);
+  if (isRead) return;
+  // There's no need to read an empty snapshot, as long as the state has ended up empty too.
+  const isSnapshotEmpty = (await reading).byteLength === 0;
+  if (isSnapshotEmpty && snapshotBytes(machine.snapshot()).byteLength === 0) return;
   // Fail here, or the node would apply the next commands to the old state.
   throw new QuorateError({
     code: "QUORATE_SNAPSHOT_FAILED",

@@ -72,6 +72,7 @@ export async function restoreOwnSnapshot(
   const content = inEmptyContext(() => [...new SnapshotChunks(() => machine.snapshot())]);
   const snapshotMs = clock.now() - startMs;
   async function* chunks(): AsyncIterable<Uint8Array> {
+    if (content.length === 0) yield new Uint8Array(0);
     yield* content;
   }
   try {

@@ -109,6 +109,8 @@ class SnapshottingMachine<Query, QueryResult, Result>
 
   async *#pacedChunks(reader: SnapshotReader, onError: (error: unknown) => void) {
     let remainingBytes = reader.snapshot.sizeBytes;
+    // Without a chunk, a `restore` that only acts in its read loop would keep the old state.
+    if (remainingBytes === 0) yield new Uint8Array(0);
     try {
       for await (const chunk of chunksOf(reader)) {
         yield chunk;

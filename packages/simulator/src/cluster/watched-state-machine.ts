@@ -221,8 +221,14 @@ async function afterHeader(
     surplus = next.value.subarray(taken.byteLength);
   }
   async function* content(): AsyncGenerator<Uint8Array> {
-    if (surplus.byteLength > 0) yield surplus;
-    yield* { [Symbol.asyncIterator]: () => iterator };
+    let isEmpty = surplus.byteLength === 0;
+    if (!isEmpty) yield surplus;
+    for await (const chunk of { [Symbol.asyncIterator]: () => iterator }) {
+      isEmpty = false;
+      yield chunk;
+    }
+    // Like a real node, pass an empty snapshot as one empty chunk.
+    if (isEmpty) yield new Uint8Array(0);
   }
   return content();
 }
