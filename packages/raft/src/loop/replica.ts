@@ -132,7 +132,7 @@ export class Replica<Query, QueryResult, Result> {
     const { loop, blocking } = this.#host;
     const startMs = loop.clock.now();
     const onUnblocked = (): void => {
-      blocking?.record("persist", loop.clock.now() - startMs);
+      blocking?.record(loop.clock.now() - startMs);
       blocking?.end("persist");
     };
     const persisting = inEmptyContext(() => this.machine.persist(position));

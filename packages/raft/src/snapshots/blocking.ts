@@ -6,6 +6,7 @@
 //    the task. See loop/pauses.ts.
 // 3. The announced pause is much longer than the prediction, but it's cancelled as soon as the task
 //    finishes. It therefore only delays an election if the leader happens to fail during the task.
+// 4. If the state has stayed tiny while the log grew, the pause only covers the prediction.
 
 import type { Entry } from "@quorate/core";
 import { ENTRY_OVERHEAD_BYTES } from "@quorate/core/internal";
@@ -29,12 +30,11 @@ const SAFETY_FACTOR = 10;
  * would time out after this long anyway.
  */
 const MIN_PAUSE_MS = DEFAULT_TIMEOUT_MS;
+/** A measurement only shows that the state stays tiny if it covers this share of the log. */
+const MIN_MEASURED_SHARE = 1 / 3;
 
-/**
- * Work that can block the event loop: saving a snapshot, reading one to compare states, or
- * installing one from the leader.
- */
-type Task = "persist" | "digest" | "install";
+/** Work that can block the event loop: saving a snapshot, or installing one from the leader. */
+type Task = "persist" | "install";
 /** How much of the log has been applied. Bytes are counted from when the node started. */
 type Progress = { index: number; totalBytes: number };
 type Measurement = Readonly<Progress> & { readonly ms: number };
@@ -43,7 +43,8 @@ export class Blocking {
   readonly #loop: Loop;
   readonly #pauses: Pauses;
   readonly #applied: Progress = { index: 1, totalBytes: 0 };
-  readonly #measurements = new Map<Task, Measurement>();
+  /** How long it last took to snapshot the state. Installs aren't measured. */
+  #last: Measurement | undefined;
   /** The pause that was announced for each task that's still in progress. */
   readonly #announcedMs = new Map<Task, number>();
   #condition: Condition | undefined;
@@ -55,13 +56,16 @@ export class Blocking {
   constructor(loop: Loop, pauses: Pauses, initialMs: number | undefined) {
     this.#loop = loop;
     this.#pauses = pauses;
-    if (initialMs === undefined) return;
-    const initial = { ...this.#applied, ms: initialMs };
-    this.#measurements.set("persist", initial).set("digest", initial);
+    if (initialMs !== undefined) this.#last = { ...this.#applied, ms: initialMs };
   }
 
   get conditions(): readonly Condition[] {
     return this.#condition === undefined ? [] : [this.#condition];
+  }
+
+  /** How long the last snapshot blocked for, or 0 if the current state hasn't been measured. */
+  get lastSnapshotMs(): number {
+    return this.#last?.ms ?? 0;
   }
 
   afterApply(entries: readonly Entry[]): void {
@@ -77,22 +81,23 @@ export class Blocking {
    * snapshot. Call {@link end} when the task has finished.
    */
   announce(task: Task, snapshotBytes: number): Promise<void> | undefined {
-    // The leader's snapshot is about to replace our state, so the old measurements no longer apply.
-    if (task === "install") this.#measurements.clear();
-    const last = this.#measurements.get(task);
+    // The leader's snapshot is about to replace our state, so the old measurement no longer applies.
+    if (task === "install") this.#last = undefined;
+    const last = this.#last;
     const growthMs = MS_PER_BYTE * (this.#applied.totalBytes - (last?.totalBytes ?? 0));
     if (last !== undefined && this.#willBeShort(last, growthMs)) return undefined;
     const lastMs = last?.ms ?? MS_PER_BYTE * snapshotBytes;
-    this.#announcedMs.set(task, MIN_PAUSE_MS + SAFETY_FACTOR * lastMs + growthMs);
+    const minMs = last !== undefined && this.#hasStayedTiny(last) ? 0 : MIN_PAUSE_MS;
+    this.#announcedMs.set(task, minMs + SAFETY_FACTOR * lastMs + growthMs);
     return this.#pauses.announce(Math.max(...this.#announcedMs.values()));
   }
 
   /**
-   * Records how long a task blocked for, and raises a condition if it was longer than the election
-   * timeout.
+   * Records how long a snapshot blocked for, and raises a condition if it was longer than the
+   * election timeout.
    */
-  record(task: Task, ms: number): void {
-    this.#measurements.set(task, { ...this.#applied, ms });
+  record(ms: number): void {
+    this.#last = { ...this.#applied, ms };
     const { raft, publish } = this.#loop;
     this.#condition = ms > this.#timeoutMs ? snapshotSlow(raft.options.id, ms) : undefined;
     if (this.#condition === undefined || this.#hasReported) return;
@@ -107,6 +112,15 @@ export class Blocking {
 
   get #timeoutMs(): number {
     return this.#loop.raft.options.timing.electionTimeoutMs[0];
+  }
+
+  /**
+   * Returns true if the state was still quick to snapshot after a good part of the log so far had
+   * been applied, which suggests that its commands don't make it grow.
+   */
+  #hasStayedTiny(last: Measurement): boolean {
+    const isRepresentative = last.totalBytes >= MIN_MEASURED_SHARE * this.#applied.totalBytes;
+    return isRepresentative && this.#willBeShort(last, 0);
   }
 
   #willBeShort(last: Measurement, growthMs: number): boolean {

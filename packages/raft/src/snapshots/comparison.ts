@@ -58,10 +58,6 @@ export class Comparison {
       this.#difference = undefined;
       this.#dueMs = nowMs + AFTER_ELECTION_MS;
     } else if (nowMs >= this.#dueMs && nowMs >= this.digests.pausedUntilMs) {
-      // Skip the comparison if this leader seems to be partitioned. It would announce a pointless
-      // pause, which would delay it from stepping down.
-      const { stateAgeMs = Infinity, contactTimeoutMs } = this.#loop.raft.status();
-      if (stateAgeMs > contactTimeoutMs) return;
       this.#dueMs = nowMs + INTERVAL_MS;
       void this.#compare();
     }
@@ -74,6 +70,8 @@ export class Comparison {
       this.#difference = undefined;
       return;
     }
+    // The peers run the same code, so don't make them block just to find out that it's slow.
+    if (this.digests.checkTooSlow()) return;
     const ofPeers = peers.map(({ id }) => this.#request(id, index));
     const own = { id: ownId, digest: await this.digests.requestAt(index) };
     const responses = [own, ...(await Promise.all(ofPeers))];

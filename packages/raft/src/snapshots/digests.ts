@@ -1,6 +1,8 @@
 // Computes the size and checksum of this node's state at the index requested by comparison.ts.
-// Calling `snapshot` blocks every node at the same time, so this file also limits how often that
-// happens.
+//
+// Calling `snapshot` blocks every node at the same time. Announcing that as a pause would delay
+// failover, so a node only computes digests while they're too quick to trigger an election. After
+// one slow digest, it doesn't try again until it restarts.
 
 import { messageOf, type StateMachine } from "@quorate/contracts";
 import { crc32, schema } from "@quorate/contracts/adapter-kit";
@@ -18,6 +20,13 @@ const PAUSE_MS_PER_MIB = 60_000;
  * such as compressed ones.
  */
 const PAUSE_PER_BLOCKED_TIME = 100;
+/** A snapshot is too slow to compare if it takes this share of the minimum election timeout. */
+const SLOW_SHARE = 1 / 3;
+/**
+ * Adaptive timeouts grow after two noticeable delays within 10 s, which would slow down failover.
+ * Digests that take this share of the minimum election timeout are therefore spaced further apart.
+ */
+const NOTICEABLE = { share: 1 / 10, pauseMs: 15_000 };
 
 /**
  * A summary of a node's state. `checksum` is the CRC-32 of the state machine's `snapshot` output.
@@ -37,6 +46,8 @@ export type DigestParts = {
 };
 
 type Request = { readonly index: number; readonly resolve: (digest: Digest | undefined) => void };
+/** Why a node's state can't be compared. */
+type Reason = "tooLarge" | "slow" | "failed";
 
 export class Digests {
   readonly #loop: Loop;
@@ -45,8 +56,9 @@ export class Digests {
   #pausedUntilMs = -Infinity;
   /** If the state was too large to compare, the index of the latest stored snapshot at the time. */
   #tooLargeAtSnapshot: number | undefined;
-  #isAnnouncing = false;
-  #hasReported = false;
+  /** How long the last digest blocked this node for. */
+  #blockedMs = 0;
+  readonly #reported = new Set<Reason>();
 
   constructor(loop: Loop, parts: DigestParts) {
     this.#loop = loop;
@@ -83,14 +95,32 @@ export class Digests {
   onStateChanged(): void {
     const request = this.#request;
     const { index } = this.#parts.replica.last;
-    if (request === undefined || index < request.index || this.#isAnnouncing) return;
-    const { blocking, snapshots } = this.#parts;
-    const willRead = index === request.index && !this.#isKnownToBeLarge;
-    const announcing = willRead
-      ? blocking.announce("digest", snapshots?.latestBytes ?? 0)
-      : undefined;
-    if (announcing === undefined) this.#respond(request);
-    else void this.#respondAfter(announcing, request);
+    if (request === undefined || index < request.index) return;
+    this.#request = undefined;
+    const isReadable = index === request.index && this.#isMachineIdle();
+    request.resolve(isReadable ? this.#digestIfCheap() : undefined);
+  }
+
+  /**
+   * Returns true if the last digest or the last ordinary snapshot was too slow for this node to
+   * take part in comparisons. The first time that happens, it also reports an incident.
+   */
+  checkTooSlow(): boolean {
+    const ms = Math.max(this.#blockedMs, this.#parts.blocking.lastSnapshotMs);
+    if (ms <= this.#limitMs) return false;
+    const cause =
+      `\`snapshot()\` blocked the node for ${Math.round(ms)} ms, ` +
+      `and the limit for comparisons is ${Math.round(this.#limitMs)} ms`;
+    this.#reportOnce("slow", cause);
+    return true;
+  }
+
+  get #timeoutMs(): number {
+    return this.#loop.raft.options.timing.electionTimeoutMs[0];
+  }
+
+  get #limitMs(): number {
+    return SLOW_SHARE * this.#timeoutMs;
   }
 
   get #isKnownToBeLarge(): boolean {
@@ -100,27 +130,6 @@ export class Digests {
     return latestBytes > MAX_BYTES || this.#tooLargeAtSnapshot === latestIndex;
   }
 
-  /**
-   * Responds once the pause has been announced. In the meantime, `applyLimit` holds the state
-   * machine at the requested index.
-   */
-  async #respondAfter(announcing: Promise<void>, request: Request): Promise<void> {
-    this.#isAnnouncing = true;
-    await announcing;
-    this.#isAnnouncing = false;
-    if (this.#request === request) this.#respond(request);
-    this.#parts.blocking.end("digest");
-    // A new request may have arrived while we were waiting, so check again.
-    this.onStateChanged();
-    this.#loop.scheduleTurn();
-  }
-
-  #respond({ index, resolve }: Request): void {
-    this.#request = undefined;
-    const isReadable = index === this.#parts.replica.last.index && this.#isMachineIdle();
-    resolve(isReadable ? this.#digestIfSmall() : undefined);
-  }
-
   #isMachineIdle(): boolean {
     const { machine, replica, snapshots } = this.#parts;
     // A `zeroCopy` state machine is allowed to assume that only one snapshot is read at a time.
@@ -128,36 +137,55 @@ export class Digests {
     return !replica.isBusy && !replica.isStopped && !isBeingRead;
   }
 
-  #digestIfSmall(): Digest | undefined {
+  #digestIfCheap(): Digest | undefined {
+    if (this.checkTooSlow()) return undefined;
     try {
-      const digest = this.#isKnownToBeLarge ? undefined : this.#digestAndPause();
-      if (digest !== undefined) return digest;
-      this.#tooLargeAtSnapshot = this.#parts.snapshots?.latestIndex ?? 0;
-      this.#reportOnce("tooLarge", `its snapshot is larger than ${MAX_BYTES / MiB} MiB`);
+      const outcome = this.#isKnownToBeLarge ? "tooLarge" : this.#digestAndPause();
+      if (outcome === "tooLarge") {
+        this.#tooLargeAtSnapshot = this.#parts.snapshots?.latestIndex ?? 0;
+        this.#reportOnce("tooLarge", `its snapshot is larger than ${MAX_BYTES / MiB} MiB`);
+      }
+      // Report a slow digest now, because the leader may never ask for another one.
+      this.checkTooSlow();
+      return typeof outcome === "string" ? undefined : outcome;
     } catch (error) {
-      this.#reportOnce(
-        "failed",
-        `the state machine's \`snapshot()\` method failed: ${messageOf(error)}`,
-      );
+      const cause = `the state machine's \`snapshot()\` method failed: ${messageOf(error)}`;
+      this.#reportOnce("failed", cause);
+      return undefined;
     }
-    return undefined;
   }
 
-  #digestAndPause(): Digest | undefined {
+  #digestAndPause(): ReturnType<typeof digestOf> {
     const { clock } = this.#loop;
+    const { machine, blocking } = this.#parts;
     const startMs = clock.now();
-    const digest = inEmptyContext(() => digestOf(this.#parts.machine));
-    const blockedMs = clock.now() - startMs;
-    this.#parts.blocking.record("digest", blockedMs);
-    const forSizeMs = (PAUSE_MS_PER_MIB * (digest?.sizeBytes ?? 0)) / MiB;
-    const forTimeMs = PAUSE_PER_BLOCKED_TIME * blockedMs;
-    this.#pausedUntilMs = startMs + Math.max(forSizeMs, forTimeMs);
-    return digest;
+    const isOverdue = () => clock.now() - startMs > this.#limitMs;
+    let outcome: ReturnType<typeof digestOf>;
+    try {
+      outcome = inEmptyContext(() => digestOf(machine, isOverdue));
+    } finally {
+      // A `snapshot` that throws can be just as slow as one that succeeds.
+      this.#blockedMs = clock.now() - startMs;
+    }
+    const sizeBytes = typeof outcome === "string" ? 0 : outcome.sizeBytes;
+    this.#pausedUntilMs = startMs + this.#pauseMsAfter(sizeBytes);
+    // Without `zeroCopy`, an ordinary snapshot blocks for as long as a complete digest does.
+    // A partial digest is only a lower bound, which is still worth knowing if it was slow.
+    const isInformative = typeof outcome !== "string" || isOverdue();
+    if (isInformative && machine.zeroCopy !== true) blocking.record(this.#blockedMs);
+    return outcome;
   }
 
-  #reportOnce(reason: "tooLarge" | "failed", cause: string): void {
-    if (this.#hasReported) return;
-    this.#hasReported = true;
+  #pauseMsAfter(sizeBytes: number): number {
+    const forSizeMs = (PAUSE_MS_PER_MIB * sizeBytes) / MiB;
+    const forTimeMs = PAUSE_PER_BLOCKED_TIME * this.#blockedMs;
+    const wasNoticeable = this.#blockedMs > NOTICEABLE.share * this.#timeoutMs;
+    return Math.max(forSizeMs, forTimeMs, wasNoticeable ? NOTICEABLE.pauseMs : 0);
+  }
+
+  #reportOnce(reason: Reason, cause: string): void {
+    if (this.#reported.has(reason)) return;
+    this.#reported.add(reason);
     const { raft, publish } = this.#loop;
     const detail =
       `the state on node "${raft.options.id}" can't be compared ` +
@@ -166,16 +194,20 @@ export class Digests {
   }
 }
 
-/**
- * Computes the state's digest, giving up and returning undefined as soon as the snapshot exceeds
- * `MAX_BYTES`.
- */
-function digestOf(machine: DigestParts["machine"]): Digest | undefined {
+/** Computes the state's digest, giving up as soon as the snapshot proves too large or too slow. */
+function digestOf(
+  machine: DigestParts["machine"],
+  isOverdue: () => boolean,
+): Digest | "tooLarge" | "slow" {
   let sizeBytes = 0;
   let checksum = 0;
+  let isFirstChunk = true;
   for (const chunk of snapshotChunks(machine.snapshot())) {
     sizeBytes += chunk.byteLength;
-    if (sizeBytes > MAX_BYTES) return undefined;
+    if (sizeBytes > MAX_BYTES) return "tooLarge";
+    // Most snapshots are a single chunk, and by now it's too late to save any time on that one.
+    if (!isFirstChunk && isOverdue()) return "slow";
+    isFirstChunk = false;
     checksum = crc32(chunk, checksum);
   }
   return { sizeBytes, checksum };

@@ -55,11 +55,11 @@ describe.each([{ adaptive: true }, { adaptive: false }])("with %j", (raft) => {
     expect(leader.currentStatus().firstIndex).toBeGreaterThan(10);
   });
 
-  test("a slow state comparison doesn't disrupt the cluster", async () => {
+  test("a slow snapshot isn't followed by a comparison that disrupts the cluster", async () => {
     const { leader } = await cluster.begin({ raft, compareSnapshots: true });
     await cluster.grow(leader, 1000);
-    await expectCalm([]);
-    expect(cluster.events.filter(({ type }) => type === "condition")).toHaveLength(3);
+    await expectCalm([], leader.takeSnapshot());
+    expect(cluster.snapshotCalls.at(-1)).toBe(leader.currentStatus().id);
   });
 
   test("a slow restore on the only running follower doesn't disrupt the cluster", async () => {
@@ -101,14 +101,21 @@ test("a slow first snapshot after a restart is harmless, despite having no estim
 
 test("a slow restore at startup doesn't lengthen the pause announced for a snapshot", async () => {
   cluster.costs.restore = 1000;
-  const { leader, follower } = await cluster.begin({
-    raft: { adaptive: false },
-    compareSnapshots: true,
-  });
+  const { leader, follower } = await cluster.begin({ raft: { adaptive: false } });
   await cluster.grow(leader, 1500);
+  const taken = leader.takeSnapshot();
   await cluster.clock.run(1000);
   expect(follower.currentStatus().contactTimeoutMs).toBeLessThan(11_000);
   expect(leader.currentStatus().contactTimeoutMs).toBeGreaterThan(5000);
+  await cluster.clock.settle(taken);
+});
+
+test("a state that suddenly grows after staying tiny still gets a pause", async () => {
+  const { leader } = await cluster.begin({ raft: { adaptive: false } });
+  for (let count = 0; count < 16; count += 1) await cluster.grow(leader, 0);
+  await cluster.clock.settle(leader.takeSnapshot());
+  for (let count = 0; count < 16; count += 1) await cluster.grow(leader, 400);
+  await expectCalm([leader], leader.takeSnapshot());
 });
 
 test("failover is as fast as usual once the leader has finished its snapshot", async () => {

@@ -12,9 +12,9 @@ type Costs = Record<"apply" | "query" | "snapshot" | "restore", number>;
 class BlockingWords extends WordList {
   readonly #spend: (method: keyof Costs) => void;
 
-  constructor(loop: EventLoop, costs: Costs) {
+  constructor(spend: (method: keyof Costs) => void) {
     super();
-    this.#spend = (method) => loop.block(costs[method]);
+    this.#spend = spend;
   }
 
   override apply(batch: readonly CommittedCommand[]): readonly number[] {
@@ -41,6 +41,8 @@ class BlockingWords extends WordList {
 export class BlockingCluster extends TestCluster {
   readonly costs: Costs = { apply: 0, query: 0, snapshot: 0, restore: 0 };
   readonly events: NodeEvent[] = [];
+  /** The ID of the node that made each call to `snapshot`. */
+  readonly snapshotCalls: string[] = [];
 
   constructor() {
     super(3);
@@ -57,10 +59,14 @@ export class BlockingCluster extends TestCluster {
   override start(id: string, options: TestOptions = {}): Promise<TestNode> {
     const loop = new EventLoop(this.clock);
     const store = memorySnapshotStore(this.disks.get(id));
+    const spend = (method: keyof Costs): void => {
+      if (method === "snapshot") this.snapshotCalls.push(id);
+      loop.block(this.costs[method]);
+    };
     return super.start(id, {
       clock: loop,
       transport: loop.attach(this.network.transport(id)),
-      stateMachine: new BlockingWords(loop, this.costs),
+      stateMachine: new BlockingWords(spend),
       compareSnapshots: false,
       onEvent: (event) => this.events.push(event),
       ...options,
