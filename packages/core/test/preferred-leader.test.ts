@@ -60,6 +60,16 @@ describe("a leader", () => {
     ]);
   });
 
+  test("doesn't count an offer as failed because another transfer was in progress", () => {
+    const { cluster, leader, preferred } = prefers(5);
+    const other = cluster.ids.find((id) => id !== leader && id !== preferred);
+    cluster.loseMessages((message) => message.type === "timeoutNow" && message.to === other);
+    cluster.run(tenTimeoutsMs - 200);
+    expect(cluster.transferLeadership(leader, other)).toMatchObject({ accepted: true });
+    cluster.run(1000);
+    expect(cluster.leader()).toBe(preferred);
+  });
+
   test("P83 doubles its wait after each failed transfer", () => {
     const { cluster, leader, preferred } = prefers(5);
     // Drop only `timeoutNow`, so that the preferred voter looks healthy but every transfer fails.
