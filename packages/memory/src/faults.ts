@@ -206,6 +206,10 @@ class FaultyTransport implements Transport {
     return this.#inner.isRemote;
   }
 
+  get warnings(): Transport["warnings"] {
+    return this.#inner.warnings;
+  }
+
   get maxMessageBytes(): number {
     return this.#inner.maxMessageBytes;
   }
@@ -218,6 +222,7 @@ class FaultyTransport implements Transport {
     this.#receiver = receiver;
     await this.#inner.start({
       identity: receiver.identity,
+      hasNamedMembers: receiver.hasNamedMembers,
       onMessage: (message, incarnation) => {
         if (!this.#network.isCut(message)) receiver.onMessage(message, incarnation);
       },
@@ -264,6 +269,7 @@ class FaultyTransport implements Transport {
   #withCuts(discovery: Discovery): Discovery {
     const { isCut } = this.#network;
     return {
+      usesBroker: discovery.usesBroker,
       resolve: (name) => discovery.resolve(name),
       identify: async (address) => {
         const found = await discovery.identify(address);

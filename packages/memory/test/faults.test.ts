@@ -1,7 +1,8 @@
 // Tests each fault of the faulty network, and that it changes nothing while no fault is set.
 
 import { transportConformance } from "@quorate/conformance";
-import { describe, expect, test } from "vitest";
+import type { Transport } from "@quorate/contracts";
+import { describe, expect, test, vi } from "vitest";
 import {
   faultyNetwork,
   type FaultyNetworkOptions,
@@ -188,4 +189,25 @@ describe("a faulty network", () => {
     clock.runSync(100);
     expect(await arrived()).toEqual([]);
   });
+});
+
+test("a wrapper passes on the optional settings of the transport and its receiver", async () => {
+  const warnings: string[] = [];
+  const inner: Transport = {
+    maxMessageBytes: 1024,
+    warnings,
+    discovery: { usesBroker: true, resolve: async () => [], identify: () => Promise.reject() },
+    start: async () => void warnings.push("the connection isn't encrypted"),
+    setPeers() {},
+    send() {},
+    close: async () => {},
+  };
+  const start = vi.spyOn(inner, "start");
+  const transport = faultyNetwork({ clock: new VirtualClock() }).wrap(inner);
+  const identity = { clusterName: "c", nodeId: "n1", incarnation: "i" };
+  await transport.start({ identity, hasNamedMembers: true, onMessage() {}, onEvent() {} });
+
+  expect.soft(transport.warnings).toEqual(["the connection isn't encrypted"]);
+  expect.soft(transport.discovery?.usesBroker).toBe(true);
+  expect.soft(start.mock.lastCall?.[0].hasNamedMembers).toBe(true);
 });
