@@ -233,12 +233,7 @@ export function withHint({ detail, hint }: Condition): string {
 }
 
 /** Returns the lines of a node's diagnosis that aren't already covered by its conditions. */
-export function diagnosisOf({
-  diagnosis,
-  diagnosisLines,
-  conditions,
-}: NodeStatus): readonly string[] {
-  if (diagnosisLines === undefined) return diagnosis?.split("\n") ?? [];
+export function diagnosisOf({ diagnosisLines = [], conditions }: NodeStatus): readonly string[] {
   return diagnosisLines
     .filter(
       (line) =>

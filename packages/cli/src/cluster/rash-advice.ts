@@ -42,11 +42,7 @@ export function withoutRashAdvice(report: NodeReport): NodeReport {
 
 function safeDiagnosisOf(status: NodeStatus): Pick<NodeStatus, "diagnosis" | "diagnosisLines"> {
   const lines = status.diagnosisLines;
-  if (lines === undefined) {
-    // Older nodes don't tag their lines, so we can't tell which one is the hint. Omit them all.
-    const isUnsafe = status.diagnosis !== undefined && status.conditions.some(advisesNewCluster);
-    return isUnsafe ? { diagnosis: "", diagnosisLines: [] } : {};
-  }
+  if (lines === undefined) return {};
   const diagnosisLines = lines.map((line) =>
     line.isHint && advisesNewCluster(line) ? { ...line, text: `Hint: ${REACH_HINT}.` } : line,
   );

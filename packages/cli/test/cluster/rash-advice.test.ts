@@ -23,7 +23,3 @@ test("only the hint is replaced, even if the diagnosis words it differently", ()
   expect(status?.diagnosis).toContain("n1 requests votes.\nOther disks.\n");
   expect(JSON.stringify(status)).not.toMatch(/recover/i);
 });
-
-test("an older node's untagged diagnosis is omitted", () => {
-  expect(JSON.stringify(cleaned({}))).not.toMatch(/recover/i);
-});
