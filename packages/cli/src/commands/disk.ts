@@ -95,6 +95,8 @@ async function inspectBackup(cli: Cli, path: string): Promise<void> {
       "Pass the path to a backup file. To check a data directory, use `quorate log verify`.";
     throw new UsageError(`"${path}" is not a file`, hint);
   }
+  const { rejectStoreFile } = await import("../offline/store-file.ts");
+  await rejectStoreFile(path);
   const { isSqliteFile, verifySqliteFile } = await import("../offline/sqlite-file.ts");
   if (await isSqliteFile(path)) {
     const database = verifySqliteFile(path);

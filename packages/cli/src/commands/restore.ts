@@ -3,7 +3,7 @@
 
 import { existsSync, statSync } from "node:fs";
 import { resolve } from "node:path";
-import { DEFAULT_CLUSTER } from "@quorate/raft/internal";
+import { checkDataOwner, DEFAULT_CLUSTER } from "@quorate/raft/internal";
 import { type Command, Option } from "commander";
 import { isUrl } from "quorate/internal";
 import type { Adapters } from "../adapters.ts";
@@ -129,6 +129,8 @@ async function openSource(cli: Cli, location: string, flags: Flags): Promise<Sou
   }
   const { isSqliteFile } = await import("../offline/sqlite-file.ts");
   const { readBackup } = await import("../offline/source.ts");
+  const { rejectStoreFile } = await import("../offline/store-file.ts");
+  await rejectStoreFile(location);
   if (await isSqliteFile(location)) return undefined;
   return readBackup(location, cli.io.catchInterrupt?.());
 }
@@ -144,6 +146,7 @@ async function readPoint(cli: Cli, location: string, flags: Flags): Promise<Sour
     onProgress: progressPrinter(cli),
     signal,
   });
+  checkDataOwner(data, { owner: "quorate", operation: "restore" });
   const point = pointText({ index: data.last.index, timeMs: data.timeMs });
   cli.io.stderr(`Reading cluster "${data.cluster}" from ${archive.name}, up to ${point}.\n`);
   return { ...data, signal, onWritten: () => cli.io.stderr("Verifying the new data directory.\n") };

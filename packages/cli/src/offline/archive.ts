@@ -26,7 +26,9 @@ function checkDirectory(path: string): void {
   }
   const names = readdirSync(path).toSorted();
   if (markedKind(names) !== undefined) {
-    const hint = `To use its data, run \`quorate recover --data ${path} --into NEW_DIRECTORY\``;
+    const hint =
+      `To use its data, run \`quorate recover --data ${path} --into NEW_DIRECTORY\`. If the ` +
+      'node has its own state machine, call `recoverCluster()` from "@quorate/raft" instead.';
     throw new UsageError(`"${path}" is a node's data directory, not an archive`, hint);
   }
   if (names.some((name) => isFolderOfCluster(join(path, name)))) return;

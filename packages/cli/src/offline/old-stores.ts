@@ -9,6 +9,7 @@ import { cp, mkdir, readdir } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { type ClusterData, readClusterData } from "@quorate/raft";
+import { checkDataOwner } from "@quorate/raft/internal";
 import { createScratch } from "../files/output-file.ts";
 import { UsageError } from "../program/cli.ts";
 import { lockDirectory } from "./claim.ts";
@@ -31,7 +32,7 @@ type Work<Result> = (data: ClusterData) => Promise<Result>;
 
 /**
  * Calls `work` with a stopped node's data. Rejects with `QUORATE_DATA_LOCKED` if the node is still
- * running.
+ * running, or `QUORATE_STORAGE_MISMATCH/owner` if it has its own state machine.
  *
  * The temporary copy is made on the same volume as `into`, because the old volume may be read-only
  * or full.
@@ -51,7 +52,13 @@ export async function withOldData<Result>(
   const copyPath = join(scratch.path, "old");
   await copyStoreFiles(stores.ownType, { from: old.directory, to: copyPath });
   await using copy = storesIn(stores.ownType, copyPath);
-  return await work(await readClusterData(copy));
+  return await work(await readOwnData(copy));
+}
+
+async function readOwnData(stores: Stores): Promise<ClusterData> {
+  const data = await readClusterData(stores);
+  checkDataOwner(data, { owner: "quorate", operation: "recover" });
+  return data;
 }
 
 /**
@@ -95,7 +102,7 @@ async function withOriginal<Result>(
   if (!isOfNode) throw noStore(directory, storage.type);
   await using _ = await lockDirectory(directory);
   await using stores = unloaded;
-  const data = await readClusterData(stores).catch((error: unknown) => {
+  const data = await readOwnData(stores).catch((error: unknown) => {
     const isEmpty = codeOf(error) === "QUORATE_ARGUMENT_INVALID";
     throw isEmpty ? noStore(directory, storage.type, error) : error;
   });

@@ -22,7 +22,9 @@ export type Source = ClusterData & {
 export async function readBackup(file: string, signal: AbortSignal | undefined): Promise<Source> {
   const opened = await openSnapshotFile(file);
   const { cluster, node } = opened.saved;
-  return { ...abortable(clusterDataFromSnapshot(opened), signal), cluster, node, signal };
+  const data = abortable(clusterDataFromSnapshot(opened), signal);
+  // Only Quorate's own HTTP API writes this file format.
+  return { ...data, owner: "quorate", cluster, node, signal };
 }
 
 /** Wraps the data so that its streams throw once `signal` is aborted. */

@@ -23,7 +23,9 @@ beforeEach(async () => {
     nodeId: "n1",
     incarnation: "0a1b",
   });
-  await storage.writeMetadata(JSON.stringify({ clusterId: "c1", incarnation: "0a1b" }));
+  await storage.writeMetadata(
+    JSON.stringify({ clusterId: "c1", owner: "quorate", incarnation: "0a1b" }),
+  );
   for (let index = 1; index <= 20; index += 1) await append(storage, index);
   await snapshots.load();
   const writer = await snapshots.create({

@@ -66,7 +66,9 @@ test("recover rejects a running node, and writes neither into nor beside a kille
   await using stores = storesIn("sqlite", running);
   await stores.storage.load();
   await stores.storage.initialise({ clusterName: "demo", nodeId: "n1", incarnation: "0a1b" });
-  await stores.storage.writeMetadata(JSON.stringify({ clusterId: "c1", incarnation: "0a1b" }));
+  await stores.storage.writeMetadata(
+    JSON.stringify({ clusterId: "c1", owner: "quorate", incarnation: "0a1b" }),
+  );
   await stores.snapshots.load();
   const configuration = { voters: ["n1"], learners: [] };
   const writer = await stores.snapshots.create({

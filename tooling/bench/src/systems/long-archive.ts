@@ -90,7 +90,7 @@ export function longArchive(cycle: Cycle, lastIndex: number): ComputedObjects {
       const { key, body, times } = objectAt(position);
       const header = { key, cluster, node, term: last.term, configuration, times };
       const archive = memoryArchive();
-      await putObject(archive, { ...header, bodyBytes: body.length }, [body]);
+      await putObject(archive, { ...header, owner: "quorate", bodyBytes: body.length }, [body]);
       return buffer(archive.get(key));
     },
   };

@@ -42,6 +42,13 @@ export type Filter = (object: Listed) => boolean;
 
 const { callback, exactObject, optional, signal, text } = schema;
 
+export const archiveOptionFields: Readonly<Record<keyof ArchiveOptions, schema.Schema>> = {
+  clusterId: optional(text),
+  signal: optional(signal),
+  onProgress: optional(callback),
+  clock: optional(clockSchema),
+};
+
 /**
  * Validates a public function's arguments and adds timeouts to the archive. `further` holds the
  * schemas for any extra options that the function accepts.
@@ -52,13 +59,7 @@ export function openArchive(
   further: Readonly<Record<string, schema.Schema>> = {},
 ): Archive {
   checkArgument(archiveSchema, "archive", archive);
-  const optionsSchema = exactObject({
-    clusterId: optional(text),
-    signal: optional(signal),
-    onProgress: optional(callback),
-    clock: optional(clockSchema),
-    ...further,
-  });
+  const optionsSchema = exactObject({ ...archiveOptionFields, ...further });
   checkArgument(optionsSchema, "options", options);
   const { clock = systemClock } = options;
   return new BoundedArchive(archive, { clock, signal: options.signal, stallMs: 60_000 });

@@ -23,14 +23,15 @@ export type ReadArchiveOptions = ArchiveOptions & {
   readonly at?: number | Date | undefined;
 };
 
-const atSchema = schema.is(
+export const atSchema: schema.Schema = schema.is(
   "an index or a valid Date",
   (value) => Number.isSafeInteger(value) || Number.isFinite(Object(value).getTime?.()),
 );
 
 /**
  * Returns a cluster's data as of a given point in its archive, ready to pass to `writeNewCluster`.
- * The snapshot and entries are downloaded and verified as `writeNewCluster` reads them.
+ * The snapshot and entries are downloaded and verified as `writeNewCluster` reads them. To restore
+ * your own state machine, call `restoreCluster` instead.
  *
  * If the cluster has been restored before, the search starts at the newest cluster and follows its
  * ancestors back to `at`. If the archive has a fork, you must set `clusterId` to choose where to

@@ -84,7 +84,7 @@ const templates = schema.exactObject<Advertised>({
   ...labelFields,
 });
 
-const memberAddress: schema.Schema = (value, path) =>
+export const memberSchema: schema.Schema = (value, path) =>
   (typeof value === "object" ? exactAddressSchema : schema.text)(value, path);
 
 export const placeOptions: OptionTable<keyof MembersOptions | keyof PeersOptions | "listen"> = {
@@ -95,7 +95,7 @@ export const placeOptions: OptionTable<keyof MembersOptions | keyof PeersOptions
         const mismatch = schema.id(id, path);
         if (mismatch !== undefined) return { ...mismatch, isName: true };
       }
-      return schema.recordOf(memberAddress)(value, path);
+      return schema.recordOf(memberSchema)(value, path);
     },
   },
   peers: { check: (value, path) => (Array.isArray(value) ? peerList : peerName)(value, path) },

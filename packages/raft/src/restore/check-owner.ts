@@ -1,0 +1,32 @@
+// Stops the library and the CLI from rebuilding each other's clusters.
+//
+// The CLI appends a command that raises the fencing tokens. An application's state machine would
+// apply that command as one of its own, while Quorate's data would reuse old tokens without it.
+
+import { QuorateError } from "@quorate/contracts";
+import type { DataOwner } from "../loop/owner.ts";
+import { ownerMismatch } from "../start/owner-mismatch.ts";
+import type { ClusterData } from "./new-cluster.ts";
+
+/** A recovery or restore, and the owner of the data that it's able to handle. */
+type Tool = { readonly owner: DataOwner; readonly operation: "recover" | "restore" };
+
+/** Throws `QUORATE_STORAGE_MISMATCH/owner`, naming the right tool, unless `tool` owns the data. */
+export function checkDataOwner({ owner }: Pick<ClusterData, "owner">, tool: Tool): void {
+  if (owner === tool.owner) return;
+  if (owner === undefined) throw unknownOwner();
+  const hint =
+    owner === "application"
+      ? `call \`${tool.operation}Cluster()\` from "@quorate/raft" instead`
+      : `run \`quorate ${tool.operation}\` instead`;
+  throw ownerMismatch(owner, hint);
+}
+
+function unknownOwner(): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_STORAGE_MISMATCH",
+    reason: "owner",
+    message: "this data doesn't record whether it belongs to Quorate or to your own state machine",
+    hint: "start and stop the node once, which records the owner, and then try again",
+  });
+}
