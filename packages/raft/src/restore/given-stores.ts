@@ -1,4 +1,4 @@
-// Validates, unpacks and closes the stores that users pass to `recoverCluster` and `restoreCluster`.
+// Validates, unpacks and closes the stores passed to `recoverCluster` and `restoreCluster`.
 
 import { type LogStorage, QuorateError, type SnapshotStore } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
