@@ -59,9 +59,6 @@ export function unusable(source: string, reason: string, cause?: unknown): Quora
     code: "QUORATE_TLS_FAILED",
     reason: "unusable",
     message: `${source} can't be used: ${reason}.`,
-    hint:
-      "Provide a matching set of PEM files. For development, you can generate one with " +
-      "`quorate tls init`.",
     details: { source },
     cause,
   });

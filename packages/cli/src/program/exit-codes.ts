@@ -2,7 +2,7 @@
 // are part of the public API.
 
 import { conditionCatalogue, incidentCatalogue } from "@quorate/contracts";
-import { descriptionOf } from "@quorate/contracts/internal";
+import { descriptionOf, serviceHintOf } from "@quorate/contracts/internal";
 import { describeProblem } from "@quorate/server/internal";
 
 export const exitCodes = {
@@ -151,10 +151,12 @@ export function describeCode(fullCode: string): Description {
   if (/^E[A-Z]+$/.test(code)) {
     return { ...systemError, hint: systemHints[code] ?? systemError.hint };
   }
+  const condition =
+    descriptionOf(fullCode, conditionCatalogue) ?? descriptionOf(fullCode, incidentCatalogue);
   const { title, hint } =
-    descriptionOf(fullCode, conditionCatalogue) ??
-    descriptionOf(fullCode, incidentCatalogue) ??
-    describeProblem(fullCode);
+    condition === undefined
+      ? describeProblem(fullCode)
+      : { ...condition, hint: serviceHintOf(fullCode) ?? condition.hint };
   const key = catalogueCodes.includes(fullCode) ? fullCode : code;
   if (!catalogueCodes.includes(key)) return { title, hint, exitCode: failure };
   const exitCode = exitCodesOfErrors[key] ?? exitCodesOfErrors[code] ?? failure;

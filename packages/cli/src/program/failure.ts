@@ -5,6 +5,7 @@
 // `Cli.change`).
 
 import { codeOf, fullCodeOf, QuorateError } from "@quorate/contracts";
+import { withServiceHint } from "@quorate/contracts/internal";
 import { CommanderError } from "commander";
 import { type Cli, UsageError } from "./cli.ts";
 import { describeCode, exitCodes } from "./exit-codes.ts";
@@ -53,7 +54,7 @@ function printError(cli: Cli, error: unknown): number {
   }
   // Errors from other libraries may also have `hint` and `details` properties, but we can't trust
   // their types.
-  const details = isOurError(error) ? error : { message: error.message };
+  const details = isOurError(error) ? withServiceHint(error) : { message: error.message };
   const fullCode = fullCodeOf(error);
   const hint = hintOf(cli, fullCode, details);
   if (cli.isJson) printJson(cli, details, { code, hint });

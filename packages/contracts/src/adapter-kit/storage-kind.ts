@@ -60,11 +60,6 @@ export function checkStorageKind(options: StorageDirectory): void {
       message:
         `Directory "${directory}" contains a log written by the "${storage}" storage adapter ` +
         `(${file}), which the "${kind}" adapter cannot read.`,
-      hint:
-        `Nothing was changed. Open the directory with the "${storage}" adapter. To switch a ` +
-        "node to a different adapter, move the directory aside while a majority of nodes is " +
-        "running, or restore a backup with `--storage`, which loses all writes made since the " +
-        "backup.",
       details: { directory, file, storage },
     });
   }

@@ -47,6 +47,7 @@ export { isInUse } from "../adapter-kit/predecessor.ts";
 export { conditionOf, remedyOf } from "../conditions.ts";
 export { descriptionOf } from "../error-catalogue.ts";
 export { afterPossibleEffect, copyError, type ErrorData, fieldsOf } from "./copy-error.ts";
+export { serviceHintOf, withServiceHint } from "./service-hints.ts";
 export { replaceIds } from "./replace-ids.ts";
 export { rethrowAtCaller } from "./caller-stack.ts";
 export { descriptorRemedy, lacksDescriptor } from "../adapter-kit/descriptors.ts";

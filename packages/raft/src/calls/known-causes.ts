@@ -1,14 +1,16 @@
 // Adds the underlying cause to a call's error. The code that rejects a call only sees a symptom,
 // such as a missing leader or a timeout, so on its own it would suggest a retry that can't succeed.
 
-import { isQuorateError, type QuorateError } from "@quorate/contracts";
-import { copyError } from "@quorate/contracts/internal";
+import { type Condition, isQuorateError, type QuorateError } from "@quorate/contracts";
+import { copyError, remedyOf } from "@quorate/contracts/internal";
 import type { NodeStatus } from "../api.ts";
 
 type Node = { currentStatus(): NodeStatus };
 
 const TIMEOUTS = ["QUORATE_PROPOSAL_TIMEOUT", "QUORATE_READ_TIMEOUT", "QUORATE_MEMBER_BEHIND"];
 const SYMPTOMS_OF_REMOVAL = [...TIMEOUTS, "QUORATE_NO_LEADER", "QUORATE_STALE_TOO_OLD"];
+const SYMPTOMS_OF_NO_LEADER = ["QUORATE_NO_LEADER", "QUORATE_READ_TIMEOUT"];
+const CAUSES_OF_NO_LEADER = ["QUORATE_NO_LEADER", "QUORATE_NOT_BOOTSTRAPPED"];
 /**
  * Under load there's always an `apply` in progress, so only blame a timeout on one that has been
  * running for at least this long.
@@ -42,6 +44,32 @@ export function withRemoval<Thrown>(
     retryable: error.retryable && (willReturn || !isCallerLocal),
     details: { ...error.details, isRemoved },
   });
+}
+
+/**
+ * If one of the node's conditions explains why it has no leader, reports that condition's cause and
+ * hint under the error's original code. These conditions take a few seconds to appear, so calls that
+ * fail during a routine election still suggest a retry.
+ */
+export function withMissingLeader(error: unknown, node: Node): unknown {
+  if (!isQuorateError(error) || !SYMPTOMS_OF_NO_LEADER.includes(error.code)) return error;
+  const { leaderId, conditions } = node.currentStatus();
+  const cause = leaderId === undefined ? causeOfNoLeader(conditions) : undefined;
+  if (cause === undefined) return error;
+  // A reason only has a meaning together with its own code.
+  const hasReason = cause.code === error.code && cause.reason !== undefined;
+  return copyError(error, {
+    // `ready` already quotes the condition, as part of a longer explanation.
+    message: error.message.includes(cause.detail) ? error.message : cause.detail,
+    hint: remedyOf(cause),
+    details: hasReason ? { ...error.details, reason: cause.reason } : error.details,
+  });
+}
+
+/** A suspension takes precedence, because the node won't accept a leader until it's resolved. */
+function causeOfNoLeader(conditions: readonly Condition[]): Condition | undefined {
+  const suspension = conditions.find(({ rejectsWrites }) => rejectsWrites);
+  return suspension ?? conditions.find(({ code }) => CAUSES_OF_NO_LEADER.includes(code));
 }
 
 /**

@@ -13,6 +13,7 @@ import type { NodeEvent } from "../api.ts";
 import type { Descent } from "../members/identity/descent.ts";
 import type { Metadata } from "../members/identity/metadata.ts";
 import type { Capacity } from "./capacity.ts";
+import type { Tools } from "./tools.ts";
 
 /** Anything that can happen to a node, other than a call to one of its methods. */
 export type Input =
@@ -40,6 +41,8 @@ export type Loop = {
   /** Only `Members` should send on the transport directly. Everything else must use `send`. */
   readonly transport: Transport;
   readonly capacity: Capacity;
+  /** What to recommend in hints, which depends on how this node is operated. */
+  readonly tools: Tools;
   /** Returns the persisted ID of the cluster that this node's data belongs to. */
   readonly clusterId: () => string;
   /** Returns where the cluster was restored from, or undefined if it wasn't restored. */

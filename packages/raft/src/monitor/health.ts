@@ -1,14 +1,12 @@
 // Computes a node's health, which consists of its active conditions and the state of each cluster
 // member. A condition is a warning that stays active until its cause is fixed.
 
-import { checkArgument } from "@quorate/contracts/adapter-kit";
-import { nodeOf } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { Condition, IncomingSnapshot, NodeStatus } from "../api.ts";
 import { aboutPeer } from "./event-kinds.ts";
 import type { LinkError } from "./links.ts";
 import type { NodeMonitor } from "./monitor.ts";
-import { type MonitoredNode, nodeSchema } from "./monitored-node.ts";
+import { type Monitorable, type MonitoredNode, monitoredNodeOf } from "./monitored-node.ts";
 import { slowConditions } from "./slowness.ts";
 
 /**
@@ -54,11 +52,8 @@ const EXPIRY_WARNING_DAYS = 14;
 const EXPIRY_CODES = ["QUORATE_CERTIFICATE_EXPIRING", "QUORATE_CERTIFICATE_EXPIRED"];
 
 /** Returns a node's current health. This only uses local state and doesn't contact other nodes. */
-export function healthOf<More = unknown>(
-  nodeOrDatabase: MonitoredNode<More> | { readonly node: MonitoredNode<More> },
-): Health & More {
-  const node = nodeOf(nodeOrDatabase);
-  checkArgument(nodeSchema, "node", node);
+export function healthOf<More = unknown>(nodeOrDatabase: Monitorable<More>): Health & More {
+  const node = monitoredNodeOf(nodeOrDatabase);
   const status = node.raft.currentStatus();
   const { voters, outgoing = voters } = status.configuration;
   const members = healthOfMembers(status, node.monitor);

@@ -2,11 +2,16 @@
 // value, so nothing is computed until the metrics are scraped.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { nodeOf } from "@quorate/contracts/internal";
 import type { ArchiveStatus, NodeStatus } from "../api.ts";
 import { DAY_MS, healthOf } from "./health.ts";
 import type { Histogram } from "./histogram.ts";
-import { type Labels, type MetricTable, type MonitoredNode, nodeSchema } from "./monitored-node.ts";
+import {
+  type Labels,
+  type MetricTable,
+  type Monitorable,
+  type MonitoredNode,
+  monitoredNodeOf,
+} from "./monitored-node.ts";
 
 /** The value of a single time series, or undefined to omit the series. */
 type Value = number | boolean | Histogram | undefined;
@@ -34,11 +39,10 @@ export type MetricValues = {
 
 /** Returns the current value of every metric as plain data. Use `more` to add your own metrics. */
 export function metricsOf(
-  nodeOrDatabase: MonitoredNode | { readonly node: MonitoredNode },
+  nodeOrDatabase: Monitorable,
   more: MetricTable = {},
 ): readonly MetricValues[] {
-  const node = nodeOf(nodeOrDatabase);
-  checkArgument(nodeSchema, "node", node);
+  const node = monitoredNodeOf(nodeOrDatabase);
   return collectors(node, more).map((collector) => collector.get());
 }
 
@@ -51,12 +55,11 @@ export function metricsOf(
  * twice.
  */
 export function registerMetrics(
-  nodeOrDatabase: MonitoredNode | { readonly node: MonitoredNode },
+  nodeOrDatabase: Monitorable,
   registry: { registerMetric(metric: never): void },
   more: MetricTable = {},
 ): void {
-  const node = nodeOf(nodeOrDatabase);
-  checkArgument(nodeSchema, "node", node);
+  const node = monitoredNodeOf(nodeOrDatabase);
   checkArgument(schema.port("a registry", "registerMetric"), "registry", registry);
   // The registries' types require their own metric classes, but at run time they only use `name`,
   // `type`, `get` and `reset`.

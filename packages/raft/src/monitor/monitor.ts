@@ -55,7 +55,7 @@ type Timing = Pick<TimingOptions, "electionTimeoutMs" | "heartbeatMs">;
 type Calls = Readonly<Record<"proposals" | "reads", { readonly size: number }>>;
 
 /**
- * Records a node's recent events, connection errors and measurements. `startNode` creates one for
+ * Records a node's recent events, connection errors and measurements. Every node creates one for
  * you and exposes it as `node.monitor`.
  */
 export class NodeMonitor {

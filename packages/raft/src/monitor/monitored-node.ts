@@ -1,13 +1,18 @@
 // Defines the parts of a node that are needed to compute its health and metrics.
 
-import { schema } from "@quorate/contracts/adapter-kit";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { nodeOf } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { Condition, NodeStatus } from "../api.ts";
 import type { NodeMonitor } from "./monitor.ts";
 
-/**
- * Either a node returned by `start`, or a `RaftNode` together with the monitor it was started with.
- */
+/** Anything that has health and metrics: a `RaftNode`, a node returned by `start`, or a database. */
+export type Monitorable<More = unknown> =
+  | { currentStatus(): NodeStatus; readonly monitor: NodeMonitor }
+  | MonitoredNode<More>
+  | { readonly node: MonitoredNode<More> };
+
+/** A node that wraps a `RaftNode`, such as the one returned by `start`. */
 export type MonitoredNode<More = unknown> = {
   readonly raft: { currentStatus(): NodeStatus };
   readonly monitor: NodeMonitor;
@@ -38,7 +43,17 @@ export type MetricTable = Readonly<
   >
 >;
 
-export const nodeSchema: schema.Schema = schema.object({
+const nodeSchema: schema.Schema = schema.object({
   raft: schema.port("a RaftNode", "currentStatus"),
   monitor: schema.object({}),
 });
+
+/** Throws `QUORATE_ARGUMENT_INVALID` if the argument isn't a node or a database. */
+export function monitoredNodeOf<More>(given: Monitorable<More>): MonitoredNode<More> {
+  const found = nodeOf<{ readonly monitor: NodeMonitor }>(given);
+  const isRaftNode = typeof Object(found).currentStatus === "function";
+  const node = isRaftNode ? { raft: found, monitor: found.monitor } : found;
+  checkArgument(nodeSchema, "node", node);
+  // The cast is safe because the value was just validated.
+  return node as MonitoredNode<More>;
+}

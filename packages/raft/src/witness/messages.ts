@@ -4,6 +4,7 @@
 import { printable } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { Condition } from "../api.ts";
+import type { Tools } from "../loop/tools.ts";
 import type { Advice } from "../members/conditions/no-leader.ts";
 import { type Obstacle, START_WAIT_MS } from "./claims.ts";
 import type { Problem } from "./tickets.ts";
@@ -41,11 +42,11 @@ function unusableBecause(reason: string, cause: string): Condition {
 export type WaitCause = Obstacle | { readonly type: "noVote" | "noTicket" };
 
 /** Explains why a node can't continue without `partner`, and what the operator can do about it. */
-export function adviceFor(cause: WaitCause, partner: NodeId): Advice {
+export function adviceFor(cause: WaitCause, partner: NodeId, tools: Tools): Advice {
   const start = `start node "${partner}" with its existing data, or fix the connection to it`;
   const afterLoss =
     "If its data is lost, recover from whichever copy has the higher index: this node's data " +
-    "(`quorate recover`) or the archive (`quorate archive list`, `quorate restore`). Either " +
+    `(${tools.recover}) or the archive (${tools.listArchive}, ${tools.restore}). Either ` +
     `way, you'll lose any writes that only node "${partner}" had`;
   const advice = (reason: string, detail: string, hint = `${start}. ${afterLoss}`) => ({
     reason,

@@ -74,7 +74,7 @@ export class WitnessWork {
     const [partner] = others;
     if (partner === undefined || others.length > 1) return undefined;
     const cause = this.#waitCause();
-    return cause && adviceFor(cause, partner);
+    return cause && adviceFor(cause, partner, this.#parts.loop.tools);
   }
 
   /** Called on every turn of the node's loop, after the core's output has been processed. */

@@ -6,7 +6,7 @@ import type { NodeEvent } from "../../src/index.ts";
 import { ArchivedCluster } from "../support/archived-cluster.ts";
 import { word } from "../support/cluster.ts";
 
-const hint = expect.stringContaining("quorate restore");
+const hint = expect.stringContaining("restoreCluster(");
 const used = { code: "QUORATE_NOT_BOOTSTRAPPED", reason: "onlyInArchive", hint };
 
 /** Leaves another cluster's objects in the archive, as if that cluster had lost all its disks. */

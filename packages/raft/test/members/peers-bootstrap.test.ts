@@ -49,7 +49,7 @@ test("with an archive, the first start is quiet but losing every disk is reporte
   await fleet.run(15_000);
 
   expect(empty.filter(hasData)).toEqual([]);
-  const line = expect.stringMatching(/already contains a cluster.*quorate restore/);
+  const line = expect.stringMatching(/already contains a cluster.*restoreCluster/);
   expect(empty.map(reported)).toEqual([[line], [line], [line]]);
 });
 

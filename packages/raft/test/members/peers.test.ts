@@ -79,7 +79,7 @@ describe("a list", () => {
     await fleet.startEach([2, 3], options);
     await fleet.run(15_000);
     expect(reported(one).join()).not.toContain("MEMBERS_OUTDATED");
-    expect(one.raft.explain()).toMatch(/different data directories.*volumes.*quorate recover/s);
+    expect(one.raft.explain()).toMatch(/different data directories.*volumes.*recoverCluster/s);
     expect(one.raft.currentStatus().conditions).toMatchObject([{ reason: "disksReplaced" }]);
   });
 

@@ -61,7 +61,7 @@ export class Reports {
     const nowMs = this.#loop.clock.now();
     const sinceMs = this.#failingSinceMs.get(subject) ?? nowMs;
     this.#failingSinceMs.set(subject, sinceMs);
-    const condition = this.#conditionOf(error);
+    const condition = this.#conditionOf(this.#loop.tools.withHint(error));
     const isUrgent = subject === "access" || URGENT_REASONS.has(condition.reason);
     if (isUrgent || nowMs - sinceMs >= TOLERATED_FAILURE_MS) this.#begin(subject, condition);
   }
@@ -90,8 +90,8 @@ export class Reports {
   onBootstrapped(): void {
     const hint =
       "if you expected existing data, stop the nodes, move their data directories aside, fix " +
-      "the path or prefix, and run `quorate restore`. Any writes made since this start will be " +
-      "lost";
+      `the path or prefix, and run ${this.#loop.tools.restore}. Any writes made since this start ` +
+      "will be lost";
     this.#loop.publish({ type: "archiveEmpty", archive: this.#name, hint });
   }
 

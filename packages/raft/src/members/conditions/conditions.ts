@@ -102,7 +102,7 @@ export class Conditions {
     const replaced = voters.filter((voter) => voter !== id && this.#isReplaced(voter, nowMs));
     const { problem, usesBroker } = discovered ?? {};
     const node = { id, voters, silent, replaced, problem, usesBroker, isAlone, peers };
-    return [noLeader({ ...node, ofWitness })];
+    return [noLeader({ ...node, ofWitness, tools: loop.tools })];
   }
 
   /**

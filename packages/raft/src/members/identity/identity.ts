@@ -355,13 +355,14 @@ export class Identity {
   }
 
   #noteWaitReason(node: EmptyNode, cause: WaitReason | undefined): void {
-    const { wallClock, peers } = this.#dependencies;
+    const { loop, wallClock, peers } = this.#dependencies;
     const waitReason = cause ?? (this.#isNotAdded ? { type: "notAdded" } : undefined);
     if (waitReason === undefined) {
       this.#waits.clear();
       return;
     }
-    const condition = notBootstrapped(node, waitReason, { wallMs: wallClock(), peers });
+    const context = { wallMs: wallClock(), peers, tools: loop.tools };
+    const condition = notBootstrapped(node, waitReason, context);
     this.#waits.note(waitReason, condition, node);
   }
 

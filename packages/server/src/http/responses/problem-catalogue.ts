@@ -1,6 +1,6 @@
 // Maps error codes to HTTP statuses, and defines the titles and hints for HTTP-only codes.
 
-import { descriptionOf } from "@quorate/contracts/internal";
+import { descriptionOf, serviceHintOf } from "@quorate/contracts/internal";
 import type { ContentfulStatusCode as Status } from "hono/utils/http-status";
 
 /** The problem details fields that depend only on the error code. */
@@ -177,7 +177,8 @@ export function describeProblem(fullCode: string): ProblemDescription {
   const key = Object.hasOwn(entries, fullCode) ? fullCode : code;
   const own = Object.hasOwn(entries, key) ? entries[key] : undefined;
   if (described === undefined) return { ...unlisted, ...own };
-  return { status: 500, title: described.title, hint: described.hint, ...own };
+  const hint = serviceHintOf(fullCode) ?? described.hint;
+  return { status: 500, title: described.title, hint, ...own };
 }
 
 /** Returns the URI to use for the RFC 9457 `type` field. */

@@ -3,7 +3,7 @@
 import { clientPath } from "@quorate/client/protocol";
 import { errorCatalogue, fullCodeOf, QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { copyError } from "@quorate/contracts/internal";
+import { copyError, withServiceHint } from "@quorate/contracts/internal";
 import { withRemoval } from "@quorate/raft/internal";
 import type { Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
@@ -65,7 +65,7 @@ export function problemResponse(
     detail: publicMessageOf(named),
     instance: pathOf(c.req.url),
     code: failure.code,
-    hint: options.hint ?? (named.hint === "" ? entry.hint : named.hint),
+    hint: options.hint ?? (named.hint === "" ? entry.hint : withServiceHint(named).hint),
     retryable: failure.retryable,
     outcome: failure.outcome,
     leader: isAuthenticated ? leaderOf(service, leaderId) : null,

@@ -1,0 +1,40 @@
+// The tools that a hint can recommend. An application operates its `RaftNode` through library
+// calls, because it has no admin port and the CLI doesn't understand its data. Quorate's own
+// services are operated with the CLI.
+//
+// Hints that are built in this package take their tool names from here. Default hints come from the
+// catalogues in `@quorate/contracts`, which has its own alternatives for the service.
+
+import { withServiceHint } from "@quorate/contracts/internal";
+import type { DataOwner } from "./owner.ts";
+
+/** Each tool's name is quoted, ready to follow "with" or "use" in a hint. */
+export type Tools = {
+  readonly addNode: string;
+  readonly recover: string;
+  readonly restore: string;
+  readonly listArchive: string;
+  /** Adapts an error that carries a catalogue's default hint. Returns the same value. */
+  readonly withHint: <Thrown>(error: Thrown) => Thrown;
+};
+
+const library: Tools = {
+  addNode:
+    '`changeMembership([{ type: "addLearner", id, address, promotes: true }])` on the leader',
+  recover: "`recoverCluster({ from, into, id, address })`",
+  restore: "`restoreCluster({ from, into, id, address })`",
+  listArchive: "`listArchive()`",
+  withHint: (error) => error,
+};
+
+const commandLine: Tools = {
+  addNode: "`quorate members add`",
+  recover: "`quorate recover`",
+  restore: "`quorate restore ARCHIVE --data DIRECTORY`",
+  listArchive: "`quorate archive list`",
+  withHint: withServiceHint,
+};
+
+export function toolsOf(owner: DataOwner | undefined): Tools {
+  return owner === "quorate" ? commandLine : library;
+}
