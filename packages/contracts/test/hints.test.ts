@@ -9,7 +9,7 @@ import { serviceHints, withServiceHint } from "../src/internal/service-hints.ts"
 
 test("a hint that advises a new cluster or an empty directory names the loss", () => {
   const advice =
-    /quorate (recover|restore(?! --))|(recover|restore)Cluster|restore (it|a backup|the archive)| aside/;
+    /quorate (recover|restore(?! --))|Cluster\(\)|restore (it|a backup|the archive)| aside/;
   const hints = [errorCatalogue, conditionCatalogue, incidentCatalogue]
     .flatMap((catalogue) => Object.values(catalogue))
     .flatMap((entry) => [entry, ...Object.values(entry.reasons ?? {})])

@@ -48,8 +48,8 @@ export function withRemoval<Thrown>(
 
 /**
  * If one of the node's conditions explains why it has no leader, reports that condition's cause and
- * hint under the error's original code. These conditions take a few seconds to appear, so calls that
- * fail during a routine election still suggest a retry.
+ * hint under the error's original code. These conditions take a few seconds to appear, so calls
+ * that fail during a routine election still suggest a retry.
  */
 export function withMissingLeader(error: unknown, node: Node): unknown {
   if (!isQuorateError(error) || !SYMPTOMS_OF_NO_LEADER.includes(error.code)) return error;

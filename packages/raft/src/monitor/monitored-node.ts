@@ -6,7 +6,7 @@ import type { NodeId } from "@quorate/core";
 import type { Condition, NodeStatus } from "../api.ts";
 import type { NodeMonitor } from "./monitor.ts";
 
-/** Anything that has health and metrics: a `RaftNode`, a node returned by `start`, or a database. */
+/** Anything with health and metrics: a `RaftNode`, a node returned by `start`, or a database. */
 export type Monitorable<More = unknown> =
   | { currentStatus(): NodeStatus; readonly monitor: NodeMonitor }
   | MonitoredNode<More>
