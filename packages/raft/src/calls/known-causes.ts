@@ -3,6 +3,7 @@
 
 import { type Condition, isQuorateError, type QuorateError } from "@quorate/contracts";
 import { copyError, remedyOf } from "@quorate/contracts/internal";
+import type { RaftStatus } from "@quorate/core";
 import type { NodeStatus } from "../api.ts";
 
 type Node = { currentStatus(): NodeStatus };
@@ -64,6 +65,11 @@ export function withMissingLeader(error: unknown, node: Node): unknown {
     hint: remedyOf(cause),
     details: hasReason ? { ...error.details, reason: cause.reason } : error.details,
   });
+}
+
+/** Returns true if a missing leader is probably just an election or a transfer in progress. */
+export function expectsLeader(status: RaftStatus, conditions: readonly Condition[]): boolean {
+  return status.lastIndex > 0 && !status.isRemoved && causeOfNoLeader(conditions) === undefined;
 }
 
 /** A suspension takes precedence, because the node won't accept a leader until it's resolved. */

@@ -13,6 +13,8 @@ export type Tools = {
   readonly addNode: string;
   readonly recover: string;
   readonly restore: string;
+  /** A sentence about which directories `restore` can write to. */
+  readonly restoreTarget: string;
   readonly listArchive: string;
   /** Adapts an error that carries a catalogue's default hint. Returns the same value. */
   readonly withHint: <Thrown>(error: Thrown) => Thrown;
@@ -23,6 +25,7 @@ const library: Tools = {
     '`changeMembership([{ type: "addLearner", id, address, promotes: true }])` on the leader',
   recover: "`recoverCluster({ from, into, id, address })`",
   restore: "`restoreCluster({ from, into, id, address })`",
+  restoreTarget: "Move that node's data directory aside first",
   listArchive: "`listArchive()`",
   withHint: (error) => error,
 };
@@ -31,6 +34,7 @@ const commandLine: Tools = {
   addNode: "`quorate members add`",
   recover: "`quorate recover`",
   restore: "`quorate restore ARCHIVE --data DIRECTORY`",
+  restoreTarget: "You can restore into the directory of a node that has only been waiting",
   listArchive: "`quorate archive list`",
   withHint: withServiceHint,
 };

@@ -6,13 +6,13 @@
 import { QuorateError } from "@quorate/contracts";
 import type { DataOwner } from "../loop/owner.ts";
 import { ownerMismatch } from "../start/owner-mismatch.ts";
-import type { ClusterData } from "./new-cluster.ts";
 
 /** A recovery or restore, and the owner of the data that it's able to handle. */
 type Tool = { readonly owner: DataOwner; readonly operation: "recover" | "restore" };
 
 /** Throws `QUORATE_STORAGE_MISMATCH/owner`, naming the right tool, unless `tool` owns the data. */
-export function checkDataOwner({ owner }: Pick<ClusterData, "owner">, tool: Tool): void {
+export function checkDataOwner(data: { readonly owner: DataOwner | undefined }, tool: Tool): void {
+  const { owner } = data;
   if (owner === tool.owner) return;
   if (owner === undefined) throw unknownOwner();
   const hint =
@@ -20,6 +20,14 @@ export function checkDataOwner({ owner }: Pick<ClusterData, "owner">, tool: Tool
       ? `call \`${tool.operation}Cluster()\` from "@quorate/raft" instead`
       : `run \`quorate ${tool.operation}\` instead`;
   throw ownerMismatch(owner, hint);
+}
+
+/** Without `restoreCommand()`, the new cluster would hand out the same fencing tokens again. */
+export function needsRestoreCommand(): QuorateError {
+  const hint =
+    "run `quorate recover` or `quorate restore`, or pass `commands: [restoreCommand()]` with " +
+    '`restoreCommand` from "@quorate/node"';
+  return ownerMismatch("quorate", hint);
 }
 
 function unknownOwner(): QuorateError {

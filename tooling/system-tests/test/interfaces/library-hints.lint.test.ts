@@ -10,8 +10,12 @@ import { expect, test } from "vitest";
 const packages = join(import.meta.dirname, "../../../../packages");
 const library = "{raft,core,contracts,connection,memory,storage-*,transport-*,codec-*,archive-*}";
 
-/** These files hold the CLI's advice, which is only given to nodes whose `owner` is "quorate". */
-const forService = ["contracts/src/internal/service-hints.ts", "raft/src/loop/tools.ts"];
+/** These files hold the CLI's advice, which is only given for data whose `owner` is "quorate". */
+const forService = [
+  "contracts/src/internal/service-hints.ts",
+  "raft/src/loop/tools.ts",
+  "raft/src/restore/check-owner.ts",
+];
 /** Only `@quorate/locks` reports this error. */
 const aboutJobs = errorCatalogue["QUORATE_JOB_BLOCKED"]?.hint;
 
