@@ -1,7 +1,8 @@
 // Defines the adapter table that an application passes to `runCli`. service/compose.ts uses its
-// factories to build a node's storage, transport and codec.
+// factories to build a node's storage, transport and codec, and archives.ts does the same for its
+// archive.
 
-import type { Codec, Transport } from "@quorate/contracts";
+import type { Archive, Codec, Transport } from "@quorate/contracts";
 import type { HostPort } from "@quorate/contracts/adapter-kit";
 import type { NodeStores } from "@quorate/raft";
 
@@ -13,7 +14,19 @@ export type Adapters = {
   readonly storages: Readonly<Record<string, AdapterFactory<NodeStores, StorageContext>>>;
   readonly transports: Readonly<Record<string, TransportRow>>;
   readonly codecs: Readonly<Record<string, AdapterFactory<Codec>>>;
+  /**
+   * Additional archives, keyed by URL scheme. For example, `gs` handles every archive location that
+   * starts with `gs://`, both for nodes and for `restore`, `archive list` and `archive verify`.
+   * Directories, `file://` and `s3://` work without an entry, but an entry takes precedence.
+   */
+  readonly archives?: Readonly<Record<string, ArchiveFactory>>;
 };
+
+/**
+ * Creates an archive from its full URL, and should throw if the URL is invalid. The factory must
+ * not open files or sockets, because it's also called just to validate a configuration.
+ */
+export type ArchiveFactory = (context: { readonly url: string }) => Archive | Promise<Archive>;
 
 /**
  * Creates an adapter. `options` holds the remaining keys of the adapter's config section. They

@@ -37,6 +37,10 @@ const { anyObject, callback, count, exactObject, is, listOf, optional, port, tex
 
 const honoApp = port("a Hono app", "fetch", "route");
 
+const schemes = is('an object whose keys are lowercase URL schemes, such as "gs"', (archives) =>
+  Object.keys(Object(archives)).every((scheme) => /^[a-z][a-z\d+.-]+$/.test(scheme)),
+);
+
 const adapters = exactObject<Adapters>({
   storages: schema.recordOf(callback),
   transports: schema.recordOf(
@@ -47,6 +51,9 @@ const adapters = exactObject<Adapters>({
     }),
   ),
   codecs: schema.recordOf(callback),
+  archives: optional(
+    (value, path) => schema.recordOf(callback)(value, path) ?? schemes(value, path),
+  ),
 });
 
 const cliOptions = exactObject<CliOptions<State>>({

@@ -4,6 +4,7 @@ export { runCli } from "./run-cli.ts";
 export type {
   AdapterFactory,
   Adapters,
+  ArchiveFactory,
   StorageContext,
   TransportContext,
   TransportRow,

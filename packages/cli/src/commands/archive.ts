@@ -3,6 +3,7 @@
 
 import { type Archive, codeOf, messageOf } from "@quorate/contracts";
 import type { ArchivedCluster } from "@quorate/raft";
+import type { Adapters } from "../adapters.ts";
 import { type Cli, UsageError } from "../program/cli.ts";
 import { exitCodes } from "../program/exit-codes.ts";
 import { addOutputOption } from "../program/options.ts";
@@ -11,6 +12,7 @@ import { bytesText, countText, tableText } from "../program/table.ts";
 import { pointText, timeText } from "../program/time.ts";
 
 type Flags = { readonly clusterId?: string };
+type Settings = Flags & { readonly adapters: Adapters };
 
 const PROBLEM_HINT =
   "Replace the affected objects with intact copies, or move corrupted ones out of the archive. " +
@@ -21,7 +23,7 @@ const FORK_HINT =
   "You'll need `--cluster-id` to restore until you move the wrong cluster's directory out of " +
   "the archive.\n";
 
-export function addArchiveCommands(cli: Cli): void {
+export function addArchiveCommands(cli: Cli, adapters: Adapters): void {
   const parent = cli.program.command("archive").description("list and verify an archive");
   const define = (name: string) =>
     addOutputOption(parent.command(name))
@@ -30,12 +32,12 @@ export function addArchiveCommands(cli: Cli): void {
   define("list")
     .description("list the time ranges that can be restored")
     .action((url: string | undefined, flags: Flags) =>
-      list(cli, url ?? defaultArchive(cli), flags),
+      list(cli, url ?? defaultArchive(cli), { ...flags, adapters }),
     );
   define("verify")
     .description("download and check every object, then do a dry run of a restore")
     .action((url: string | undefined, flags: Flags) =>
-      verify(cli, url ?? defaultArchive(cli), flags),
+      verify(cli, url ?? defaultArchive(cli), { ...flags, adapters }),
     );
 }
 
@@ -49,10 +51,10 @@ export function defaultArchive({ io }: Cli): string {
   throw new UsageError("no archive or backup was specified", hint);
 }
 
-async function list(cli: Cli, url: string, { clusterId }: Flags): Promise<void> {
+async function list(cli: Cli, url: string, { clusterId, adapters }: Settings): Promise<void> {
   const { openArchive } = await import("../offline/archive.ts");
   const { listArchive } = await import("@quorate/raft");
-  const archive = await openArchive(url);
+  const archive = await openArchive(url, adapters);
   const clusters = await listArchive(archive, { clusterId });
   const missing = clusterId === undefined ? "cluster" : `cluster with ID ${clusterId}`;
   const none =
@@ -62,10 +64,10 @@ async function list(cli: Cli, url: string, { clusterId }: Flags): Promise<void> 
   cli.report({ archive: archive.name, clusters }, text);
 }
 
-async function verify(cli: Cli, url: string, { clusterId }: Flags): Promise<void> {
+async function verify(cli: Cli, url: string, { clusterId, adapters }: Settings): Promise<void> {
   const { openArchive } = await import("../offline/archive.ts");
   const { verifyArchive } = await import("@quorate/raft");
-  const archive = await openArchive(url);
+  const archive = await openArchive(url, adapters);
   const verified = await verifyArchive(archive, { clusterId, onProgress: progressPrinter(cli) });
   const clusters: ArchivedCluster[] = [];
   for (const cluster of verified) clusters.push(await rehearse(cli, archive, cluster));

@@ -1,7 +1,6 @@
 // Implements `start` and `config check`, the two commands that take a node's configuration.
 
 import type { Command } from "commander";
-import { archiveAt } from "quorate/internal";
 import type { Adapters } from "../adapters.ts";
 import { configOptions } from "../config/flags.ts";
 import { describeBootstrap } from "../config/bootstrap.ts";
@@ -54,10 +53,6 @@ async function check(
       warnings.push(...(await checkCertificates(config)));
     }
   }
-  // Load the archive adapter, since only it can validate the URL's parameters. This also catches a
-  // missing adapter package.
-  const archive = configs[0]?.archive;
-  if (typeof archive === "string") await archiveAt(archive);
   for (const warning of warnings) {
     cli.io.stderr(`warning: ${warning}\n`);
   }

@@ -30,6 +30,8 @@ type Flags = NodeFlags & {
   readonly to?: string;
 };
 
+type Settings = Flags & { readonly adapters: Adapters };
+
 const flagsOfNode = ["config", "data", "storageType", "id", "cluster", "peer", "http", "client"];
 
 export function addRestoreCommand(cli: Cli, snapshot: Command, adapters: Adapters): void {
@@ -67,11 +69,11 @@ function defineRestore(cli: Cli, command: Command, adapters: Adapters): void {
     const location = source ?? defaultArchive(cli);
     return flags.to === undefined
       ? restoreCluster(cli, location, { ...flags, adapters })
-      : restoreFile(cli, location, { ...flags, to: flags.to });
+      : restoreFile(cli, location, { ...flags, adapters, to: flags.to });
   });
 }
 
-async function restoreCluster(cli: Cli, location: string, flags: Flags & { adapters: Adapters }) {
+async function restoreCluster(cli: Cli, location: string, flags: Settings) {
   const node = await firstNodeOf(flags);
   const { directory, section } = readSettings(cli, flags);
   const { selectStorage } = await import("../offline/selected-storage.ts");
@@ -91,7 +93,7 @@ async function restoreCluster(cli: Cli, location: string, flags: Flags & { adapt
   report(cli, created, { ...initialVoter, isNamed: flags.id !== undefined });
 }
 
-async function restoreFile(cli: Cli, location: string, flags: Flags & { to: string }) {
+async function restoreFile(cli: Cli, location: string, flags: Settings & { to: string }) {
   const { exportDatabase, rejectExisting } = await import("../offline/export-database.ts");
   const { originOfSource } = await import("../offline/new-cluster.ts");
   const file = resolve(flags.to);
@@ -115,7 +117,11 @@ async function restoreFile(cli: Cli, location: string, flags: Flags & { to: stri
  * Opens an archive or backup file. Returns undefined for a plain SQLite file, which doesn't contain
  * any cluster data.
  */
-async function openSource(cli: Cli, location: string, flags: Flags): Promise<Source | undefined> {
+async function openSource(
+  cli: Cli,
+  location: string,
+  flags: Settings,
+): Promise<Source | undefined> {
   const found = existsSync(location) ? statSync(location) : undefined;
   const hasPoint = (flags.at ?? flags.index ?? flags.clusterId) !== undefined;
   const isArchive = found?.isDirectory() ?? (isUrl(location) || hasPoint);
@@ -133,10 +139,10 @@ async function openSource(cli: Cli, location: string, flags: Flags): Promise<Sou
   return readBackup(location, cli.io.catchInterrupt?.());
 }
 
-async function readPoint(cli: Cli, location: string, flags: Flags): Promise<Source> {
+async function readPoint(cli: Cli, location: string, flags: Settings): Promise<Source> {
   const { openArchive } = await import("../offline/archive.ts");
   const { readArchive } = await import("@quorate/raft");
-  const archive = await openArchive(location);
+  const archive = await openArchive(location, flags.adapters);
   const signal = cli.io.catchInterrupt?.();
   const data = await readArchive(archive, {
     at: flags.at ?? flags.index,

@@ -4,9 +4,10 @@
 import { DEFAULT_CLUSTER, type Placement } from "@quorate/raft/internal";
 import { checkHttpLimits } from "@quorate/server/internal";
 import { defaultAdapters } from "../adapters.ts";
+import { selectArchive } from "../archives.ts";
 import { checkAccess } from "./access.ts";
 import { checkOptionsOfStart, checkOwnCombinations } from "./combinations.ts";
-import { isObject } from "./json.ts";
+import { isObject, valueAt } from "./json.ts";
 import {
   candidateHosts,
   checkListen,
@@ -37,7 +38,10 @@ export function checkConfig(
   { adapters = defaultAdapters, machine = { candidateHosts } } = {},
 ): CheckedConfig {
   const problems = new Problems(source);
-  const settings = parseSettings(unchecked, problems);
+  const archive = valueAt(unchecked, ["archive"]);
+  const customArchive = problems.collect(() => selectArchive(archive, adapters));
+  const isArchiveChecked = customArchive !== undefined || problems.has("archive");
+  const settings = parseSettings(unchecked, problems, { isArchiveChecked });
   if (!isObject(unchecked)) throw problems.toError();
   checkOwnCombinations(unchecked, adapters, problems);
   if (settings === undefined) throw problems.toError();
@@ -50,7 +54,8 @@ export function checkConfig(
   const members = checkMembers(settings, machine.candidateHosts, problems);
   const ownMember = checkOwnMember(settings, members, problems);
   checkListenForms(settings, problems);
-  const placement = checkOptionsOfStart({ unchecked, settings, members, adapters }, problems);
+  const parsed = { unchecked, settings, members, adapters, customArchive };
+  const placement = checkOptionsOfStart(parsed, problems);
   warnOfRisks(settings, placement, problems);
   const listen = checkListen(settings, { ownMember, placement }, problems);
   const peers = checkPeers(settings, { listen, placement }, problems);
@@ -77,7 +82,7 @@ export function checkConfig(
   };
   const access = checkAccess(config, problems);
   problems.throwIfAny();
-  return { config: { ...config, access }, rows, warnings: problems.warnings };
+  return { config: { ...config, access }, rows, customArchive, warnings: problems.warnings };
 }
 
 function warnOfRisks(

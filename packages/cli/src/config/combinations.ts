@@ -9,6 +9,7 @@ import { formatHostPort } from "@quorate/contracts/adapter-kit";
 import type { Placement } from "@quorate/raft/internal";
 import { checkCombinations, startOptions } from "quorate/internal";
 import type { Adapters } from "../adapters.ts";
+import type { SelectedArchive } from "../archives.ts";
 import { isObject, type Unchecked, valueAt } from "./json.ts";
 import { offeredRows } from "./library-options.ts";
 import type { Problems } from "./problems.ts";
@@ -21,6 +22,7 @@ type Parsed = {
   readonly settings: Settings;
   readonly members: Config["members"];
   readonly adapters: Adapters;
+  readonly customArchive: SelectedArchive | undefined;
 };
 
 const OTHER_PROTECTIONS =
@@ -100,7 +102,7 @@ function isNamed(unchecked: Unchecked): boolean {
  * a placeholder object can stand in for the real one.
  */
 function optionsOfStart(
-  { unchecked, settings, members, adapters }: Parsed,
+  { unchecked, settings, members, adapters, customArchive }: Parsed,
   problems: Problems,
 ): object {
   const { secret = settings.secretFile, transport, listen, advertise, ...others } = settings;
@@ -112,6 +114,7 @@ function optionsOfStart(
   return {
     ...others,
     ...(secret !== undefined && { secret }),
+    ...(customArchive !== undefined && { archive: { name: `${customArchive.scheme}://` } }),
     members: settings.members && Object.fromEntries(addresses),
     listen: problems.has("listen.peer") ? undefined : listen.peer,
     address: advertise.peer,

@@ -28,14 +28,23 @@ const typeNames: Readonly<Record<string, string>> = {
  * Returns undefined if a key is unknown or missing, or if a CLI-specific key has the wrong type.
  * Otherwise it returns the settings even if some values are invalid, so that the caller can report
  * further problems in the same run.
+ *
+ * Set `isArchiveChecked` if the adapter table has already accepted or rejected the `archive` URL,
+ * because the library's check only knows the built-in schemes.
  */
-export function parseSettings(unchecked: unknown, problems: Problems): Settings | undefined {
+export function parseSettings(
+  unchecked: unknown,
+  problems: Problems,
+  { isArchiveChecked = false } = {},
+): Settings | undefined {
   const { output, issues = [] } = v.safeParse(configSchema, unchecked, {
     abortPipeEarly: true,
     // Override Valibot's default message, because it quotes the value, which may be a secret.
     message: ({ type, expected }) => `must be ${typeNames[type] ?? expected}`,
   });
-  checkValues(startOptions, { values: unchecked, prefix: "" }, problems);
+  const { archive: _archive, ...otherOptions } = startOptions;
+  const table = isArchiveChecked ? otherOptions : startOptions;
+  checkValues(table, { values: unchecked, prefix: "" }, problems);
   for (const [port, limits] of Object.entries({
     client: clientLimitOptions,
     http: httpLimitOptions,

@@ -6,12 +6,15 @@ import type { Advertised } from "@quorate/raft";
 import type { Access, ClientLimits, HttpLimits } from "@quorate/server";
 import type { HttpAddress } from "@quorate/server/internal";
 import type { Adapters } from "../adapters.ts";
+import type { SelectedArchive } from "../archives.ts";
 import type { Settings } from "./schema.ts";
 
 /** A validated configuration, along with any non-fatal warnings about it. */
 export type CheckedConfig = {
   readonly config: Config;
   readonly rows: Rows;
+  /** Set if the `archive` URL selects an entry from the application's adapter table. */
+  readonly customArchive?: SelectedArchive | undefined;
   readonly warnings: readonly string[];
   /**
    * The config file, if there is one. `load` rereads it using the same flags and environment

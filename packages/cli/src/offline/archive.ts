@@ -5,10 +5,14 @@ import { existsSync, readdirSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Archive } from "@quorate/contracts";
 import { archiveAt, parseLocation } from "quorate/internal";
+import type { Adapters } from "../adapters.ts";
+import { selectArchive } from "../archives.ts";
 import { UsageError } from "../program/cli.ts";
 import { markedKind } from "./storages.ts";
 
-export async function openArchive(text: string): Promise<Archive> {
+export async function openArchive(text: string, adapters: Adapters): Promise<Archive> {
+  const selected = selectArchive(text, adapters);
+  if (selected !== undefined) return selected.create();
   const location = parseLocation(text);
   if (location.type === "directory") checkDirectory(location.path);
   return archiveAt(text);

@@ -92,7 +92,7 @@ async function addCommands<S extends State>(cli: Cli, options: CliOptions<S>): P
   const snapshot = cli.program.command("snapshot").description("take, save and inspect snapshots");
   addSnapshotCommands(cli, snapshot);
   addDiskCommands(cli, snapshot);
-  addArchiveCommands(cli);
+  addArchiveCommands(cli, adapters);
   addRestoreCommand(cli, snapshot, adapters);
   addRecoverCommand(cli, adapters);
   addTlsCommands(cli);

@@ -1,9 +1,17 @@
 // Creates the adapters that a configuration selects. Each adapter is given its own config section
 // and is responsible for validating it.
 
-import { isQuorateError, messageOf, QuorateError, type Transport } from "@quorate/contracts";
+import {
+  type Archive,
+  isQuorateError,
+  messageOf,
+  QuorateError,
+  type Transport,
+} from "@quorate/contracts";
 import { check, schema } from "@quorate/contracts/adapter-kit";
 import type { NodeStores } from "@quorate/raft";
+import { checkWitness } from "@quorate/raft/internal";
+import { archiveAt } from "quorate/internal";
 import type { StorageContext } from "../adapters.ts";
 import type { CheckedConfig, Rows } from "../config/types.ts";
 
@@ -31,6 +39,7 @@ export async function checkAdapters(
 ): Promise<{ readonly warnings: readonly string[]; readonly isRemote: boolean }> {
   await composeStores(checked, { directory: checked.config.data, onEvent: () => {} });
   const { warnings = [], isRemote = false } = await composeTransport(checked);
+  await composeArchive(checked);
   return { warnings: [...checked.warnings, ...warnings], isRemote };
 }
 
@@ -53,6 +62,17 @@ export async function composeTransport(checked: CheckedConfig): Promise<Transpor
   );
   const context = { options, codec, listen, peers: Object.fromEntries(others) };
   return create(checked, "transport", () => rows.transport.create(context));
+}
+
+/** Creates the configured archive, if there is one, without contacting it. */
+export async function composeArchive(checked: CheckedConfig): Promise<Archive | undefined> {
+  const { config, customArchive } = checked;
+  if (typeof config.archive !== "string") return undefined;
+  if (customArchive === undefined) return archiveAt(config.archive);
+  const archive = await customArchive.create();
+  // `checkConfig` only had a placeholder, so it couldn't tell whether this can be a witness.
+  checkWitness({ ...config, archive });
+  return archive;
 }
 
 function create<Adapter>(
