@@ -18,7 +18,7 @@ import {
   withFlippedBit,
 } from "./harness.ts";
 
-/** Gives the suite access to a closed store's files, so that it can corrupt them. */
+/** Gives the suite access to a store's files. Only `list` is called while the store is open. */
 export type StoreFiles<Location> = {
   list(location: Location): readonly string[] | Promise<readonly string[]>;
   read(location: Location, name: string): Uint8Array | Promise<Uint8Array>;
@@ -47,7 +47,7 @@ export type StoreSetup<Location, Store> = KillSetup & {
   open(location: Location): Store | Promise<Store>;
   /** How many single-bit corruptions to try in each file. Defaults to 100. */
   readonly flipsPerFile?: number;
-  /** Enables the tests that flip bits, truncate files and add unrelated files. */
+  /** Enables the tests that corrupt files, or add unrelated files or another adapter's marker. */
   readonly files?: StoreFiles<Location>;
   /** Opens the store on a disk with only a few MiB of space. */
   openOnSmallDisk?(location: Location): Store | Promise<Store>;
@@ -311,6 +311,16 @@ export function declareLockLaw(
     const loading = whenUnlocked(() => store.load());
     await explained(loading, "`load` can be retried, and succeeds once the lock holder has exited");
   });
+}
+
+/** Asserts that a healthy store doesn't report a lost file, which would stop its node. */
+export function assertNoLostFile(store: { findLostFile?(): string | undefined }): void {
+  const lost = store.findLostFile?.();
+  assertThat(
+    lost === undefined,
+    `\`findLostFile\` returns undefined, but it returned "${lost}". Call \`forget\` before ` +
+      "deleting or replacing a file",
+  );
 }
 
 /** Asserts that the error includes a hint. */

@@ -13,7 +13,7 @@ import {
   type StoredState,
   type StoreIdentity,
 } from "@quorate/contracts";
-import { crc32 } from "@quorate/contracts/adapter-kit";
+import { checkStorageKind, crc32 } from "@quorate/contracts/adapter-kit";
 
 /** The disk; `roomBytes` is the maximum size of the file. */
 export type Place = {
@@ -34,7 +34,12 @@ export type Mistake =
   | "goes on after a failed write"
   | "forgets on a full disk"
   | "gives no hint"
-  | "has no lock";
+  | "has no lock"
+  | "has no marker"
+  | "ignores other markers"
+  | "writes its marker before checking"
+  | "reports its own compaction as a lost file"
+  | "overwrites entries";
 
 type Content = {
   readonly identity?: StoreIdentity;
@@ -44,7 +49,7 @@ type Content = {
   readonly metadata?: string;
 };
 
-const fileName = "store.json";
+const fileName = "raft-log.json";
 const fresh: Content = {
   hardState: { term: 0, votedFor: undefined },
   base: { index: 0, term: 0 },
@@ -78,6 +83,7 @@ export class CheckedStorage implements LogStorage {
     if (this.#place.isOpen && this.#mistake !== "has no lock") {
       throw this.#rejection("QUORATE_DATA_LOCKED");
     }
+    this.#checkKind();
     this.#content = this.#stored();
     this.#place.isOpen = true;
     this.#isLoaded = true;
@@ -111,7 +117,13 @@ export class CheckedStorage implements LogStorage {
     if (this.#mistake === "stores half a write first") {
       this.#store({ ...next, hardState: this.#content.hardState });
     }
+    if (this.#mistake === "overwrites entries") for (const { data } of entries) data.fill(0);
     return this.#change(next);
+  }
+
+  findLostFile(): string | undefined {
+    const isConfused = this.#mistake === "reports its own compaction as a lost file";
+    return isConfused && this.#content.base.index > 0 ? fileName : undefined;
   }
 
   writeMetadata(metadata: string): Promise<void> {
@@ -138,6 +150,12 @@ export class CheckedStorage implements LogStorage {
     this.#isClosed = true;
   }
 
+  #checkKind(): void {
+    if (this.#mistake === "ignores other markers") return;
+    if (this.#mistake === "writes its marker before checking") this.#store(fresh);
+    checkStorageKind({ directory: "place", names: [...this.#place.files.keys()], kind: "json" });
+  }
+
   async #change(content: Content): Promise<void> {
     if (this.#hasFailed) throw this.#rejection("QUORATE_STORAGE_FAILED");
     this.#content = content;
@@ -156,7 +174,7 @@ export class CheckedStorage implements LogStorage {
       if (this.#mistake === "forgets on a full disk") this.#place.files.delete(fileName);
       throw this.#rejection("QUORATE_STORAGE_FAILED");
     }
-    this.#place.files.set(fileName, bytes);
+    this.#place.files.set(this.#mistake === "has no marker" ? "data.mdb" : fileName, bytes);
   }
 
   #stored(): Content {

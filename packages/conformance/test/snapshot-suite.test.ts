@@ -33,6 +33,8 @@ type Mistake =
   | "writes on after commit"
   | "mixes two writers"
   | "counts no bytes"
+  | "overwrites chunks"
+  | "reports a replaced snapshot as lost"
   | "reads over the end"
   | "reads the newer one"
   | "goes on after close"
@@ -75,6 +77,7 @@ class ArraySnapshotStore implements SnapshotStore {
       write: async (chunk) => {
         check();
         for (const byte of chunk) content.push(byte);
+        if (mistake === "overwrites chunks") chunk.fill(0);
         if (mistake === "shows what is not committed") {
           this.#disk.latest = { stored: describeContent(), content };
         }
@@ -119,6 +122,11 @@ class ArraySnapshotStore implements SnapshotStore {
       },
       close: async () => void (isClosed = true),
     };
+  }
+
+  findLostFile(): string | undefined {
+    const wasReplaced = (this.#disk.latest?.stored.index ?? 0) > 1;
+    return wasReplaced && this.#mistake === "reports a replaced snapshot as lost" ? "a" : undefined;
   }
 
   async close(): Promise<void> {
@@ -179,6 +187,11 @@ describe("the snapshot suite", () => {
     {
       mistake: "forgets the ticket",
       law: "persists a snapshot written in 1000-byte chunks",
+    },
+    { mistake: "overwrites chunks", law: "doesn't modify the chunks that it's given" },
+    {
+      mistake: "reports a replaced snapshot as lost",
+      law: "findLostFile() ignores files that the store itself replaced",
     },
     { mistake: "loses the last byte", law: "persists a 1-byte snapshot" },
     { mistake: "computes another checksum", law: "persists a 65536-byte snapshot" },

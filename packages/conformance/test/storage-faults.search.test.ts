@@ -73,12 +73,19 @@ const crash = "calls are durable and atomic when power is lost at any point";
 const bits = "a flipped bit in a closed store is either detected or harmless";
 const full =
   "when the disk is full, rejects the write and all later ones but keeps acknowledged data";
+const marks = "marks its directory so that other adapters reject it";
+const foreign = "rejects another adapter's directory and doesn't claim it";
+const lost = "findLostFile() ignores files that the store itself deleted or replaced";
+const unchanged = "doesn't modify the entries that it's given";
 
 describe("the fault tests of log storages", () => {
   test.each([
     crash,
     bits,
     full,
+    marks,
+    foreign,
+    unchanged,
     "a truncated or overwritten file is either detected or harmless",
     "doesn't modify unrelated files",
     "rejects a read-only location with a hint on how to fix it",
@@ -88,12 +95,17 @@ describe("the fault tests of log storages", () => {
   });
 
   test.each<{ mistake: Mistake; law: string; reports: string }>([
+    { mistake: "has no marker", law: marks, reports: "`markerFileName(kind)`" },
+    { mistake: "ignores other markers", law: foreign, reports: "QUORATE_STORAGE_MISMATCH" },
+    { mistake: "writes its marker before checking", law: foreign, reports: "before creating" },
+    { mistake: "reports its own compaction as a lost file", law: lost, reports: "Call `forget`" },
+    { mistake: "overwrites entries", law: unchanged, reports: "the entries passed to `write`" },
     { mistake: "ignores the checksum", law: bits, reports: "reported as QUORATE_LOG_CORRUPT" },
     { mistake: "treats a corrupted file as an empty store", law: bits, reports: "bit" },
     {
       mistake: "treats a corrupted file as an empty store",
       law: "a truncated or overwritten file is either detected or harmless",
-      reports: 'truncating "store.json" to half',
+      reports: 'truncating "raft-log.json" to half',
     },
     {
       mistake: "resolves before it has stored",
@@ -150,6 +162,8 @@ describe("the fault tests of log storages", () => {
       `${full} ${needs("openOnSmallDisk")}`,
       `rejects a read-only location with a hint on how to fix it ${needs("readOnlyLocation")}`,
       `a second process can't open the store until the first has closed it ${noLocks}`,
+      `${marks} ${needs("files")}`,
+      `${foreign} ${needs("files")}`,
     ]);
   });
 });

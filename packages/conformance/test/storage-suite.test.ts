@@ -397,7 +397,7 @@ describe("the storage suite", () => {
       }),
     );
     expect([...bodies.keys()].join()).not.toContain("a second process");
-    expect(inapplicable).toHaveLength(13);
+    expect(inapplicable).toHaveLength(15);
     expect(inapplicable).toContain(
       "a second process can't open the store until the first " +
         "has closed it (reason: it has no files)",

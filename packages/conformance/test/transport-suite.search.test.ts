@@ -416,6 +416,7 @@ describe("the transport suite", () => {
     expect([...groups.keys()]).toContain("size");
     expect([...groups.keys()]).not.toContain("stress");
     expect(printed).toEqual([
+      expect.stringMatching(/^Not checked for bare: the following rules[^]*`printable`/),
       expect.stringMatching(/^Not checked for bare[^]*doesn't leak sockets/),
     ]);
   });
@@ -434,6 +435,12 @@ describe("the transport suite", () => {
     expect(inapplicable).toContain(
       "reconnects every time a connection is reset (reason: it sends packets)",
     );
+  });
+
+  test("says so if it can't find any sockets to cut", async () => {
+    const laws = lawsOf("none", { hasNoAddresses: "it uses node ids" });
+    expect(await failureOf(laws, "reconnects and resubscribes after every outage")).toBeUndefined();
+    expect(laws.printed.at(-1)).toMatch(/^Not checked .* resubscribes[^]*restart the broker/);
   });
 
   test("leaves out no case without a reason", async () => {

@@ -246,6 +246,8 @@ export type Discovery = {
  *   write.
  * - A connection-based transport dials every peer and redials after any failure, even if it has
  *   nothing to send. It reports each new connection with a `peerConnected` event.
+ * - A broker-based transport keeps reconnecting after it loses its broker, and then resubscribes.
+ *   It reports each outage with `brokerDisconnected` and `brokerConnected` events.
  * - Peer and network failures never cause an uncaught exception or unhandled rejection.
  * - Messages from any node with the same cluster name are delivered, even if the sender isn't a
  *   known peer. Unknown senders get a bounded amount of resources, and never at the expense of

@@ -45,7 +45,11 @@ transportConformance(
 async function sharedConnection(): Promise<TransportNetwork> {
   const server = await NatsServer.start();
   broker = server;
-  const connection: NatsConnection = await connect({ servers: server.url });
+  const connection: NatsConnection = await connect({
+    servers: server.url,
+    maxReconnectAttempts: -1,
+    reconnectTimeWait: 50,
+  });
   return {
     transport: (_nodeId, { codec }) => nats({ connection, codec }),
     close: async () => {

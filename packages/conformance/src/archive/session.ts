@@ -100,3 +100,17 @@ export async function collect<Item>(items: AsyncIterable<Item>): Promise<Item[]>
   for await (const item of items) all.push(item);
   return all;
 }
+
+/** Returns a call to each of the archive's methods, paired with the method's name. */
+export function callsOf(
+  archive: Archive,
+  key: string,
+  signal?: AbortSignal,
+): [string, () => Promise<unknown>][] {
+  return Object.entries<() => Promise<unknown>>({
+    put: async () => archive.put(key, chunksOf(contentOf(3)), { sizeBytes: 3, signal }),
+    get: async () => collect(archive.get(key, { signal })),
+    list: async () => collect(archive.list(`${key}-folder/`, { signal })),
+    delete: async () => archive.delete(key, { signal }),
+  });
+}

@@ -13,13 +13,16 @@ import {
   range,
   type TestFramework,
 } from "../harness.ts";
+import { listManualChecks } from "../manual-checks.ts";
 import { asBuffer } from "../node-buffer.ts";
 import { assertNoLeak, cannotCountFiles } from "../open-files.ts";
 import { archiveScripts, describeArchiveCall, openArchive } from "./kills.ts";
+import { declareMissingDirectory } from "./missing-directory.ts";
 import {
   type ArchiveConformance,
   type ArchiveSession,
   type ArchiveSuite,
+  callsOf,
   chunksOf,
   collect,
   contentOf,
@@ -56,7 +59,11 @@ export function archiveConformance<Location>(
     });
     suite.group("get and delete", () => declareObjectLaws(suite));
     suite.group("list", () => declareListLaws(suite));
-    suite.group("failures", () => declareFailureLaws(suite));
+    suite.group("failures", () => {
+      declareFailureLaws(suite);
+      declareMissingDirectory(suite, options);
+    });
+    listManualChecks(suite, "archive");
     suite.law("archives at different locations are independent", async ({ archive }) => {
       await put(archive, "a/b");
       await assertAbsent(options.open(await options.newLocation()), "a/b");
@@ -298,15 +305,6 @@ function declareFailureLaws({ law, lawWith, options }: ArchiveSuite): void {
   lawIfDenied("every method reports when access is denied", reports("denied"));
   const lawIfAway = lawWith(options.openUnreachable, "the `openUnreachable` option isn't set");
   lawIfAway("every method reports when the server is unreachable", reports("unreachable"));
-}
-
-function callsOf(archive: Archive, key: string, signal?: AbortSignal) {
-  return Object.entries<() => Promise<unknown>>({
-    put: async () => archive.put(key, chunksOf(contentOf(3)), { sizeBytes: 3, signal }),
-    get: async () => collect(archive.get(key, { signal })),
-    list: async () => collect(archive.list(`${key}-folder/`, { signal })),
-    delete: async () => archive.delete(key, { signal }),
-  });
 }
 
 async function assertAbsent(archive: Archive, key: string): Promise<void> {

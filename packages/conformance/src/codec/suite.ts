@@ -2,6 +2,7 @@
 
 import type { Codec } from "@quorate/contracts";
 import { type Check, declareSuite, type TestFramework } from "../harness.ts";
+import { listManualChecks } from "../manual-checks.ts";
 import { declareBuffers } from "./buffers.ts";
 import { declareNetwork } from "./network.ts";
 import { declareRejections } from "./rejections.ts";
@@ -30,5 +31,6 @@ export function codecConformance(framework: TestFramework, options: CodecConform
     declareBuffers(suite);
     declareRejections(suite);
     declareSizes(suite);
+    listManualChecks(general, "codec");
   });
 }

@@ -13,9 +13,10 @@ import {
   range,
   type TestFramework,
 } from "../harness.ts";
+import { listManualChecks } from "../manual-checks.ts";
 import { assertNoLeak, cannotCountFiles } from "../open-files.ts";
 import { trackStores } from "../open-stores.ts";
-import { declareCloseLaws, inTime } from "../stores.ts";
+import { assertNoLostFile, declareCloseLaws, inTime } from "../stores.ts";
 import {
   append,
   compact,
@@ -43,6 +44,7 @@ import {
   type LogStorageConformance,
   withLog,
 } from "./model.ts";
+import { declareOtherAdapterLaws } from "./other-adapters.ts";
 import { declareCompactLaws, declareWriteLaws } from "./writes.ts";
 
 /**
@@ -73,7 +75,9 @@ export function logStorageConformance<Location>(
     suite.group("reads", () => declareReadLaws(suite));
     suite.group("compaction", () => declareCompactLaws(suite));
     suite.group("faults", () => declareFaultLaws(suite));
+    suite.group("other adapters", () => declareOtherAdapterLaws(suite));
     suite.group("histories", () => declareHistoryLaws(suite));
+    if (options.supports.durable) listManualChecks(suite, "store");
   });
 }
 
@@ -161,6 +165,22 @@ function declareLifetimeLaws(suite: LogSuite): void {
       await run(other, restart);
     });
     await run(session, append(entries([5, 5], 2)), restart);
+  });
+
+  law("findLostFile() ignores files that the store itself deleted or replaced", async (session) => {
+    const calls = [initialise, append(entries([1, 9], 1)), metadata("first"), metadata("second")];
+    for (const call of [...calls, truncate(8), compact(5, 1), compact(20, 2)]) {
+      await run(session, call);
+      assertNoLostFile(session.store);
+    }
+  });
+
+  law("doesn't modify the entries that it's given", async (session) => {
+    const create = () => [entry(1, 1, "first"), entry(2, 1, "second")];
+    const given = create();
+    await session.store.write({ entries: given });
+    await session.store.compact({ index: 1, term: 1 });
+    assertEqual(given, create(), "the entries passed to `write`");
   });
 
   declareCloseLaws(suite);

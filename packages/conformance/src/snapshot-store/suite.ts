@@ -11,10 +11,11 @@ import {
   range,
   type TestFramework,
 } from "../harness.ts";
+import { listManualChecks } from "../manual-checks.ts";
 import { asBuffer } from "../node-buffer.ts";
 import { assertNoLeak, cannotCountFiles } from "../open-files.ts";
 import { trackStores } from "../open-stores.ts";
-import { declareCloseLaws, inTime, withStore } from "../stores.ts";
+import { assertNoLostFile, declareCloseLaws, inTime, withStore } from "../stores.ts";
 import { declareFaultLaws } from "./faults.ts";
 import {
   assertDescribes,
@@ -58,6 +59,7 @@ export function snapshotStoreConformance<Location>(
       suite.group("readers", () => declareReaderLaws(suite));
       suite.group("faults", () => declareFaultLaws(suite));
       suite.group("lifecycle", () => declareLifetimeLaws(suite));
+      if (options.isDurable !== false) listManualChecks(suite, "store");
     },
   );
 }
@@ -323,6 +325,19 @@ function declareReaderLaws({ law }: SnapshotSuite): void {
 
 function declareLifetimeLaws(suite: SnapshotSuite): void {
   declareCloseLaws(suite);
+
+  suite.law("findLostFile() ignores files that the store itself replaced", async ({ store }) => {
+    for (const index of range(1, 3)) {
+      await writeSnapshot(store, snapshotAt(index, 100));
+      assertNoLostFile(store);
+    }
+  });
+
+  suite.law("doesn't modify the chunks that it's given", async ({ store }) => {
+    const snapshot = snapshotAt(1, 30_000);
+    await writeSnapshot(store, snapshot);
+    assertEqual(snapshot.content, snapshotAt(1, 30_000).content, "the chunks passed to `write`");
+  });
 
   suite.lawUnless(cannotCountFiles)(
     "writers and readers don't leak file descriptors",

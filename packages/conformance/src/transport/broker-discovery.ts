@@ -66,7 +66,7 @@ export function declareBrokerDiscovery(suite: TransportSuite): void {
 }
 
 /** Retries the lookup until it returns `count` addresses, then identifies the node at each one. */
-async function findNodes(node: TestNode, count: number): Promise<readonly FoundNode[]> {
+export async function findNodes(node: TestNode, count: number): Promise<readonly FoundNode[]> {
   const discovery = discoveryOf(node);
   let addresses: readonly string[] = [];
   for (let lookups = 0; lookups < MAX_LOOKUPS && addresses.length !== count; lookups += 1) {

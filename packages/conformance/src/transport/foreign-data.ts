@@ -4,6 +4,7 @@
 import { type Codec, QuorateError, type TransportEvent } from "@quorate/contracts";
 import { plainCodec } from "../codec/plain-codec.ts";
 import { assertEqual, assertThat, eventually, range } from "../harness.ts";
+import { untilDropped } from "./queues.ts";
 import type { TransportSuite } from "./session.ts";
 import { whyNoTcp } from "./setup.ts";
 import { assertOnlyMarkers } from "./test-node.ts";
@@ -58,6 +59,29 @@ export function declareForeignData({ lawUnless, options }: TransportSuite): void
       "the number of messages delivered that the suite's codec can't decode",
     );
   });
+
+  codecLaw("drops and reports a message that the codec can't encode", async ({ add, start }) => {
+    const n1 = await add("n1", { codec: failingCodec(1) }).start();
+    const n2 = await start("n2");
+    await n1.reach(n2);
+    n1.sendHeartbeats("n2", 1);
+    await untilDropped(n1, "notEncodable");
+    await n1.reach(n2, "after the codec failed to encode another message");
+  });
+}
+
+/** Creates a codec that throws when it's asked to encode the heartbeat with the given round. */
+function failingCodec(round: number): Codec {
+  const plain = plainCodec();
+  return {
+    ...plain,
+    encode(envelope) {
+      const { message } = envelope;
+      const fails = message.type === "heartbeatRequest" && message.round === round;
+      if (fails) throw new Error("simulated codec failure");
+      return plain.encode(envelope);
+    },
+  };
 }
 
 function isErrorOfCodec(event: TransportEvent): boolean {

@@ -107,9 +107,9 @@ function createSession(parts: {
  */
 function deliveryWatch(): Surroundings["untilDelivered"] {
   let first: Promise<void> | undefined;
-  return async (condition, what) => {
+  return async (condition, what, deadlineMs) => {
     if (first !== undefined) await first;
-    const delivery = eventually(condition, what);
+    const delivery = eventually(condition, what, deadlineMs);
     first ??= delivery;
     await delivery;
   };

@@ -2,7 +2,7 @@
 // messages, but it must deliver all of them when there are no failures. It must never modify a
 // message or deliver it to the wrong node.
 
-import type { DropReason, Message } from "@quorate/contracts";
+import type { Message } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { measureCapacity } from "@quorate/contracts/internal";
 import { fullMessages } from "../codec/full-messages.ts";
@@ -17,6 +17,7 @@ import {
   type TestFramework,
   withDeadline,
 } from "../harness.ts";
+import { listManualChecks } from "../manual-checks.ts";
 import { declareAddressBook } from "./address-book.ts";
 import { declareAddresses } from "./addresses.ts";
 import { declareBrokenConnections } from "./broken-connections.ts";
@@ -24,6 +25,14 @@ import { declareBrokerDiscovery } from "./broker-discovery.ts";
 import { declareDiscovery } from "./discovery.ts";
 import { declareForeignData } from "./foreign-data.ts";
 import { connected, declareLinks } from "./links.ts";
+import { declareOutages } from "./outages.ts";
+import {
+  assertBoundedQueue,
+  countLarge,
+  entryBytes,
+  openAppendLane,
+  untilDropped,
+} from "./queues.ts";
 import { sessionsOf, type TransportSuite } from "./session.ts";
 import { type TransportConformance, whyNoTcp } from "./setup.ts";
 import { countTcpHandles } from "./sockets.ts";
@@ -60,17 +69,19 @@ export function transportConformance(
     suite.group("addresses", () => declareAddresses(suite));
     suite.group("connections", () => declareLinks(suite));
     suite.group("broken connections", () => declareBrokenConnections(suite));
+    suite.group("outages", () => declareOutages(suite));
     suite.group("invalid data", () => declareForeignData(suite));
     const declare = options.usesBroker === true ? declareBrokerDiscovery : declareDiscovery;
     suite.group("discovery", () => declare(suite));
-    if ((options.hasNoPeerLinks ?? options.hasNoWire) === undefined) suite.notChecked(DEAD_MACHINE);
+    listManualChecks(suite, "transport");
+    if (options.hasNoWire === undefined) suite.notChecked(DEAD_HOST);
   });
 }
 
-const DEAD_MACHINE =
-  "a peer whose host loses power. Its connections will never close by themselves, so use pings\n" +
-  "or TCP keep-alive. To check this yourself, drop a peer's packets with a firewall and confirm\n" +
-  "that the transport reports the disconnection.";
+const DEAD_HOST =
+  "a remote host that loses power. Connections to it never close by themselves, so use pings\n" +
+  "or TCP keep-alive. To check this yourself, drop the host's packets with a firewall and\n" +
+  "confirm that the transport reports the disconnection.";
 
 const optionalReason = schema.optional(schema.text);
 const setupSchema = schema.object({
@@ -434,22 +445,6 @@ function declareStress({ lawUnless, lawWith, options }: TransportSuite): void {
   });
 }
 
-/**
- * Sends many large messages to a peer that's down, then starts it and checks that only a limited
- * number were queued.
- */
-async function assertBoundedQueue(n1: TestNode, startPeer: () => Promise<TestNode>): Promise<void> {
-  const megabyte = appendRequest(Math.min(2 ** 20, n1.transport.maxMessageBytes / 2));
-  for (let count = 0; count < 200; count += 1) n1.send(megabyte);
-  const n2 = await startPeer();
-  await n1.reach(n2);
-  await openAppendLane(n1, n2);
-  assertThat(
-    countLarge(n2) <= 64,
-    `at most 64 of the 200 large messages are queued, but ${countLarge(n2)} were delivered`,
-  );
-}
-
 async function reachEachOther(one: TestNode, other: TestNode, when?: string): Promise<void> {
   await one.reach(other, when);
   await other.reach(one, when);
@@ -468,25 +463,6 @@ function largestMessage({ transport: { maxMessageBytes }, nodeId }: TestNode): M
 }
 
 /**
- * Makes sure that the append lane is connected, by sending one-byte entries from n1 to n2 until one
- * arrives.
- */
-async function openAppendLane(n1: TestNode, n2: TestNode): Promise<void> {
-  const countSmall = () => n2.messages.filter((message) => entryBytes(message) === 1).length;
-  const known = countSmall();
-  await eventually(() => {
-    n1.send(appendRequest(1));
-    return countSmall() > known;
-  }, 'a message from "n1" reaches "n2" on the append lane');
-}
-
-function untilDropped({ events }: TestNode, reason: DropReason): Promise<void> {
-  const isReported = () =>
-    events.some((one) => one.type === "messagesDropped" && one.reason === reason && one.count > 0);
-  return eventually(isReported, `the transport emits \`messagesDropped\` with reason "${reason}"`);
-}
-
-/**
  * Finds a received message with the same type and size as `sent`. Comparing sizes filters out any
  * one-byte probes from `openAppendLane` that arrive late.
  */
@@ -494,18 +470,4 @@ function findLike(node: TestNode, sent: Message): Message | undefined {
   return node
     .payload()
     .find((message) => message.type === sent.type && entryBytes(message) === entryBytes(sent));
-}
-
-/**
- * Counts the append requests that a node has received, ignoring the probes from `openAppendLane`.
- */
-function countLarge({ messages }: TestNode): number {
-  return messages.filter((message) => message.type === "appendRequest" && entryBytes(message) !== 1)
-    .length;
-}
-
-function entryBytes(message: Message): number {
-  return message.type === "appendRequest"
-    ? message.entries.reduce((sum, { data }) => sum + data.length, 0)
-    : 0;
 }

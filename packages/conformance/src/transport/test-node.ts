@@ -30,7 +30,7 @@ export type Surroundings = {
    * Like `eventually`, but fails immediately if the transport couldn't deliver the suite's first
    * message.
    */
-  untilDelivered(condition: () => boolean, what: string): Promise<void>;
+  untilDelivered(condition: () => boolean, what: string, deadlineMs?: number): Promise<void>;
 };
 
 type Parts = Pick<TestNode, "nodeId" | "address" | "transport">;
@@ -147,7 +147,7 @@ export class TestNode {
    * and any earlier messages have either been delivered or lost. `circumstance` is appended to the
    * failure message.
    */
-  async reach(peer: TestNode, circumstance?: string): Promise<void> {
+  async reach(peer: TestNode, circumstance?: string, deadlineMs?: number): Promise<void> {
     const first = nextMarker;
     const hasAddress = this.#around.addressOf(peer.nodeId) !== undefined;
     const usual = hasAddress ? "at the address passed to `setPeers`" : "by node ID";
@@ -157,7 +157,7 @@ export class TestNode {
       return peer.rounds().some((round) => round >= first);
     };
     const what = `a message from "${this.nodeId}" reaches "${peer.nodeId}" ${circumstance ?? usual}`;
-    await this.#around.untilDelivered(sendAndCheck, what);
+    await this.#around.untilDelivered(sendAndCheck, what, deadlineMs);
   }
 
   #directoryOf(nodeIds: readonly string[]): PeerDirectory {

@@ -17,9 +17,9 @@ after(() => rm(root, { recursive: true }));
 const newLocation = () => mkdtemp(join(root, "node-"));
 
 /**
- * Gives the suites access to your files so that they can test corruption detection. Some databases,
- * such as LevelDB, silently discard a corrupted log. If your adapter can't detect that, remove
- * `files` below and document the risk in your README.
+ * Gives the suites access to your files so that they can test corruption detection and the marker
+ * file. Some databases, such as LevelDB, silently discard a corrupted log. If your adapter can't
+ * detect that, remove `files` below and document the risk in your README.
  */
 const files: StoreFiles<string> = {
   async list(directory) {
