@@ -60,7 +60,8 @@ function completed({ path, code }: Snippet): string {
   const call = callsByOption[option];
   if (call !== undefined) return `${call} ${code}\n});`;
   if (path.startsWith("docs/library/adapters")) {
-    const template = join(root, "packages/create-quorate/templates/storage/src/index.ts");
+    const kind = code.includes("flatArchive") ? "archive" : "storage";
+    const template = join(root, "packages/create-quorate/templates", kind, "src/index.ts");
     return code.replace("./dist/src/index.js", template);
   }
   // A template's README imports the generated package, so point that import at the template's
