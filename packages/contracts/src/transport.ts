@@ -149,6 +149,15 @@ export type TransportEvent =
   | (ConditionEvent & Required<Pick<ConditionEvent, "until">>)
   /** A one-off problem that needs attention, such as finding that the port is still in use. */
   | IncidentEvent
+  /**
+   * The transport can never work again, for example because the application has closed a connection
+   * that the transport can't reopen. The node stops with this error and closes the transport, so
+   * never use this event for a problem that a retry could fix.
+   *
+   * A `QuorateError` lets you include a hint. Unless its code starts with `QUORATE_`, the error is
+   * reported as `QUORATE_TRANSPORT_FAILED`. The node publishes a `failed` event instead of this one.
+   */
+  | { readonly type: "transportFailed"; readonly error: Error }
   /** Messages were dropped. `count` is the number dropped since the previous event of this kind. */
   | {
       readonly type: "messagesDropped";
@@ -252,6 +261,7 @@ export type Discovery = {
  *   peers.
  * - If two processes use the same node ID, messages from both are delivered. The transport can't
  *   tell which is the real member, so picking one could lock the real member out.
+ * - A failure that the transport can never recover from is reported in a `transportFailed` event.
  */
 export type Transport = {
   /** An optional short name, such as `tcp`, to show in the node's status. */

@@ -217,7 +217,7 @@ class FaultyTransport implements Transport {
   async start(receiver: TransportReceiver): Promise<void> {
     this.#receiver = receiver;
     await this.#inner.start({
-      identity: receiver.identity,
+      ...receiver,
       onMessage: (message, incarnation) => {
         if (!this.#network.isCut(message)) receiver.onMessage(message, incarnation);
       },

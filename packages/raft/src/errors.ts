@@ -229,6 +229,17 @@ export function failureOf(error: unknown, fallback: string): QuorateError {
   });
 }
 
+/**
+ * Converts the error from a `transportFailed` event. A code that isn't one of ours is replaced,
+ * because `stopped` would mistake it for a normal shutdown.
+ */
+export function transportFailure(error: unknown): QuorateError {
+  const code = "QUORATE_TRANSPORT_FAILED";
+  if (isQuorateError(error)) return failureOf(error, code);
+  const hint = error instanceof QuorateError && error.hint !== "" ? error.hint : undefined;
+  return new QuorateError({ code, message: messageOf(error), hint, cause: error });
+}
+
 export function failedEvent(failure: QuorateError): NodeFailed {
   const { code, message: detail, hint, details } = failure;
   return { type: "failed", code, detail, hint, details, stack: rootCauseOf(failure).stack };
