@@ -2,6 +2,7 @@
 // regardless of the configured codec, so that operators can inspect it with `nats sub`.
 
 import { schema } from "@quorate/contracts/adapter-kit";
+import { decodeJson } from "./json.ts";
 
 /** The details that a process announces about itself during discovery. */
 export type Announcement = {
@@ -14,13 +15,14 @@ export type Announcement = {
   readonly address: string;
   /** The sender's hostname. */
   readonly machine: string;
+  /** The sender's `ownProcess`. */
+  readonly process?: string | undefined;
   /** The sender's working directory. Only included if the sender doesn't set `subjectPrefix`. */
   readonly directory?: string | undefined;
   /** If this is set in a request, only the node with this address should respond. */
   readonly wanted?: string | undefined;
 };
 
-const MAX_BYTES = 8192;
 const ADDRESS = /^\w{1,64}@[!-~]{1,255}$/;
 
 const announcementSchema = schema.object<Announcement>({
@@ -28,6 +30,7 @@ const announcementSchema = schema.object<Announcement>({
   incarnation: schema.id,
   address: schema.is("process@host", (value) => typeof value === "string" && ADDRESS.test(value)),
   machine: schema.string,
+  process: schema.optional(schema.string),
   directory: schema.optional(schema.string),
   wanted: schema.optional(schema.string),
 });
@@ -42,18 +45,8 @@ export function areOfOneApplication(one: Announcement, other: Announcement): boo
   return one.directory === undefined || one.machine === other.machine;
 }
 
-export function encodeAnnouncement(announcement: Announcement): Uint8Array {
-  return Buffer.from(JSON.stringify(announcement));
-}
-
 /** Parses an announcement, or returns undefined if the data is invalid. */
 export function decodeAnnouncement(data: Uint8Array): Announcement | undefined {
-  if (data.length > MAX_BYTES) return undefined;
-  try {
-    const value: unknown = JSON.parse(Buffer.from(data).toString());
-    // The cast is safe because the value has just been validated against the schema.
-    return announcementSchema(value, "") === undefined ? (value as Announcement) : undefined;
-  } catch {
-    return undefined;
-  }
+  // The cast is safe because `decodeJson` validates the value against the schema.
+  return decodeJson(announcementSchema, data) as Announcement | undefined;
 }

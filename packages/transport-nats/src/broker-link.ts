@@ -9,11 +9,12 @@ import {
   type NatsConnection,
   type Subscription,
 } from "@nats-io/transport-node";
-import { fullCodeOf, type TransportEvent } from "@quorate/contracts";
+import { fullCodeOf, type QuorateError, type TransportEvent } from "@quorate/contracts";
 import { describeBrokerError, type Failure, startError } from "./failure.ts";
 import type { BrokerOptions, Settings } from "./options.ts";
 import { OwnedSockets } from "./owned-sockets.ts";
 import { authenticatorOf, checkLoginFiles } from "./login-files.ts";
+import { connectionClosed, hasEnded, untilEnded } from "./shared-connection.ts";
 
 /**
  * The link's settings and callbacks. The callbacks run outside `OwnedSockets`, so that closing the
@@ -29,6 +30,11 @@ type LinkOwner = {
   readonly clientName: string;
   /** Receives broker events. `brokerUnreachable` is only repeated if the reason changes. */
   onEvent(event: TransportEvent): void;
+  /**
+   * Called each time the broker has accepted our subscriptions. The link comes up once this
+   * resolves. It may only reject if the connection is lost.
+   */
+  onSubscribed(): Promise<void> | undefined;
   /** Called when the broker denies permission to publish to a subject. */
   onPublishRejected(subject: string, failure: Failure): void;
   onMessage(subject: string, data: Uint8Array): void;
@@ -58,6 +64,9 @@ export class BrokerLink {
   #rejection: Obstacle | undefined;
   #reported: string | undefined;
   #isUp = false;
+  #hasStarted = false;
+  /** Set once the link can never be used again. */
+  #fatal: QuorateError | undefined;
 
   constructor(owner: LinkOwner) {
     this.#owner = owner;
@@ -71,16 +80,26 @@ export class BrokerLink {
     return this.#isUp && this.#connection?.info !== undefined;
   }
 
+  get hasFailed(): boolean {
+    return this.#fatal !== undefined;
+  }
+
   /**
    * Starts connecting, and resolves when the first attempt finishes or `startMs` elapses. Rejects
-   * if the broker refuses this node.
+   * if the broker refuses this node or the link fails permanently.
    */
   async start(): Promise<void> {
     const { connectTo, timeouts, limits } = this.#owner.settings;
     if (!("connection" in connectTo)) checkLoginFiles(connectTo);
+    const shared = "connection" in connectTo ? connectTo.connection : undefined;
     this.#running =
-      "connection" in connectTo ? this.#use(connectTo.connection) : this.#keepConnected(connectTo);
+      "connection" in connectTo
+        ? this.#share(connectTo.connection)
+        : this.#keepConnected(connectTo);
     const obstacle = await within(this.#first.promise, timeouts.startMs);
+    if (shared !== undefined) await this.#failIfEnded(shared);
+    if (this.#fatal !== undefined) throw this.#fatal;
+    this.#hasStarted = true;
     if (
       obstacle === undefined ||
       fullCodeOf(obstacle.failure) === "QUORATE_BROKER_FAILED/unavailable"
@@ -91,7 +110,19 @@ export class BrokerLink {
   }
 
   /**
-   * Publishes a message. The link must be up, and the caller must not modify `bytes` afterwards.
+   * Takes the link down for good. The error is reported only once: by `start` if it's still
+   * pending, or otherwise in a `transportFailed` event.
+   */
+  failPermanently(error: QuorateError): void {
+    if (this.#isClosed || this.hasFailed) return;
+    this.#fatal = error;
+    this.#isUp = false;
+    this.#first.resolve(undefined);
+    if (this.#hasStarted) this.#emit({ type: "transportFailed", error });
+  }
+
+  /**
+   * Publishes a message. The link must be connected, and the caller must not modify `bytes` later.
    */
   publish(subject: string, bytes: Uint8Array): void {
     try {
@@ -144,6 +175,21 @@ export class BrokerLink {
     return this.#closing.signal.aborted;
   }
 
+  /** Uses the application's connection for as long as it lasts. */
+  async #share(connection: NatsConnection): Promise<void> {
+    const ending = untilEnded(connection, this.#closing.signal);
+    const watching = ending.then(() => this.#failIfEnded(connection), ignore);
+    await Promise.all([this.#use(connection), watching]);
+  }
+
+  async #failIfEnded(connection: NatsConnection): Promise<void> {
+    if (!hasEnded(connection)) return;
+    const { closeMs } = this.#owner.settings.timeouts;
+    const result = connection.isClosed() ? await within(connection.closed(), closeMs) : undefined;
+    const cause = result ?? undefined;
+    this.failPermanently(connectionClosed(connection, { broker: this.broker, cause }));
+  }
+
   async #keepConnected(connectTo: BrokerOptions): Promise<void> {
     while (!this.#isClosed) {
       try {
@@ -189,7 +235,8 @@ export class BrokerLink {
    */
   async #establish(connection: NatsConnection): Promise<void> {
     const epoch = this.epoch;
-    const isCurrent = () => !this.#isClosed && !connection.isClosed() && this.epoch === epoch;
+    const isCurrent = () =>
+      !this.#isClosed && !this.hasFailed && !hasEnded(connection) && this.epoch === epoch;
     while (isCurrent()) {
       try {
         this.#rejection = undefined;
@@ -200,6 +247,7 @@ export class BrokerLink {
         // Wait for a round trip to the broker. If it rejects a subscription, the error will arrive
         // before `flush` resolves.
         await connection.flush();
+        if (isCurrent() && this.#rejection === undefined) await this.#owner.onSubscribed();
       } catch {
         // The connection was lost. There's no need to retry here, because this method is called
         // again after reconnecting.
@@ -222,7 +270,7 @@ export class BrokerLink {
   #subscribe(connection: NatsConnection, subject: string): Subscription {
     return connection.subscribe(subject, {
       callback: (error: Error | null, message: Msg) => {
-        if (this.#isClosed) return;
+        if (this.#isClosed || this.hasFailed) return;
         if (error === null) {
           OwnedSockets.outside(() => this.#owner.onMessage(message.subject, message.data));
           return;

@@ -7,17 +7,15 @@ import { hostname } from "node:os";
 import {
   type Discovery,
   type FoundNode,
+  type Incident,
   QuorateError,
   type TransportIdentity,
 } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
-import {
-  type Announcement,
-  areOfOneApplication,
-  decodeAnnouncement,
-  encodeAnnouncement,
-} from "./announcement.ts";
+import { type Announcement, areOfOneApplication, decodeAnnouncement } from "./announcement.ts";
 import { type BrokerLink, within } from "./broker-link.ts";
+import { encodeJson } from "./json.ts";
+import { ownProcess } from "./own-process.ts";
 import type { Subjects } from "./subjects.ts";
 
 type Running = {
@@ -26,6 +24,7 @@ type Running = {
   readonly subjects: Subjects;
   /** The node's working directory. Only set if `subjectPrefix` isn't configured. */
   readonly directory: string | undefined;
+  readonly onIncident: (incident: Incident) => void;
 };
 
 /** An `identify` call that's waiting for a response. */
@@ -44,6 +43,8 @@ const BROKER_TIMEOUT_MS = 2000;
  * number of them.
  */
 const MAX_ADDRESSES = 1024;
+/** The name that a node uses if its `cluster` option isn't set. */
+const DEFAULT_CLUSTER = "quorate";
 
 export class BrokerDiscovery implements Discovery {
   /**
@@ -60,6 +61,7 @@ export class BrokerDiscovery implements Discovery {
   readonly #waits = new Set<() => void>();
   #running: Running | undefined;
   #rejections = 0;
+  #hasWarned = false;
   #own: Announcement | undefined;
   #resolving: Promise<readonly string[]> | undefined;
 
@@ -98,6 +100,7 @@ export class BrokerDiscovery implements Discovery {
     if (running === undefined || !running.link.isUp) return true;
     const own = this.#ownAnnouncement(running);
     this.hasFoundOtherMachine ||= sender.machine !== own.machine;
+    if (sender.process === own.process) this.#warnIfUnnamed(sender, running);
     if (subject === running.subjects.discoveryRequests) this.#onRequest(sender, running);
     else if (areOfOneApplication(sender, own)) this.#onResponse(sender);
     else this.#foreign = sender;
@@ -109,11 +112,25 @@ export class BrokerDiscovery implements Discovery {
     this.#rejections += 1;
   }
 
+  /**
+   * Two nodes with random IDs in one process could be members of one cluster, as in a test, or two
+   * groups that are about to merge. We can't tell which, so we warn instead of refusing to run.
+   */
+  #warnIfUnnamed(other: Announcement, { identity, onIncident }: Running): void {
+    if (identity.clusterName !== DEFAULT_CLUSTER || other.nodeId === identity.nodeId) return;
+    if (this.#hasWarned) return;
+    this.#hasWarned = true;
+    const detail =
+      `node "${printable(other.nodeId)}" in this process also uses the default cluster name on ` +
+      "the same NATS subjects, so the two nodes are treated as members of one cluster";
+    onIncident({ code: "QUORATE_CLUSTER_UNNAMED", detail });
+  }
+
   #onRequest({ nodeId, wanted }: Announcement, running: Running): void {
     const own = this.#ownAnnouncement(running);
     if (wanted !== undefined && wanted !== own.address) return;
     const subject = running.subjects.discoveryResponses(nodeId);
-    if (subject !== undefined) running.link.publish(subject, encodeAnnouncement(own));
+    if (subject !== undefined) running.link.publish(subject, encodeJson(own));
   }
 
   #onResponse(sender: Announcement): void {
@@ -156,7 +173,7 @@ export class BrokerDiscovery implements Discovery {
     waitMs: number;
   }): Promise<undefined> {
     const running = this.#connected();
-    const request = encodeAnnouncement({ ...this.#ownAnnouncement(running), wanted });
+    const request = encodeJson({ ...this.#ownAnnouncement(running), wanted });
     const rejectionsBefore = this.#rejections;
     running.link.publish(running.subjects.discoveryRequests, request);
     await this.#confirm();
@@ -214,6 +231,7 @@ export class BrokerDiscovery implements Discovery {
       incarnation: identity.incarnation,
       address: `${randomBytes(6).toString("hex")}@${link.ownHost ?? hostname()}`,
       machine: hostname(),
+      process: ownProcess(),
       directory,
     };
     return this.#own;

@@ -51,7 +51,8 @@ export function startError(
   return new QuorateError({ code, reason, message: `${detail}.`, hint, cause });
 }
 
-function describeCause(error: unknown): string {
+/** Describes a network or TLS error in a few words. */
+export function describeCause(error: unknown): string {
   const code = codeOf(error) ?? (error instanceof Error ? codeOf(error.cause) : undefined);
   if (code === "ECONNREFUSED") {
     return "connection refused; no broker is listening at that address (ECONNREFUSED)";

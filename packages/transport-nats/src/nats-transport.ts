@@ -6,6 +6,7 @@ import {
   codeOf,
   type Discovery,
   type DropReason,
+  type Incident,
   type Lane,
   type Message,
   type PeerDirectory,
@@ -28,6 +29,7 @@ import { BrokerLink } from "./broker-link.ts";
 import { BrokerDiscovery } from "./discovery.ts";
 import type { Failure } from "./failure.ts";
 import { readMessage } from "./inbox.ts";
+import { InboxClaim } from "./inbox-claim.ts";
 import {
   brokersOf,
   maxControlBytes,
@@ -68,8 +70,14 @@ export type NatsTransport = Transport & {
  * - `QUORATE_BROKER_FAILED/payloadLimit` if the broker's `max_payload` is less than
  *   `maxMessageBytes`.
  * - `QUORATE_BROKER_FAILED/rejected` if the broker rejects the login or a subscription.
- * - `QUORATE_OPTIONS_INVALID` if the cluster name or node ID can't be used in a subject, or if a
- *   credentials or certificate file is unusable.
+ * - `QUORATE_BROKER_FAILED/connectionClosed` if the `connection` you passed has closed or is
+ *   draining.
+ * - `QUORATE_OPTIONS_INVALID` if the cluster name or node ID can't be used in a subject, if a
+ *   credentials or certificate file is unusable, or if another node in this process has the same
+ *   fixed ID on the same subjects.
+ *
+ * If the connection closes or the other node is found after `start` has resolved, the transport
+ * emits the same error in a `transportFailed` event, which stops the node.
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of range, or if a broker has a
  *   non-loopback address and `subjectPrefix` isn't set.
@@ -91,6 +99,8 @@ type Parts = {
   readonly subjects: Subjects;
   readonly link: BrokerLink;
   readonly outflow: Outflow;
+  /** Undefined if the node has a random ID, which no other group can be using. */
+  readonly claim: InboxClaim | undefined;
 };
 
 class RunningTransport implements NatsTransport {
@@ -173,7 +183,10 @@ class RunningTransport implements NatsTransport {
         if (event.type === "brokerConnected") this.#hasReportedRejection = false;
         this.#emit(event);
       },
+      onSubscribed: () => claim?.publish(),
       onPublishRejected: (subject, failure) => {
+        // A node doesn't need permission to publish to itself in order to reach its peers.
+        if (subject === claim?.subject) return;
         if (subjects.isOfDiscovery(subject)) this.#discovery.onPublishRejected();
         else this.#reportPublishRejected(subject, failure);
       },
@@ -184,10 +197,12 @@ class RunningTransport implements NatsTransport {
       limits: settings.limits,
       onDropped: (...drop) => this.#reportDrop(...drop),
     });
-    const parts: Parts = { receiver, codec, subjects, link, outflow };
+    const claim = this.#newClaim(receiver, subjects, link);
+    const parts: Parts = { receiver, codec, subjects, link, outflow, claim };
     this.#parts = parts;
     const { directory } = settings;
-    this.#discovery.start({ identity: receiver.identity, link, subjects, directory });
+    const onIncident = (incident: Incident) => this.#emit({ type: "incident", ...incident });
+    this.#discovery.start({ identity: receiver.identity, link, subjects, directory, onIncident });
     try {
       await link.start();
     } catch (error) {
@@ -245,7 +260,17 @@ class RunningTransport implements NatsTransport {
     return this.close();
   }
 
+  #newClaim(receiver: TransportReceiver, subjects: Subjects, link: BrokerLink) {
+    const { identity, hasNamedMembers } = receiver;
+    const subject = subjects.outbox(identity.nodeId);
+    if (hasNamedMembers !== true || subject === undefined) return undefined;
+    const { connectTo } = this.#settings;
+    const connection = "connection" in connectTo ? connectTo.connection : undefined;
+    return new InboxClaim({ identity, link, subject, connection });
+  }
+
   async #closeParts(): Promise<void> {
+    this.#parts?.claim?.close();
     this.#discovery.close();
     this.#reports.close();
     this.#garbageReports.close();
@@ -255,7 +280,9 @@ class RunningTransport implements NatsTransport {
 
   #onArrival(parts: Parts, subject: string, data: Uint8Array): void {
     if (this.#closing !== undefined) return;
-    const { receiver, codec, subjects } = parts;
+    const { receiver, codec, subjects, claim } = parts;
+    if (subject === claim?.subject && claim.receive(data)) return;
+    if (claim?.isPending === true) return;
     if (subjects.isOfDiscovery(subject)) {
       if (this.#discovery.receive(subject, data)) return;
       const detail = "malformed discovery announcement";

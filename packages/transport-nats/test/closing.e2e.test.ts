@@ -154,7 +154,8 @@ test("the transport reports that the owner has closed a shared connection, and d
     onEvent: ({ type }) => events.push(type),
   });
   await connection.close();
-  await eventually(() => expect(events).toEqual(["brokerConnected", "brokerDisconnected"]));
+  const expected = ["brokerConnected", "brokerDisconnected", "transportFailed"];
+  await eventually(() => expect(events).toEqual(expected));
   transport.send(beat("n1", "n2", 1));
   await transport.close();
 });

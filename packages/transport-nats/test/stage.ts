@@ -1,5 +1,6 @@
 // A broker, servers connected to it, and everything that they report.
 
+import { connect, type ConnectionOptions, type NatsConnection } from "@nats-io/transport-node";
 import { plainCodec } from "@quorate/conformance";
 import type { TransportEvent, TransportIdentity } from "@quorate/contracts";
 import { eventually } from "@quorate/testkit/eventually";
@@ -24,15 +25,17 @@ export type Actor = {
 type Settings = Omit<Partial<NatsTransportOptions & NatsOwnConnection>, "connection"> & {
   readonly identity?: Partial<TransportIdentity>;
   readonly isDiscoverable?: boolean;
+  readonly connection?: NatsConnection;
 };
 
 /** Fast enough for tests, slow enough for a busy machine. */
-const quick: Settings = { timeouts: { pingMs: 200 }, reconnect: { minMs: 10, maxMs: 30 } };
+const quick = { timeouts: { pingMs: 200 }, reconnect: { minMs: 10, maxMs: 30 } };
 
 /** A broker and its servers; `await using` ends them all. */
 export class Stage {
   readonly broker: NatsServer;
   readonly #transports: NatsTransport[] = [];
+  readonly #connections: NatsConnection[] = [];
   #round = 1_000_000;
 
   private constructor(broker: NatsServer) {
@@ -43,18 +46,24 @@ export class Stage {
     return new Stage(await NatsServer.start({ config }));
   }
 
+  /** Opens a connection like one that an application would pass in. */
+  async connect(options: ConnectionOptions = {}): Promise<NatsConnection> {
+    const connection = await connect({ servers: this.broker.url, ...options });
+    this.#connections.push(connection);
+    return connection;
+  }
+
   make({
     identity: _identity,
     isDiscoverable: _isDiscoverable,
     codec = plainCodec(),
+    connection,
     ...settings
   }: Settings = {}): NatsTransport {
-    const transport = nats({
-      servers: this.broker.url,
-      ...quick,
-      ...settings,
-      codec,
-    });
+    const transport =
+      connection === undefined
+        ? nats({ servers: this.broker.url, ...quick, ...settings, codec })
+        : nats({ connection, codec });
     this.#transports.push(transport);
     return transport;
   }
@@ -94,6 +103,7 @@ export class Stage {
   async [Symbol.asyncDispose](): Promise<void> {
     this.broker.resume();
     await Promise.all(this.#transports.map((transport) => transport.close()));
+    await Promise.all(this.#connections.map((connection) => connection.close()));
     await this.broker.close();
   }
 }

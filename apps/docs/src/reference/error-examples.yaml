@@ -33,6 +33,9 @@ QUORATE_CLUSTER_CHANGED: >-
   "c81e07b4a9d2635f"
 QUORATE_CLUSTER_MISMATCH: >-
   the store belongs to cluster "staging", but this node is configured for cluster "production"
+QUORATE_CLUSTER_UNNAMED: >-
+  node "4f2a9c1e" in this process also uses the default cluster name on the same NATS subjects, so
+  the two nodes are treated as members of one cluster
 QUORATE_COMMAND_FAILED: >-
   command "shop.order" threw TypeError: items is not iterable
 QUORATE_COMMIT_STALLED: no entries have been committed for 12000 ms
@@ -175,6 +178,7 @@ QUORATE_TRANSACTION_LOST: the transaction was rolled back because the leader cha
 QUORATE_TRANSFER_ABORTED: node "n2" didn't catch up in time to take over as leader
 QUORATE_TRANSFER_REJECTED: >-
   cannot transfer leadership to node "n4": it isn't a voter
+QUORATE_TRANSPORT_FAILED: the message queue's client was shut down
 QUORATE_UNAUTHENTICATED: the token is unknown or has been revoked
 QUORATE_UNREACHABLE: http://127.0.0.1:8101 didn't respond (ECONNREFUSED).
 QUORATE_VERSION_MISMATCH: >-
