@@ -85,7 +85,7 @@ test("a node whose transport refuses to start doesn't keep running", async () =>
     throw error;
   });
   await expect(starting).rejects.toBe(error);
-  await vi.advanceTimersByTimeAsync(1000);
+  vi.runOnlyPendingTimers();
   expect(transport.send).not.toHaveBeenCalled();
   expect(vi.getTimerCount()).toBe(0);
 });
