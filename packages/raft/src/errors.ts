@@ -234,10 +234,10 @@ export function failureOf(error: unknown, fallback: string): QuorateError {
  * because `stopped` would mistake it for a normal shutdown.
  */
 export function transportFailure(error: unknown): QuorateError {
-  const code = "QUORATE_TRANSPORT_FAILED";
-  if (isQuorateError(error)) return failureOf(error, code);
+  if (isQuorateError(error)) return failureOf(error, "QUORATE_TRANSPORT_FAILED");
   const hint = error instanceof QuorateError && error.hint !== "" ? error.hint : undefined;
-  return new QuorateError({ code, message: messageOf(error), hint, cause: error });
+  const message = `the transport failed: ${messageOf(error)}`;
+  return new QuorateError({ code: "QUORATE_TRANSPORT_FAILED", message, hint, cause: error });
 }
 
 export function failedEvent(failure: QuorateError): NodeFailed {

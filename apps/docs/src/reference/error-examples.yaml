@@ -178,7 +178,8 @@ QUORATE_TRANSACTION_LOST: the transaction was rolled back because the leader cha
 QUORATE_TRANSFER_ABORTED: node "n2" didn't catch up in time to take over as leader
 QUORATE_TRANSFER_REJECTED: >-
   cannot transfer leadership to node "n4": it isn't a voter
-QUORATE_TRANSPORT_FAILED: the message queue's client was shut down
+QUORATE_TRANSPORT_FAILED: >-
+  the transport failed: the message queue's client was shut down
 QUORATE_UNAUTHENTICATED: the token is unknown or has been revoked
 QUORATE_UNREACHABLE: http://127.0.0.1:8101 didn't respond (ECONNREFUSED).
 QUORATE_VERSION_MISMATCH: >-
