@@ -26,6 +26,7 @@ const rules = {
     "`maxMessageBytes` never changes, and a network or codec with a lower limit is rejected.",
     "Unknown senders get a bounded amount of memory, and never at the expense of peers.",
     "Strings from a remote sender go through `printable` before they're logged or put in events.",
+    "A failure that no retry can fix is reported in a `transportFailed` event.",
     "`isRemote` is true if the options point to another host.",
     LAZY_FACTORY,
   ],

@@ -221,8 +221,7 @@ class FaultyTransport implements Transport {
   async start(receiver: TransportReceiver): Promise<void> {
     this.#receiver = receiver;
     await this.#inner.start({
-      identity: receiver.identity,
-      hasNamedMembers: receiver.hasNamedMembers,
+      ...receiver,
       onMessage: (message, incarnation) => {
         if (!this.#network.isCut(message)) receiver.onMessage(message, incarnation);
       },

@@ -229,6 +229,17 @@ export function failureOf(error: unknown, fallback: string): QuorateError {
   });
 }
 
+/**
+ * Converts the error from a `transportFailed` event. A code that isn't one of ours is replaced,
+ * because `stopped` would mistake it for a normal shutdown.
+ */
+export function transportFailure(error: unknown): QuorateError {
+  if (isQuorateError(error)) return failureOf(error, "QUORATE_TRANSPORT_FAILED");
+  const hint = error instanceof QuorateError && error.hint !== "" ? error.hint : undefined;
+  const message = `the transport failed: ${messageOf(error)}`;
+  return new QuorateError({ code: "QUORATE_TRANSPORT_FAILED", message, hint, cause: error });
+}
+
 export function failedEvent(failure: QuorateError): NodeFailed {
   const { code, message: detail, hint, details } = failure;
   return { type: "failed", code, detail, hint, details, stack: rootCauseOf(failure).stack };

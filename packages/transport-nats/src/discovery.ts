@@ -7,18 +7,17 @@ import { hostname } from "node:os";
 import {
   type Discovery,
   type FoundNode,
+  type Incident,
   QuorateError,
   type TransportIdentity,
 } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";
-import {
-  type Announcement,
-  areOfOneApplication,
-  decodeAnnouncement,
-  encodeAnnouncement,
-} from "./announcement.ts";
+import { type Announcement, areOfOneApplication, decodeAnnouncement } from "./announcement.ts";
 import { type BrokerLink, within } from "./broker-link.ts";
+import { encodeJson } from "./json.ts";
+import { ownProcess } from "./own-process.ts";
 import type { Subjects } from "./subjects.ts";
+import { UnnamedGroups } from "./unnamed-groups.ts";
 
 type Running = {
   readonly identity: TransportIdentity;
@@ -26,6 +25,7 @@ type Running = {
   readonly subjects: Subjects;
   /** The node's working directory. Only set if `subjectPrefix` isn't configured. */
   readonly directory: string | undefined;
+  readonly onIncident: (incident: Incident) => void;
 };
 
 /** An `identify` call that's waiting for a response. */
@@ -58,6 +58,7 @@ export class BrokerDiscovery implements Discovery {
   readonly #probes = new Set<Probe>();
   /** Callbacks that `close` uses to interrupt pending waits. */
   readonly #waits = new Set<() => void>();
+  readonly #unnamedGroups = new UnnamedGroups();
   #running: Running | undefined;
   #rejections = 0;
   #own: Announcement | undefined;
@@ -98,6 +99,8 @@ export class BrokerDiscovery implements Discovery {
     if (running === undefined || !running.link.isUp) return true;
     const own = this.#ownAnnouncement(running);
     this.hasFoundOtherMachine ||= sender.machine !== own.machine;
+    if (areOfOneApplication(sender, own)) this.#unnamedGroups.onAnnouncement(sender, own, running);
+    if (running.link.hasFailed) return true;
     if (subject === running.subjects.discoveryRequests) this.#onRequest(sender, running);
     else if (areOfOneApplication(sender, own)) this.#onResponse(sender);
     else this.#foreign = sender;
@@ -113,7 +116,7 @@ export class BrokerDiscovery implements Discovery {
     const own = this.#ownAnnouncement(running);
     if (wanted !== undefined && wanted !== own.address) return;
     const subject = running.subjects.discoveryResponses(nodeId);
-    if (subject !== undefined) running.link.publish(subject, encodeAnnouncement(own));
+    if (subject !== undefined) running.link.publish(subject, encodeJson(own));
   }
 
   #onResponse(sender: Announcement): void {
@@ -156,7 +159,7 @@ export class BrokerDiscovery implements Discovery {
     waitMs: number;
   }): Promise<undefined> {
     const running = this.#connected();
-    const request = encodeAnnouncement({ ...this.#ownAnnouncement(running), wanted });
+    const request = encodeJson({ ...this.#ownAnnouncement(running), wanted });
     const rejectionsBefore = this.#rejections;
     running.link.publish(running.subjects.discoveryRequests, request);
     await this.#confirm();
@@ -214,6 +217,7 @@ export class BrokerDiscovery implements Discovery {
       incarnation: identity.incarnation,
       address: `${randomBytes(6).toString("hex")}@${link.ownHost ?? hostname()}`,
       machine: hostname(),
+      process: ownProcess(),
       directory,
     };
     return this.#own;

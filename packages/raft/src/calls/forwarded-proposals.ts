@@ -33,6 +33,7 @@ type Host<Result> = {
   readonly peerCalls: PeerCalls;
   readonly proposals: Proposals<Result>;
   readonly lastApplied: () => number;
+  readonly hasHandedOver: (formerLeader: NodeId) => boolean;
   readonly conditions: () => readonly Condition[];
 };
 
@@ -53,6 +54,11 @@ const MAX_PENDING_BYTES = 8 * 2 ** 20;
 const MAX_PENDING = 10_000;
 /** Caps the number of results that are held in memory because of a lost response. */
 const MAX_KEPT_RESULTS = 100_000;
+/**
+ * The minimum time to wait for a leader that has handed over. It's still running, and may only be
+ * waiting for its successor's first commit.
+ */
+const HANDOVER_WAIT_MS = 2000;
 
 /** Tracks a follower's forwarded proposals until the leader responds to them. */
 export class ForwardedProposals<Result> {
@@ -140,10 +146,8 @@ export class ForwardedProposals<Result> {
     this.flush();
     for (const event of events) {
       if (event.type !== "leaderChanged") continue;
-      const deadlineMs = nowMs + this.#loop.raft.status().contactTimeoutMs;
-      const outdated = [...this.#sent.keys()].filter(({ term }) => term < event.term);
-      for (const { caller } of outdated.flatMap(({ proposals }) => proposals)) {
-        caller.deadlineMs = Math.min(caller.deadlineMs, deadlineMs);
+      for (const bundle of this.#sent.keys()) {
+        if (bundle.term < event.term) this.#shortenDeadlines(bundle, nowMs);
       }
     }
   }
@@ -189,6 +193,13 @@ export class ForwardedProposals<Result> {
       throw notLeader({ ...status, leaderId: undefined, conditions: this.#host.conditions() });
     }
     return { proposals: [], leaderId, term, afterIndex };
+  }
+
+  #shortenDeadlines({ proposals, leaderId }: Bundle<Result>, nowMs: number): void {
+    const { contactTimeoutMs } = this.#loop.raft.status();
+    const minWaitMs = this.#host.hasHandedOver(leaderId) ? HANDOVER_WAIT_MS : 0;
+    const deadlineMs = nowMs + Math.max(contactTimeoutMs, minWaitMs);
+    for (const { caller } of proposals) caller.deadlineMs = Math.min(caller.deadlineMs, deadlineMs);
   }
 
   #checkSize(sizeBytes: number): void {

@@ -67,7 +67,7 @@ describe("if the old leader's rejection arrives late", () => {
     const first = follower.propose(word("a"), forward);
     await cluster.clock.settle(transferred);
     const second = follower.propose(word("b"), forward);
-    await cluster.clock.run(100);
+    await cluster.clock.run(1000);
     await cluster.sendHeld();
     await Promise.all([first, second]);
     expect(await cluster.words(otherId)).toEqual(["a", "b"]);

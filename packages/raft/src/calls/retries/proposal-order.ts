@@ -53,9 +53,14 @@ export class ProposalOrder {
     if (term === this.#attemptedTerm) return false;
     return this.#inFlight.values().some(({ attempted }) => {
       if (attempted?.leaderId === undefined || attempted.term === term) return false;
-      // Learners don't see the vote, so they rely on the old leader's announcement.
-      return this.#transferTerm === term || this.#isLeaving(attempted.leaderId);
+      return this.hasHandedOver(attempted.leaderId);
     });
+  }
+
+  /** Returns true if a former leader gave up its role on purpose, and so should still respond. */
+  hasHandedOver(formerLeader: NodeId): boolean {
+    // Learners don't see the vote, so they rely on the old leader's announcement.
+    return this.#transferTerm === this.#raft.term || this.#isLeaving(formerLeader);
   }
 
   /** Returns true if a proposal made after this one is still waiting for its outcome. */

@@ -55,8 +55,8 @@ export class Handover {
     if (this.#onDrained !== undefined && !this.#host.hasPendingCalls()) this.#onDrained();
   }
 
-  /** Called when the node fails, which cuts short a handover that's in progress. */
-  onFailed(): void {
+  /** Cuts short a handover that's in progress, because the node or its transport has failed. */
+  abandon(): void {
     if (this.#stage === "running") this.#end();
   }
 
