@@ -75,6 +75,29 @@ test.each(["TCP", "NATS"])("key-value.ts over %s loses no write with its leader"
   }
 });
 
+test("key-value.ts exits cleanly on SIGTERM, and the other nodes carry on", async () => {
+  const { directory, start, stop, line } = processes();
+  const ports = await findFreePorts(6);
+  const env = { HTTP_PORTS: ports.slice(0, 3).join(), RAFT_PORTS: ports.slice(3).join() };
+  for (const id of ids) start(id, [join(folder, "key-value.ts"), id], env, directory);
+  for (const id of ids) await line((words) => words[0] === id && words.includes("listening"));
+  /** Writes to a node, and returns the leader's ID. Retries if a busy host causes an election. */
+  const put = (id: string) =>
+    vi.waitFor(async () => {
+      const url = `http://127.0.0.1:${ports[ids.indexOf(id)]}/key`;
+      const response = await fetch(url, { method: "PUT", body: id });
+      if (!response.ok) throw new Error(await response.text());
+      return response.headers.get("Raft-Leader") ?? "";
+    }, 120_000);
+
+  const leaderId = await vi.waitUntil(() => put("a"), 120_000);
+  expect(await stop(leaderId, "SIGTERM")).toEqual([0, null]);
+
+  for (const id of ids.filter((each) => each !== leaderId)) {
+    expect(await put(id)).not.toBe(leaderId);
+  }
+});
+
 test.each(["performance.now()", "Math.random()"])(
   "key-value.ts prints a warning if its apply uses %s",
   async (impure) => {
