@@ -41,7 +41,7 @@ export async function proxiedCluster(options: ServeOptions = {}, script = "") {
     async killLeader() {
       const node = leader();
       services.delete(node?.id ?? "");
-      await node?.raft.close();
+      await node?.raft.close({ timeoutMs: 0 });
       proxy.closeAllConnections();
     },
     cutConnections: () => proxy.closeAllConnections(),
