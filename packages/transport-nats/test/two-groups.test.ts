@@ -114,12 +114,13 @@ test.each([
 
 test("nodes with random IDs and the default name fail once they find another process", async () => {
   await using stage = await Stage.open();
-  const settings = { identity: { clusterName: "quorate" }, isDiscoverable: true };
+  const unnamed = { clusterName: "quorate" };
+  const settings = { identity: unnamed, subjectPrefix: "shop", isDiscoverable: true };
   const nodes = await Promise.all([stage.start("n1", settings), stage.start("n2", settings)]);
   for (const { transport } of nodes) await transport.discovery?.resolve("");
   const remote = { nodeId: "n3", incarnation: "i", address: "a@b", machine: "b", process: "b 1" };
   const connection = await stage.connect();
-  connection.publish("raft.quorate.=nodes.all", JSON.stringify(remote));
+  connection.publish("shop.quorate.=nodes.all", JSON.stringify(remote));
   for (const node of nodes) {
     await eventually(() =>
       expect(eventsOf(node, "transportFailed")).toMatchObject([{ error: refusal }]),

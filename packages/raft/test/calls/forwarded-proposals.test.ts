@@ -35,6 +35,7 @@ beforeEach(() => {
     peerCalls: { call } as never,
     proposals: { follow() {} } as never,
     lastApplied: () => lastApplied,
+    hasHandedOver: () => false,
     conditions: () => [],
   });
 });
