@@ -59,7 +59,11 @@ export async function simulateApplication(given: unknown): Promise<ApplicationRe
   // Validate the states and limits up front. If they were rejected during startup instead, the
   // error would look like a node failure.
   for (const state of options.releases) emptyState(options, state);
-  const cluster = new Cluster(expandOptions(ofRun, random), code, random);
+  const settings = expandOptions(ofRun, random);
+  // The `shutdown` fault would close the Raft node behind the application's back. It's up to `main`
+  // to close its node.
+  const faults = { ...settings.faults, shutdown: 0 };
+  const cluster = new Cluster({ ...settings, faults }, code, random);
   const application = new Application(options, { cluster, faults: own, random: random.fork() });
   const result = await execute({
     cluster,

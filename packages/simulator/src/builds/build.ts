@@ -34,7 +34,13 @@ export type Host = {
 /** The node methods that the simulator calls. Every build must implement them. */
 export type SimulatedNode<Query, QueryResult, Result> = Pick<
   RaftNode<Query, QueryResult, Result>,
-  "propose" | "query" | "changeMembership" | "transferLeadership" | "currentStatus" | "explain"
+  | "propose"
+  | "query"
+  | "changeMembership"
+  | "transferLeadership"
+  | "currentStatus"
+  | "explain"
+  | "close"
 >;
 
 /** A version of the code that nodes can run. */

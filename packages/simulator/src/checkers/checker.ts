@@ -65,6 +65,8 @@ export type ClientCommand = {
   readonly operation: number;
   readonly client: number;
   readonly data: Uint8Array;
+  /** The process that proposed the command. Only set if it used the `forward` option. */
+  readonly forwarder?: object | undefined;
   /** Only set if the client is allowed to retry the operation. */
   readonly retryable?: Retryable<unknown> | undefined;
   /** Returns true once the client has either received a result or given up. */
@@ -126,6 +128,8 @@ export type Hooks = {
   /** Called when a message arrives at the node, which may not handle it until later. */
   onReceive: (node: ObservedNode, message: Message) => void;
   onSend: (node: ObservedNode, message: Message) => void;
+  /** Called instead of `onSend` when the node calls a peer, for example to forward proposals. */
+  onCall: (node: ObservedNode, request: Uint8Array) => void;
   /** Called when the node submits a write to its disk, before the write appears in `node.log`. */
   onWrite: (node: ObservedNode, write: LogWrite) => void;
   /** Called just before the node discards its log up to `base`. */

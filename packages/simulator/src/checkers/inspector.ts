@@ -10,6 +10,7 @@ import { clientCheckers } from "./clients.ts";
 import { electionCheckers } from "./elections.ts";
 import { identityCheckers } from "./identity.ts";
 import { leaseCheckers } from "./leases.ts";
+import { orderCheckers } from "./proposal-order.ts";
 import { replicationCheckers } from "./replication.ts";
 import { serverCheckers } from "./servers.ts";
 
@@ -20,6 +21,7 @@ const checkers = {
   ...replicationCheckers,
   ...serverCheckers,
   ...clientCheckers,
+  ...orderCheckers,
   ...leaseCheckers,
 };
 
@@ -33,6 +35,7 @@ const ofOneCluster = new Set([
   "configuration overlap",
   "true snapshots",
   "acknowledged writes",
+  "proposal order",
   "exactly once",
   "same results",
 ]);

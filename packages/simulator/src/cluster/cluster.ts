@@ -21,6 +21,7 @@ import { Lives } from "./lives.ts";
 import { Forwarding } from "./forwarding.ts";
 import { Machine, type MachineContext } from "./machine.ts";
 import { MemberLists } from "./member-lists.ts";
+import { Shutdowns } from "./shutdowns.ts";
 
 /** The code that the nodes run. */
 export type Code = {
@@ -39,6 +40,7 @@ export class Cluster implements MachineContext {
   readonly bucket: Bucket | undefined;
   readonly tickets: Tickets;
   readonly forwarding: Forwarding = new Forwarding(this.world.reached);
+  readonly shutdowns: Shutdowns;
   readonly rollout: Rollout;
   /** The cluster's initial configuration. */
   readonly initialVoters: Configuration;
@@ -61,6 +63,7 @@ export class Cluster implements MachineContext {
     this.network = new Network(world, random.fork(), 10 * maxMs);
     this.tickets = new Tickets(world.reached, this.report);
     this.bucket = settings.witness ? new Bucket(world, random.fork(), this.tickets) : undefined;
+    this.shutdowns = new Shutdowns(world, this.report);
     this.rollout = new Rollout(code.builds, world.reached);
     this.initialVoters = { voters: ids.slice(0, settings.startsAlone ? 1 : nodes), learners: [] };
     this.machines = ids.map((id) => new Machine(id, this, random));

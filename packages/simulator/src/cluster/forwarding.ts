@@ -1,15 +1,17 @@
-// Proposes client commands with the `forward` option, and tracks which bundle each one ends up in
+// Proposes client commands with the `forward` option, and tracks which bundles each one ends up in
 // when a follower forwards it to the leader.
+//
+// A proposal can be held back and bundled several times, and two proposals can contain the same
+// bytes. To tell them apart we give each one a slightly different timeout, which a bundle carries
+// along with the command.
 
 import { isQuorateError, type Message, reasonOf } from "@quorate/contracts";
 import { ENTRY_OVERHEAD_BYTES } from "@quorate/core/internal";
 import type { Proposed } from "@quorate/raft";
 import type { SimulatedNode } from "../builds/build.ts";
-import { isSameBytes } from "../checkers/checker.ts";
 import { recordForwarding } from "../checkers/command-identity.ts";
 import type { NodeSettings } from "../options/node-settings.ts";
-import type { Process } from "../ports/process.ts";
-import { bundledCommandsOf } from "../ports/wire.ts";
+import { bundleOf } from "../ports/wire.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { ReachedCounters } from "../world/reached.ts";
 
@@ -19,62 +21,67 @@ import type { ReachedCounters } from "../world/reached.ts";
  */
 export const FORWARDING_HOPS = 12;
 
-type Proposal = {
+/** The difference between two proposals' timeouts. A billion steps add less than a millisecond. */
+const TIMEOUT_STEP_MS = 2 ** -30;
+
+type NewProposal = {
   readonly node: SimulatedNode<unknown, unknown, unknown>;
-  readonly process: Process;
   readonly data: Uint8Array;
   readonly timeoutMs: number;
 };
+
+/** `bundle` is the latest one that the proposal was sent in. */
+type Proposal = { readonly data: Uint8Array; bundle?: Bundle };
+
+/** `endings` holds the outcomes seen so far for the proposals in the bundle. */
+type Bundle = { readonly term: number; readonly endings: Set<Ending> };
 
 type Ending = "committed" | "none" | "unknown";
 
 export class Forwarding {
   readonly #reached: ReachedCounters;
-  /** Proposals that have been made since their node's last turn, oldest first. */
-  readonly #unsent = new Set<Proposal>();
-  /** Maps each forwarded proposal to the outcomes seen so far for the proposals in its bundle. */
-  readonly #endings = new WeakMap<Proposal, Set<Ending>>();
+  /**
+   * Every proposal, keyed by its timeout. Finished proposals are kept too, so that the checkers
+   * notice if a node forwards one after rejecting it.
+   */
+  readonly #proposals = new Map<number, Proposal>();
   #largestBytes = 0;
 
   constructor(reached: ReachedCounters) {
     this.#reached = reached;
   }
 
-  propose(proposal: Proposal): Promise<Proposed<unknown>> {
-    const { node, data, timeoutMs } = proposal;
+  propose({ node, data, timeoutMs }: NewProposal): Promise<Proposed<unknown>> {
     this.#largestBytes = Math.max(this.#largestBytes, data.byteLength);
-    const proposed = node.propose(data, { forward: true, timeoutMs });
-    this.#unsent.add(proposal);
+    const proposal: Proposal = { data };
+    const uniqueTimeoutMs = timeoutMs + this.#proposals.size * TIMEOUT_STEP_MS;
+    this.#proposals.set(uniqueTimeoutMs, proposal);
+    const proposed = node.propose(data, { forward: true, timeoutMs: uniqueTimeoutMs });
+    const onCommitted = ({ term }: Proposed<unknown>): void => {
+      // The terms differ if the bundle was rejected and the node then became the leader itself.
+      this.#onEnd(proposal, term === proposal.bundle?.term ? "committed" : "none");
+    };
     const onError = (error: unknown): void => {
       if (isQuorateError(error)) this.#onEnd(proposal, error.outcome, reasonOf(error));
     };
-    proposed.then(() => this.#onEnd(proposal, "committed"), onError);
+    proposed.then(onCommitted, onError);
     return proposed;
   }
 
   /** Must be called for every message that a process sends. */
-  onSend(sender: Process, message: Message): void {
-    const commands = bundledCommandsOf(message);
-    if (commands.length === 0) return;
-    const endings = new Set<Ending>();
-    for (const sent of commands) {
-      const proposal = [...this.#unsent].find(
-        ({ process, data }) => process === sender && isSameBytes(data, sent),
-      );
+  onSend(message: Message): void {
+    const request = bundleOf(message);
+    if (request === undefined) return;
+    const bundle = { term: request.term, endings: new Set<Ending>() };
+    for (const { timeoutMs, data: sent } of request.commands) {
+      const proposal = this.#proposals.get(timeoutMs);
       if (proposal === undefined) continue;
-      this.#unsent.delete(proposal);
-      this.#endings.set(proposal, endings);
+      if (proposal.bundle !== undefined) {
+        this.#reached.proposalsForwardedAgain += 1;
+        this.#onEnd(proposal, "none");
+      }
+      proposal.bundle = bundle;
       recordForwarding({ proposed: proposal.data, sent });
-    }
-  }
-
-  /**
-   * Forgets proposals that weren't bundled during the turn. Either they were made on the leader, or
-   * their bundle was dropped.
-   */
-  afterTurn(process: Process): void {
-    for (const proposal of this.#unsent) {
-      if (proposal.process === process) this.#unsent.delete(proposal);
     }
   }
 
@@ -88,10 +95,10 @@ export class Forwarding {
     return { ...settings, limits: { ...settings?.limits, maxUncommittedBytes } };
   }
 
+  /** Counts the outcome of the proposal's latest bundled attempt, if it had one. */
   #onEnd(proposal: Proposal, ending: Ending, reason?: string): void {
     const reached = this.#reached;
-    this.#unsent.delete(proposal);
-    const endings = this.#endings.get(proposal);
+    const endings = proposal.bundle?.endings;
     if (endings === undefined) return;
     if (ending === "committed") reached.proposalsForwarded += 1;
     if (ending === "unknown") reached.forwardedUnknown += 1;

@@ -32,6 +32,7 @@ import type { Forwarding } from "./forwarding.ts";
 import type { Lives } from "./lives.ts";
 import type { MemberLists } from "./member-lists.ts";
 import { classifyFailedStart, hasClonedStore, mayBeOutdated, mayBeOutvoted } from "./rejections.ts";
+import type { Shutdowns } from "./shutdowns.ts";
 import { type SlowCall, WatchedStateMachine } from "./watched-state-machine.ts";
 
 const CLUSTER_NAME = "simulated";
@@ -60,6 +61,7 @@ export type MachineContext = {
   readonly bucket: Bucket | undefined;
   readonly tickets: Tickets;
   readonly forwarding: Forwarding;
+  readonly shutdowns: Shutdowns;
   readonly rollout: Rollout;
   readonly initialVoters: Configuration;
   readonly machines: readonly ObservedNode[];
@@ -77,6 +79,7 @@ export type Boot = {
   readonly process: Process;
   readonly clock: ProcessClock;
   readonly stateMachine: WatchedStateMachine;
+  readonly disk: Disk;
   /** Undefined until the node has started. */
   node?: SimulatedNode<unknown, unknown, unknown>;
   hasStartFailed?: true;
@@ -92,6 +95,8 @@ export type Boot = {
   isOutvoted?: true;
   /** Set if the process was resumed from a VM snapshot. */
   isReverted?: true;
+  /** Set once the node has started to close its storage, which is the last step of `close()`. */
+  isClosingStorage?: true;
 };
 
 /** A VM snapshot, consisting of a suspended process and its disk. */
@@ -197,6 +202,11 @@ export class Machine implements ObservedNode {
     return hasStartFailed || this.disk.failure !== undefined || hasEnded;
   }
 
+  /** True from the moment that the `shutdown` fault calls `close()` until the process exits. */
+  get isShuttingDown(): boolean {
+    return this.running !== undefined && this.#cluster.shutdowns.has(this.running);
+  }
+
   hasWon({ ticket }: Configuration): boolean {
     if (ticket === undefined || this.#boot === undefined) return false;
     return this.#cluster.tickets.isWinner(this.#boot.process, folderOf(this.clusterId, ticket));
@@ -259,7 +269,7 @@ export class Machine implements ObservedNode {
    */
   crash(): void {
     if (this.running === undefined) return;
-    if (this.isLeader) this.#countLeaderCrash();
+    if (this.isLeader && !this.isShuttingDown) this.#countLeaderCrash();
     this.running.process.kill();
     this.#cleanUpProcess();
   }
@@ -338,7 +348,8 @@ export class Machine implements ObservedNode {
       running.stateMachine.throwsNext = false;
       running.process.effectsLeft = Infinity;
       running.process.resume();
-      if (this.hasStopped || running.clusterName !== CLUSTER_NAME) this.crash();
+      const hasWrongName = running.clusterName !== CLUSTER_NAME;
+      if (this.hasStopped || this.isShuttingDown || hasWrongName) this.crash();
     }
     if (this.needsEmptyDisk) this.replaceDisk();
     if (this.mayStart) this.start();
@@ -379,7 +390,7 @@ export class Machine implements ObservedNode {
         world.reached.applyFailures += 1;
       },
     });
-    const boot: Boot = { clusterName, process, clock, stateMachine };
+    const boot: Boot = { clusterName, process, clock, stateMachine, disk: this.disk };
     return boot;
   }
 
@@ -405,6 +416,7 @@ export class Machine implements ObservedNode {
     const onSubmit = (operation: DiskOperation): void => {
       if (operation.kind === "write") inspector.notify("onWrite", this, operation.write);
       if (operation.kind === "compact") inspector.notify("onCompact", this, operation.base);
+      if (operation.kind === "barrier") boot.isClosingStorage = true;
       if (operation.kind !== "snapshot") return;
       const { stored, content } = operation.snapshot;
       inspector.notify("onSnapshot", this, { stored, ...stateMachine.unwrap(content) });
@@ -425,13 +437,14 @@ export class Machine implements ObservedNode {
         codec: rollout.buildOf(this.id).codec,
         onReceive: (message) => inspector.notify("onReceive", this, message),
         onSend: (message) => {
-          this.#cluster.forwarding.onSend(process, message);
+          this.#cluster.forwarding.onSend(message);
+          if (message.type === "callRequest") inspector.notify("onCall", this, message.data);
           // A node running from an old disk copy or a reverted process will break promises that it
           // made after that point. Peers are required to ignore its messages, so the checkers treat
           // them as never having been sent.
           if (isOlderCopy || boot.isReverted) return;
-          // Calls between nodes don't carry a term or make any Raft promises, so the checkers don't
-          // need to see them.
+          // Calls between nodes don't carry a term or make any Raft promises, so the checkers of
+          // Raft's messages don't need to see them.
           if (message.type !== "callRequest" && message.type !== "callResponse") {
             inspector.notify("onSend", this, message);
           }
@@ -523,7 +536,6 @@ export class Machine implements ObservedNode {
   }
 
   #afterTurn(boot: Boot): void {
-    this.#cluster.forwarding.afterTurn(boot.process);
     if (this.#boot !== boot) return;
     if (!boot.process.isAlive) {
       if (this.status?.role === "leader") this.#countLeaderCrash();
@@ -552,8 +564,11 @@ export class Machine implements ObservedNode {
   }
 
   #cleanUpProcess(): void {
-    const { world, network, inspector } = this.#cluster;
-    if (this.#boot !== undefined) network.leave(this.id, this.#boot.process);
+    const { world, network, inspector, shutdowns } = this.#cluster;
+    if (this.#boot !== undefined) {
+      network.leave(this.id, this.#boot.process);
+      shutdowns.onExit(this.#boot);
+    }
     const call = this.#boot?.stateMachine.running;
     if (call === "apply") world.reached.crashesInApply += 1;
     if (call === "restore") world.reached.crashesInInstall += 1;

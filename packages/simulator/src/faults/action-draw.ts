@@ -172,6 +172,13 @@ export const draws: Readonly<Record<Action["fault"], Draw>> = {
     return { fault: "bucketOutage", nodes, forMs: random.heavyTail(1_000, 8_000) };
   },
   bucketEmptied: () => ({ fault: "bucketEmptied" }),
+  shutdown: onRunning(({ id }, random) => {
+    // A handover only takes a few milliseconds, so ordinary timeouts and random crashes would
+    // rarely interrupt one.
+    const timeoutMs = random.chance(0.2) ? random.integer(20) : random.heavyTail(1_000, 10_000);
+    const action = { fault: "shutdown", node: id, timeoutMs, downMs: downMs(random) } as const;
+    return random.chance(0.2) ? { ...action, effects: random.integer(16) } : action;
+  }),
 };
 
 /**

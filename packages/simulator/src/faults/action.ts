@@ -45,6 +45,17 @@ export type Action =
    * leader` to target whichever node is elected next.
    */
   | { readonly fault: "crashMidTurn"; readonly node: string; readonly effects: number }
+  /**
+   * Calls `close({ timeoutMs })`. The process exits once that resolves, and restarts `downMs` later.
+   */
+  | {
+      readonly fault: "shutdown";
+      readonly node: string;
+      readonly timeoutMs: number;
+      readonly downMs: number;
+      /** If set, the process crashes after this many messages and disk operations. */
+      readonly effects?: number;
+    }
   /** Restarts the process on a different build. */
   | {
       readonly fault: "upgrade";

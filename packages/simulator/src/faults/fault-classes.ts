@@ -45,6 +45,12 @@ export const faultClasses: readonly FaultClass[] = [
   ...classesOf("process", {
     "a process dies between any two effects": ["crash", "crashMidTurn", "leaderCrashes"],
     "all processes die at once": ["crashAll"],
+    "a process shuts down gracefully, or crashes while doing so": [
+      "shutdown",
+      "shutdownsFinished",
+      "handovers",
+      "crashesInShutdown",
+    ],
     "a minority stays down, and the others must serve": ["leaderOutages", "followerOutages"],
     "a process is paused, and resumes": ["pause", "leaderPauses"],
     "a machine is suspended, and its monotonic clock with it": ["suspend"],
@@ -110,6 +116,7 @@ export const faultClasses: readonly FaultClass[] = [
       "forwardedUnknown",
       "forwardedInSnapshot",
     ],
+    "followers retry proposals that a leader has rejected": ["proposalsForwardedAgain"],
     "proposals share a call that is lost, repeated or partly rejected": [
       "bundlesLost",
       "bundlesRepeated",

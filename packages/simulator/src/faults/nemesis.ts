@@ -81,7 +81,8 @@ export class Nemesis {
     this.#later(this.#stretch * this.#supervisor.between(200, 800), () => {
       for (const machine of this.#cluster.machines) {
         machine.inspect();
-        if (machine.hasStopped) {
+        // Leave a closing process alone, because killing it would hide a `close()` that hangs.
+        if (machine.hasStopped && !machine.isShuttingDown) {
           this.#cluster.world.reached.failStops += 1;
           machine.crash();
         }
@@ -167,6 +168,10 @@ export class Nemesis {
       case "crashMidTurn":
         boot.process.effectsLeft = action.effects;
         return true;
+      case "shutdown":
+        return this.#cluster.shutdowns.begin(boot, action, () => {
+          this.#crash(machine, action.downMs);
+        });
       case "upgrade":
         this.#cluster.rollout.assign(machine.id, action.build);
         this.#crash(machine, action.downMs);

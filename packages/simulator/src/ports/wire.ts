@@ -53,12 +53,15 @@ function withSameData(read: Message, sent: Message): Message {
 }
 
 /**
- * Returns the commands that a message is forwarding to the leader, as views into the message's
- * buffer.
+ * Returns the bundle of commands that a message is forwarding to the leader, if any. The commands
+ * are views into the message's buffer.
  */
-export function bundledCommandsOf(message: Message): readonly Uint8Array[] {
-  const bundle = message.type === "callRequest" ? decodeBundle(message.data) : undefined;
-  return bundle?.commands.map(({ data }) => data) ?? [];
+export function bundleOf(message: Message): ReturnType<typeof decodeBundle> {
+  return message.type === "callRequest" ? decodeBundle(message.data) : undefined;
+}
+
+function bundledCommandsOf(message: Message): readonly Uint8Array[] {
+  return bundleOf(message)?.commands.map(({ data }) => data) ?? [];
 }
 
 /**

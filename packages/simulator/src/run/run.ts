@@ -98,6 +98,14 @@ export type RunUntil = (condition: () => boolean, limit: Limit) => Promise<void>
  * Runs the simulation to completion. Throws a {@link SimulationFailure} if a property is violated.
  */
 export async function execute(run: Run): Promise<SimulationResult> {
+  try {
+    return await runPhases(run);
+  } finally {
+    run.cluster.shutdowns.abandonAll();
+  }
+}
+
+async function runPhases(run: Run): Promise<SimulationResult> {
   const { cluster, nemesis, clients } = run;
   const { world, settings } = cluster;
   for (const machine of cluster.machines) machine.start();

@@ -263,9 +263,10 @@ export class Clients {
         inspector.notify("onAcknowledged", command, { index, term });
         respond({ result, index });
       };
-      inspector.notify("onAttempt", command);
+      const forwarder = this.#mayForward(call) ? process : undefined;
+      inspector.notify("onAttempt", { ...command, forwarder });
       const proposed = this.#mayForward(call)
-        ? forwarding.propose({ node, process, data: command.data, timeoutMs: CALL_TIMEOUT_MS })
+        ? forwarding.propose({ node, data: command.data, timeoutMs: CALL_TIMEOUT_MS })
         : node.propose(command.data, { timeoutMs: CALL_TIMEOUT_MS });
       process.reply(proposed, onResult, onError);
       return;

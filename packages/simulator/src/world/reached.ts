@@ -10,6 +10,12 @@ export const nothingReached = {
   leaderCrashes: 0,
   /** A leader's process was paused. */
   leaderPauses: 0,
+  /** A process exited after its call to `close()` had resolved. */
+  shutdownsFinished: 0,
+  /** A leader called `close()`, and a new term had begun by the time it resolved. */
+  handovers: 0,
+  /** A process crashed while it was waiting for `close()`. */
+  crashesInShutdown: 0,
   /** A leader was deposed while it had uncommitted entries. */
   deposedWithUncommitted: 0,
   /** Two servers were leader at the same time, in different terms. */
@@ -32,6 +38,8 @@ export const nothingReached = {
   proposalsDropped: 0,
   /** A follower forwarded a proposal to the leader and returned the result. */
   proposalsForwarded: 0,
+  /** A follower forwarded a proposal again, because an earlier attempt had been rejected. */
+  proposalsForwardedAgain: 0,
   /** A forwarded proposal ended with an unknown outcome. */
   forwardedUnknown: 0,
   /**

@@ -7,6 +7,7 @@ import { identityMutants } from "./identity-mutants.ts";
 import { leaseMutants } from "./lease-mutants.ts";
 import { membershipMutants } from "./membership-mutants.ts";
 import type { Mutant } from "./mutant.ts";
+import { restartMutants } from "./restart-mutants.ts";
 import { stateMutants } from "./state-mutants.ts";
 import { timingMutants } from "./timing-mutants.ts";
 import { witnessMutants } from "./witness-mutants.ts";
@@ -20,6 +21,7 @@ export const mutants: readonly Mutant[] = [
   ...membershipMutants,
   ...stateMutants,
   ...forwardingMutants,
+  ...restartMutants,
   ...callMutants,
   ...witnessMutants,
 ];
