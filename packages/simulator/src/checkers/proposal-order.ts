@@ -8,7 +8,7 @@
 import type { Checkers, ClientCommand } from "./checker.ts";
 import { asProposed } from "./command-identity.ts";
 
-/** When a request was sent and when its copies arrived. These are positions in the run, not times. */
+/** When a request was sent and when its copies arrived, as positions in the order of events. */
 type Journey = { readonly sent: number; firstArrival?: number; lastArrival?: number };
 
 type Proposal = { readonly command: ClientCommand; readonly made: number };

@@ -28,6 +28,7 @@ import { Process } from "../ports/process.ts";
 import { simulatedSnapshots, simulatedStorage } from "../ports/storage.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { World } from "../world/world.ts";
+import type { Boot } from "./boot.ts";
 import type { Forwarding } from "./forwarding.ts";
 import type { Lives } from "./lives.ts";
 import type { MemberLists } from "./member-lists.ts";
@@ -71,32 +72,6 @@ export type MachineContext = {
   readonly report: Report;
   /** If set, the next leader to be elected crashes after this many messages and disk operations. */
   nextLeaderEffects: number | undefined;
-};
-
-/** A single process on a host, from when it starts until it crashes. */
-export type Boot = {
-  readonly clusterName: string;
-  readonly process: Process;
-  readonly clock: ProcessClock;
-  readonly stateMachine: WatchedStateMachine;
-  readonly disk: Disk;
-  /** Undefined until the node has started. */
-  node?: SimulatedNode<unknown, unknown, unknown>;
-  hasStartFailed?: true;
-  /**
-   * Set if the node has a legitimate reason to stop, such as an injected error or a store that it
-   * must reject.
-   */
-  mayStop?: true;
-  /**
-   * Set if the node stopped because most of the servers in its member list belong to a different
-   * cluster.
-   */
-  isOutvoted?: true;
-  /** Set if the process was resumed from a VM snapshot. */
-  isReverted?: true;
-  /** Set once the node has started to close its storage, which is the last step of `close()`. */
-  isClosingStorage?: true;
 };
 
 /** A VM snapshot, consisting of a suspended process and its disk. */

@@ -4,7 +4,7 @@ import type { SimulatedNode } from "../builds/build.ts";
 import type { Report } from "../checkers/inspector.ts";
 import type { ActionOf } from "../faults/action.ts";
 import type { World } from "../world/world.ts";
-import type { Boot } from "./machine.ts";
+import type { Boot } from "./boot.ts";
 
 /** How often to check on a `close()` that has reached its timeout. */
 const POLL_MS = 10;

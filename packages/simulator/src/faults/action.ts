@@ -45,9 +45,7 @@ export type Action =
    * leader` to target whichever node is elected next.
    */
   | { readonly fault: "crashMidTurn"; readonly node: string; readonly effects: number }
-  /**
-   * Calls `close({ timeoutMs })`. The process exits once that resolves, and restarts `downMs` later.
-   */
+  /** Calls `close`. The process exits once that resolves, and restarts `downMs` later. */
   | {
       readonly fault: "shutdown";
       readonly node: string;

@@ -147,7 +147,7 @@ const kinds = {
   bucketEmptied: { usual: 2, max: 600 },
   /** Probability that every node sees bucket listings through its own cache for the whole run. */
   bucketCache: { usual: 0.1, max: 1 },
-  /** How many times per minute a process shuts down gracefully with `close()`, and then restarts. */
+  /** How many times per minute a process shuts down gracefully with `close()` and restarts. */
   shutdown: { usual: 12, max: 600 },
 };
 

@@ -3,8 +3,9 @@
 // by the simulated adapters instead.
 
 import { isQuorateError, type NodeId } from "@quorate/contracts";
+import type { Boot } from "../cluster/boot.ts";
 import type { Cluster } from "../cluster/cluster.ts";
-import type { Boot, Machine } from "../cluster/machine.ts";
+import type { Machine } from "../cluster/machine.ts";
 import type { Disk } from "../ports/disk.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { Action, ActionOf, LinkName, TimedAction } from "./action.ts";

@@ -15,7 +15,8 @@ export const restartMutants: readonly Mutant[] = [
         package: "raft",
         file: "calls/retries/retried-call.ts",
         find: 'if (!isQuorateError(error) || error.outcome !== "none") return false;',
-        replace: 'if (!isQuorateError(error)) return false; if (error.outcome !== "none") return true;',
+        replace:
+          'if (!isQuorateError(error)) return false; if (error.outcome !== "none") return true;',
       },
     ],
   },
