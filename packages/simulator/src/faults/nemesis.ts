@@ -3,8 +3,9 @@
 // by the simulated adapters instead.
 
 import { isQuorateError, type NodeId } from "@quorate/contracts";
+import type { Boot } from "../cluster/boot.ts";
 import type { Cluster } from "../cluster/cluster.ts";
-import type { Boot, Machine } from "../cluster/machine.ts";
+import type { Machine } from "../cluster/machine.ts";
 import type { Disk } from "../ports/disk.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { Action, ActionOf, LinkName, TimedAction } from "./action.ts";
@@ -81,7 +82,8 @@ export class Nemesis {
     this.#later(this.#stretch * this.#supervisor.between(200, 800), () => {
       for (const machine of this.#cluster.machines) {
         machine.inspect();
-        if (machine.hasStopped) {
+        // Leave a closing process alone, because killing it would hide a `close()` that hangs.
+        if (machine.hasStopped && !machine.isShuttingDown) {
           this.#cluster.world.reached.failStops += 1;
           machine.crash();
         }
@@ -167,6 +169,10 @@ export class Nemesis {
       case "crashMidTurn":
         boot.process.effectsLeft = action.effects;
         return true;
+      case "shutdown":
+        return this.#cluster.shutdowns.begin(boot, action, () => {
+          this.#crash(machine, action.downMs);
+        });
       case "upgrade":
         this.#cluster.rollout.assign(machine.id, action.build);
         this.#crash(machine, action.downMs);
