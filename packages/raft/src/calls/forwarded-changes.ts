@@ -46,12 +46,22 @@ export class ForwardedChanges {
   readonly #raft: Raft;
   readonly #local: PendingChanges;
   readonly #peers: PeerCalls;
+  /** The requests that are waiting for a response. */
+  readonly #sent = new Set<{ readonly leaderId: NodeId }>();
 
   constructor(raft: Raft, local: PendingChanges, peers: PeerCalls) {
     this.#raft = raft;
     this.#local = local;
     this.#peers = peers;
     peers.handle(CALL_TYPE, (data) => this.#respond(data));
+  }
+
+  get isPending(): boolean {
+    return this.#sent.size > 0;
+  }
+
+  isForwardingTo(peer: NodeId): boolean {
+    return this.#sent.values().some(({ leaderId }) => leaderId === peer);
   }
 
   changeMembership(changes: readonly MembershipChange[], options: ChangeOptions): Promise<Changed> {
@@ -97,7 +107,10 @@ export class ForwardedChanges {
     // Clamp the timeout, because JSON can't represent Infinity.
     const timeoutMs = Math.min(options.timeoutMs ?? DEFAULT_TIMEOUT_MS, Number.MAX_SAFE_INTEGER);
     const request = Uint8Array.of(CALL_TYPE, ...encodeJson({ ...task, term, timeoutMs }));
-    const bytes = await this.#peers.call(leaderId, request, options);
+    const sent = { leaderId };
+    this.#sent.add(sent);
+    const response = this.#peers.call(leaderId, request, options);
+    const bytes = await response.finally(() => this.#sent.delete(sent));
     // The cast is safe because `resultOf` validates the value.
     return resultOf(bytes, expected, leaderId) as Result;
   }

@@ -42,6 +42,11 @@ export class ProposalQueue<Result> {
     return this.#queued.length;
   }
 
+  /** True if any queued proposal was made on this node, rather than forwarded to it. */
+  get hasOwn(): boolean {
+    return this.#queued.some(({ term }) => term === undefined);
+  }
+
   /**
    * Submits a proposal immediately if possible. Otherwise queues it for a later write, or rejects
    * it if the queue is full.

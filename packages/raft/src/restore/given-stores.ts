@@ -25,8 +25,12 @@ const pairSchema = schema.object({
   snapshots: schema.object({ store: schema.optional(snapshotStoreSchema) }),
 });
 
-export const recoveryStoresSchema: schema.Schema = (value, path) =>
-  "storage" in Object(value) ? pairSchema(value, path) : storageSchema(value, path);
+const notAPath = schema.is("a node's stores, such as `files(directory)`", () => false);
+
+export const recoveryStoresSchema: schema.Schema = (value, path) => {
+  if (typeof value === "string") return notAPath(value, path);
+  return "storage" in Object(value) ? pairSchema(value, path) : storageSchema(value, path);
+};
 
 /** Returns the snapshot store, or undefined if only a log storage was given. */
 export function snapshotStoreIn(given: RecoveryStores): SnapshotStore | undefined {

@@ -61,6 +61,32 @@ test("a closing node rejects new calls, but finishes the ones it has accepted", 
   await Promise.all([closed, ...accepted]);
 });
 
+test("a closing leader appends the proposals that were queued behind a disk write", async () => {
+  const cluster = new HoldingCluster(3);
+  onTestFinished(() => cluster.close());
+  for (const id of cluster.ids) {
+    const storage = cluster.storage(id);
+    const write = storage.write.bind(storage);
+    storage.write = async (changes) => {
+      await new Promise<void>((done) => cluster.clock.schedule(cluster.clock.now() + 5, done));
+      return write(changes);
+    };
+    await cluster.start(id, { storage });
+  }
+  const { leader } = await cluster.roles();
+  const writing = leader.propose(word("a"));
+  await cluster.clock.run(1);
+  const queued = ["b", "c"].map((letters) => leader.propose(word(letters)));
+  await cluster.clock.settle(Promise.all([leader.close(), writing, ...queued]));
+});
+
+test("a closing follower waits for the membership change that it forwarded", async () => {
+  const { cluster, follower } = await HoldingCluster.ready({ forwardsChanges: true });
+  cluster.latencyMs = 5;
+  const changed = follower.changeMembership([{ type: "addLearner", id: "n4" }]);
+  await cluster.clock.settle(Promise.all([follower.close(), changed]));
+});
+
 test("a former leader stays until it has answered a slow follower's proposal", async () => {
   const { cluster, leader, follower, followerId } = await HoldingCluster.ready();
   cluster.mustHold = ({ type, from }) => type === "callRequest" && from === followerId;
@@ -140,4 +166,13 @@ describe("if a pending call can never finish", () => {
     await node.close();
     expect(await failure).toMatchObject({ code: "QUORATE_CLOSED" });
   });
+});
+
+test("a frozen clock is detected even if the timers were faked before the import", async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const freshCopy = "../../src/calls/shutdown/frozen-clock.ts?fresh";
+  const { whenFrozen } = await import(freshCopy);
+  await new Promise((onFrozen) => whenFrozen(systemClock, onFrozen));
+  expect(vi.getTimerCount()).toBe(0);
 });

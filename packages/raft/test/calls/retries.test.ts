@@ -67,7 +67,9 @@ describe("if the old leader's rejection arrives late", () => {
     const first = follower.propose(word("a"), forward);
     await cluster.clock.settle(transferred);
     const second = follower.propose(word("b"), forward);
+    const impatient = rejectionOf(follower.propose(word("c"), { ...forward, timeoutMs: 50 }));
     await cluster.clock.run(1000);
+    expect(await impatient).toMatchObject(noLeader);
     await cluster.sendHeld();
     await Promise.all([first, second]);
     expect(await cluster.words(otherId)).toEqual(["a", "b"]);

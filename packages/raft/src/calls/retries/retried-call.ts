@@ -1,7 +1,7 @@
 // A pending call that can be attempted more than once. The code that runs an attempt treats it like
 // any other `Waiting`, and doesn't need to know that a rejection might lead to a retry.
 
-import { isQuorateError, type Outcome } from "@quorate/contracts";
+import { isQuorateError, type Outcome, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import type { CallOptions } from "../../api.ts";
 import { Waiting } from "../../loop/waiting.ts";
@@ -75,9 +75,9 @@ export class RetriedCall<T> extends Waiting<T> {
     this.#attempt(this);
   }
 
-  /** Fails the call with the error from its latest attempt. */
+  /** Fails the call, with the error from its latest attempt if it has had one. */
   giveUp(): void {
-    super.reject(this.rejection?.error);
+    super.reject(this.rejection?.error ?? notSent());
   }
 
   override resolve(value: T): void {
@@ -91,4 +91,9 @@ export class RetriedCall<T> extends Waiting<T> {
     const willRetry = this.#observer.onRejected(this, error);
     if (!willRetry) super.reject(error);
   }
+}
+
+function notSent(): QuorateError {
+  const message = "the proposal wasn't sent, because earlier ones were waiting for a leader change";
+  return new QuorateError({ code: "QUORATE_NO_LEADER", message });
 }

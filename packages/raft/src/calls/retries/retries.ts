@@ -61,12 +61,16 @@ export class Retries<T> {
     if (this.size === 0) return;
     const held = this.#held.filter(({ isSettled }) => !isSettled);
     held.sort((one, other) => one.sequence - other.sequence);
+    if (this.#wouldReorder(held)) {
+      for (const call of held) if (nowMs >= call.retryUntilMs) call.giveUp();
+      this.#keep(held.filter(({ isSettled }) => !isSettled));
+      return;
+    }
     // A call that has run out of time makes one last attempt, so that it fails with an up-to-date
     // error.
     const dueCount = held.findLastIndex(({ retryUntilMs }) => nowMs >= retryUntilMs) + 1;
     const count = this.#isReady(held, nowMs) ? held.length : dueCount;
-    this.#held = held.slice(count);
-    this.#heldBytes = this.#held.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
+    this.#keep(held.slice(count));
     const lastAhead = this.#host.order?.lastThatMayRun() ?? 0;
     for (const call of held.slice(0, count)) {
       if (call.sequence < lastAhead) call.giveUp();
@@ -80,13 +84,18 @@ export class Retries<T> {
     for (const call of this.#held.splice(0)) call.reject(error());
   }
 
+  /** Returns true if the held calls have to wait for the outcome of attempts in progress. */
+  #wouldReorder([oldest]: readonly RetriedCall<T>[]): boolean {
+    const { order } = this.#host;
+    if (order === undefined || oldest === undefined) return false;
+    return order.awaitsFormerLeader() || order.awaitsLaterThan(oldest.sequence);
+  }
+
   #isReady(held: readonly RetriedCall<T>[], nowMs: number): boolean {
-    const { order, expectsLeader } = this.#host;
     const { leaderId, term } = this.#loop.raft;
     const [oldest] = held;
-    if (oldest === undefined || !expectsLeader()) return true;
+    if (oldest === undefined || !this.#host.expectsLeader()) return true;
     if (leaderId === undefined) return false;
-    if (order?.awaitsFormerLeader() || order?.awaitsLaterThan(oldest.sequence)) return false;
     const { attempted, rejection } = oldest;
     const isSameLeader = attempted?.term === term && attempted.leaderId === leaderId;
     return !isSameLeader || nowMs >= (rejection?.atMs ?? 0) + SAME_LEADER_PAUSE_MS;
@@ -107,6 +116,11 @@ export class Retries<T> {
     call.rejection = { error, atMs: nowMs };
     this.#hold(call);
     return true;
+  }
+
+  #keep(calls: RetriedCall<T>[]): void {
+    this.#held = calls;
+    this.#heldBytes = calls.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
   }
 
   #hold(call: RetriedCall<T>): void {

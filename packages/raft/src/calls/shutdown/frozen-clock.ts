@@ -4,8 +4,8 @@
 import type { Clock } from "@quorate/contracts";
 
 /** Saved at import time, because a test framework's fake timers replace the globals. */
-const realSetTimeout = setTimeout;
-const realClearTimeout = clearTimeout;
+const savedSetTimeout = setTimeout;
+const savedClearTimeout = clearTimeout;
 
 /**
  * We check many times instead of waiting once. Each check takes a pass through the event loop, so a
@@ -14,19 +14,41 @@ const realClearTimeout = clearTimeout;
 const CHECKS = 50;
 const CHECK_EVERY_MS = 1;
 
-/** Calls `onFrozen` if `clock` stands still for about 50 ms. Returns a function to stop watching. */
+/** Calls `onFrozen` if `clock` stands still for about 50 ms. Returns a function that cancels it. */
 export function whenFrozen(clock: Clock, onFrozen: () => void): () => void {
   let lastMs = clock.now();
   let checksLeft = CHECKS;
-  let timer = realSetTimeout(check, CHECK_EVERY_MS);
+  let cancel = afterRealTime(CHECK_EVERY_MS, check);
 
   function check(): void {
     const nowMs = clock.now();
     checksLeft = nowMs === lastMs ? checksLeft - 1 : CHECKS;
     lastMs = nowMs;
     if (checksLeft === 0) onFrozen();
-    else timer = realSetTimeout(check, CHECK_EVERY_MS);
+    else cancel = afterRealTime(CHECK_EVERY_MS, check);
   }
 
-  return () => realClearTimeout(timer);
+  return () => cancel();
+}
+
+/**
+ * Uses whichever of two timers fires first. `setTimeout` may have been faked before this file was
+ * imported, while `AbortSignal.timeout` is never faked but doesn't keep the process alive.
+ */
+function afterRealTime(ms: number, callback: () => void): () => void {
+  const timer = savedSetTimeout(fire, ms);
+  const signal = AbortSignal.timeout(ms);
+  signal.addEventListener("abort", fire);
+
+  function cancel(): void {
+    savedClearTimeout(timer);
+    signal.removeEventListener("abort", fire);
+  }
+
+  function fire(): void {
+    cancel();
+    callback();
+  }
+
+  return cancel;
 }

@@ -1,7 +1,7 @@
 // The graceful part of `close()`, which lets you restart nodes one at a time without failing any
 // calls. By the time it starts, the node is already rejecting new calls. It then:
 //
-// 1. Transfers leadership, if this node is the leader.
+// 1. If it's the leader, appends the proposals it has accepted and then transfers leadership.
 // 2. Waits for its own pending calls to finish.
 // 3. Waits until no follower is forwarding proposals to it (see last-call.ts).
 // 4. Leaves the cluster, if the `voters` option is set.
@@ -16,6 +16,8 @@ import type { LastCall } from "./last-call.ts";
 type Host = {
   readonly lastCall: LastCall;
   readonly leave: (step: Leaving) => Promise<void>;
+  /** Returns true if any of this node's own proposals are waiting to be appended to its log. */
+  readonly hasQueuedProposals: () => boolean;
   readonly hasPendingCalls: () => boolean;
   readonly lastLedTerm: () => number | undefined;
   /** Called once, when the handover has finished or run out of time. */
@@ -27,7 +29,8 @@ export class Handover {
   readonly #host: Host;
   readonly #cancelTimers: (() => void)[] = [];
   #stage: "notStarted" | "running" | "ended" = "notStarted";
-  #onDrained: (() => void) | undefined;
+  /** What the current step is waiting for, if it has to be checked on every turn. */
+  #wait: { readonly isBusy: () => boolean; readonly resolve: () => void } | undefined;
 
   constructor(loop: Loop, host: Host) {
     this.#loop = loop;
@@ -52,7 +55,7 @@ export class Handover {
 
   /** Called at the end of every turn. */
   tick(): void {
-    if (this.#onDrained !== undefined && !this.#host.hasPendingCalls()) this.#onDrained();
+    if (this.#wait?.isBusy() === false) this.#wait.resolve();
   }
 
   /** Cuts short a handover that's in progress, because the node or its transport has failed. */
@@ -61,17 +64,19 @@ export class Handover {
   }
 
   async #runSteps(): Promise<void> {
-    const { leave, lastCall } = this.#host;
+    const { leave, lastCall, hasQueuedProposals, hasPendingCalls } = this.#host;
+    // A leader rejects proposals during a transfer, including any that are still in its queue.
+    if (hasQueuedProposals()) await this.#waitWhile(hasQueuedProposals);
     await leave("drain");
-    await this.#pendingCallsFinished();
+    await this.#waitWhile(hasPendingCalls);
     if (this.#stage === "ended") return;
     if (this.#wasPreviousLeader) await lastCall.announce();
     await leave("cluster");
   }
 
-  #pendingCallsFinished(): Promise<void> {
+  #waitWhile(isBusy: () => boolean): Promise<void> {
     return new Promise((resolve) => {
-      this.#onDrained = resolve;
+      this.#wait = { isBusy, resolve };
       this.tick();
     });
   }

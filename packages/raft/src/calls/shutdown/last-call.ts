@@ -14,7 +14,7 @@ const TIMEOUT_MS = 1000;
 
 type Host = {
   readonly peerCalls: PeerCalls;
-  /** Returns true if any of our proposals are waiting to be sent to this peer or answered by it. */
+  /** Returns true if any of our calls are waiting to be sent to this peer or answered by it. */
   readonly isForwardingTo: (peer: NodeId) => boolean;
   readonly isLeaving: (peer: NodeId) => boolean;
 };
