@@ -13,7 +13,7 @@ function isReported({ sent, arrived, committed, isOneProcess }: Story): boolean 
   const properties: string[] = [];
   const { notify } = new Inspector(details, (property) => properties.push(property));
   const requests = { a: Uint8Array.of(0, 1), b: Uint8Array.of(0, 1) };
-  const requestsOf = (names: string) => [...names].map((name) => requests[name as "a" | "b"]);
+  const requestsOf = (names: string) => names.split("").map((name) => requests[name as "a" | "b"]);
   for (const [operation, request] of requestsOf("ab").entries()) {
     const data = Uint8Array.of(1);
     const forwarder = isOneProcess === false ? {} : follower;

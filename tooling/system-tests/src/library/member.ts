@@ -52,7 +52,7 @@ const node = await RaftNode.start({
 });
 
 const clients: Promise<void>[] = [];
-let isLoadOn = false;
+const load = { isOn: false };
 let pendingCalls = 0;
 let proposedWrites = 0;
 let acknowledgedWrites = 0;
@@ -61,13 +61,13 @@ const methods = {
   /** Waits until the node is ready, and then starts the load. */
   async start(): Promise<void> {
     await node.ready();
-    isLoadOn = true;
+    load.isOn = true;
     for (let count = 0; count < CONCURRENT_WRITES; count += 1) clients.push(repeat(write));
     for (let count = 0; count < CONCURRENT_READS; count += 1) clients.push(repeat(read));
   },
   /** Waits for the calls in flight, and returns the total number of acknowledged writes. */
   async stopLoad(): Promise<number> {
-    isLoadOn = false;
+    load.isOn = false;
     await Promise.all(clients);
     return acknowledgedWrites;
   },
@@ -92,7 +92,7 @@ async function read(): Promise<void> {
 async function repeat(call: () => Promise<void>): Promise<void> {
   pendingCalls += 1;
   try {
-    while (isLoadOn) await call();
+    while (load.isOn) await call();
   } catch (error) {
     const outcome = isQuorateError(error) ? error.outcome : "wrong";
     reportEvent("callFailed", `${writer}: ${call.name} (outcome: ${outcome}): ${String(error)}`);
@@ -101,7 +101,7 @@ async function repeat(call: () => Promise<void>): Promise<void> {
 }
 
 async function shutDown(): Promise<void> {
-  isLoadOn = false;
+  load.isOn = false;
   const before = pendingCalls;
   await node.close({ timeoutMs });
   const summary: Summary = {

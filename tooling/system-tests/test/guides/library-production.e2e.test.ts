@@ -74,7 +74,7 @@ test("the archive receives every write and passes verification", async () => {
   const { index } = await n1.propose(Uint8Array.of(10), { forward: true });
 
   const verify = async () => {
-    const log = vi.fn();
+    const log = vi.fn<(...values: unknown[]) => void>();
     await guide.run("verifyArchive(", { archive, console: { log } });
     return log.mock.calls;
   };
