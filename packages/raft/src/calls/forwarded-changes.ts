@@ -61,7 +61,7 @@ export class ForwardedChanges {
   }
 
   isForwardingTo(peer: NodeId): boolean {
-    return this.#sent.values().some(({ leaderId }) => leaderId === peer);
+    return [...this.#sent].some(({ leaderId }) => leaderId === peer);
   }
 
   changeMembership(changes: readonly MembershipChange[], options: ChangeOptions): Promise<Changed> {

@@ -78,6 +78,7 @@ test("a closing leader appends the proposals that were queued behind a disk writ
   await cluster.clock.run(1);
   const queued = ["b", "c"].map((letters) => leader.propose(word(letters)));
   await cluster.clock.settle(Promise.all([leader.close(), writing, ...queued]));
+  expect(await Promise.all(queued)).toMatchObject([{ result: 2 }, { result: 3 }]);
 });
 
 test("a closing follower waits for the membership change that it forwarded", async () => {
@@ -85,6 +86,7 @@ test("a closing follower waits for the membership change that it forwarded", asy
   cluster.latencyMs = 5;
   const changed = follower.changeMembership([{ type: "addLearner", id: "n4" }]);
   await cluster.clock.settle(Promise.all([follower.close(), changed]));
+  expect(await changed).toMatchObject({ configuration: { learners: ["n4"] } });
 });
 
 test("a former leader stays until it has answered a slow follower's proposal", async () => {
