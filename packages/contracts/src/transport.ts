@@ -155,7 +155,8 @@ export type TransportEvent =
    * never use this event for a problem that a retry could fix.
    *
    * A `QuorateError` lets you include a hint. Unless its code starts with `QUORATE_`, the error is
-   * reported as `QUORATE_TRANSPORT_FAILED`. The node publishes a `failed` event instead of this one.
+   * reported as `QUORATE_TRANSPORT_FAILED`. The node publishes a `failed` event instead of this
+   * one.
    */
   | { readonly type: "transportFailed"; readonly error: Error }
   /** Messages were dropped. `count` is the number dropped since the previous event of this kind. */

@@ -242,8 +242,8 @@ async function applyEach(machine: Machine, log: Log): Promise<readonly unknown[]
 
 /**
  * Splits a snapshot at random offsets. Nodes only split large snapshots, so a state machine that
- * assumes each chunk holds whole records would otherwise work until its data grew. An empty snapshot
- * is one empty chunk, just as it is on a node.
+ * assumes each chunk holds whole records would otherwise work until its data grew. An empty
+ * snapshot is one empty chunk, just as it is on a node.
  */
 async function* inRandomChunks(bytes: Uint8Array, random: SeededRandom): AsyncIterable<Uint8Array> {
   if (bytes.length === 0) yield bytes;

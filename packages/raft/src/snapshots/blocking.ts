@@ -81,7 +81,8 @@ export class Blocking {
    * snapshot. Call {@link end} when the task has finished.
    */
   announce(task: Task, snapshotBytes: number): Promise<void> | undefined {
-    // The leader's snapshot is about to replace our state, so the old measurement no longer applies.
+    // The leader's snapshot is about to replace our state, so the old measurement no longer
+    // applies.
     if (task === "install") this.#last = undefined;
     const last = this.#last;
     const growthMs = MS_PER_BYTE * (this.#applied.totalBytes - (last?.totalBytes ?? 0));
