@@ -31,6 +31,8 @@ export async function recoverStore({ old, from, world, random }: Recovery): Prom
   const { clusterName = "", nodeId = "" } = whole.identity ?? {};
   const target = new Disk(world, random);
   const initialVoter = { cluster: clusterName, id: nodeId, commands: [], random: random.next };
-  await writeNewCluster(beginning, initialVoter, storesOn(target));
+  // Leave the owner for the first start to record. Otherwise an application's data would require
+  // the restore command, which the checkers don't expect to find in the log.
+  await writeNewCluster({ ...beginning, owner: undefined }, initialVoter, storesOn(target));
   return target.durable;
 }

@@ -53,7 +53,7 @@ export const forwardingMutants: readonly Mutant[] = [
     name: "reports no effect for a forwarded proposal that a snapshot has replaced",
     isFast: true,
     workload: "forwarding",
-    faults: { loss: 0.2, delay: 0.3 },
+    faults: { loss: 0.1, delay: 0.6 },
     edits: [
       {
         ...forwarding,
