@@ -52,6 +52,12 @@ export class LoopProbe {
     this.#slow.lateMs = this.#slow.lateMs / 2 + lateMs;
   }
 
+  /** Abandons the current probe, whose timer would otherwise keep the process alive. */
+  stop(): void {
+    this.#endTimer();
+    this.#probe = undefined;
+  }
+
   #startTimer(): void {
     if (this.#probe === undefined || this.#probe.totalMs >= MAX_PROBE_MS) return;
     const setAtMs = this.#clock.now();

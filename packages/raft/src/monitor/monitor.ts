@@ -150,6 +150,15 @@ export class NodeMonitor {
     this.#loopProbe = new LoopProbe(this.#clock);
   }
 
+  /**
+   * Called when the node stops, after which a write in progress will never be reported.
+   *
+   * @internal
+   */
+  onStopped(): void {
+    this.#loopProbe?.stop();
+  }
+
   /** Stops Vue from wrapping this object in a proxy, which would break access to private fields. */
   get [Symbol.toStringTag](): string {
     return "NodeMonitor";

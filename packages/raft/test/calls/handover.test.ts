@@ -89,6 +89,26 @@ test("a closing follower waits for the membership change that it forwarded", asy
   expect(await changed).toMatchObject({ configuration: { learners: ["n4"] } });
 });
 
+test("a node that closes during a slow write doesn't leave a timer behind", async () => {
+  const cluster = new TestCluster(1);
+  const { clock } = cluster;
+  const storage = cluster.storage("n1");
+  const node = await cluster.start("n1", { storage });
+  node.monitor.probeLoop();
+  await clock.settle(node.ready());
+  const write = storage.write.bind(storage);
+  storage.write = async (changes) => {
+    await new Promise<void>((done) => clock.schedule(clock.now() + 100, done));
+    return write(changes);
+  };
+  await clock.settle(node.propose(word("a")));
+  storage.write = () => new Promise(() => {});
+  const failure = rejectionOf(node.propose(word("b")));
+  await clock.run(20);
+  await Promise.all([node.close({ timeoutMs: 0 }), failure]);
+  expect(clock.dueTimesMs).toEqual([]);
+});
+
 test("a former leader stays until it has answered a slow follower's proposal", async () => {
   const { cluster, leader, follower, followerId } = await HoldingCluster.ready();
   cluster.mustHold = ({ type, from }) => type === "callRequest" && from === followerId;
