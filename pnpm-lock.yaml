@@ -671,6 +671,9 @@ importers:
         specifier: workspace:^
         version: link:../storage-file
     devDependencies:
+      '@quorate/memory':
+        specifier: workspace:^
+        version: link:../memory
       '@quorate/repo':
         specifier: workspace:^
         version: link:../../tooling/repo

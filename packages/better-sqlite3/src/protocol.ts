@@ -115,7 +115,7 @@ export type WaitUntilActive = {
   readonly settings: ProcessSettings;
   /**
    * False in a worker whose main thread isn't active, because the main thread would keep running
-   * after the lock was lost.
+   * after the node had lost its role.
    */
   readonly canExit: boolean;
 };

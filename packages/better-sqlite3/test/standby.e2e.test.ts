@@ -1,4 +1,4 @@
-// Real processes with QUORATE_STANDBY. standby.test.ts has the cases in which a lock expires.
+// Real processes with QUORATE_STANDBY. The tests in standby/ cover crashes and partitions.
 
 import { writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
@@ -19,7 +19,7 @@ function retryForEver({ db }: Scope): never {
   }
 }
 
-test("one program runs, its commands share its lock, and a standby follows it", async () => {
+test("one program runs, its commands share its role, and a standby follows it", async () => {
   const project = new Project("export default { timeoutMs: 120_000, onEvent() {} }");
   writeFileSync(project.path("handler.cjs"), "process.on('SIGTERM', () => {})");
   const withHandler = { NODE_OPTIONS: `--require ./handler.cjs ${preload.NODE_OPTIONS}` };
@@ -56,6 +56,24 @@ test("one program runs, its commands share its lock, and a standby follows it", 
     await expect.poll(() => waiting.log).toContain("QUORATE_STANDBY=false");
     expect(await program.stop("SIGTERM")).toBe("SIGTERM");
   }
+});
+
+test("an application that's missing the variable is rejected, even if it started first", async () => {
+  const project = new Project("export default { timeoutMs: 120_000, onEvent() {} }");
+  const [odd, ...others] = await threeNodes();
+  const early = project.start(odd);
+  const nodes = others.map((variables) =>
+    project.start({ ...variables, QUORATE_STANDBY: "false" }),
+  );
+  await Promise.all([early.exec("create table t (a)"), ...nodes.map((node) => node.open())]);
+  const rejected = { message: expect.stringContaining("set QUORATE_STANDBY=true") };
+
+  await project.start({ ...others[0], ...STANDBY }).exec("insert into t values ('active')");
+
+  await expect(early.values(ALL)).rejects.toMatchObject(rejected);
+  await expect(early.exec("insert into t values ('odd')")).rejects.toMatchObject(rejected);
+  await expect(project.start(odd).open()).rejects.toMatchObject(rejected);
+  expect(await nodes[1]?.values(ALL)).toEqual(["active"]);
 });
 
 test("without peers, the variable has no effect", async () => {

@@ -7,6 +7,7 @@ export { RecordedSetup } from "./killable/recorded-setup.ts";
 export { Borrower } from "./lending/borrower.ts";
 export { Lender, type LentVersion, type Loan } from "./lending/lender.ts";
 export { parametersOf } from "./parameter-check.ts";
+export type { Fence, NodeProcess } from "./replication/summary.ts";
 export { controlOf, traitsOfPragma } from "./sessions/control.ts";
 export { splitScript } from "./sessions/script.ts";
 export { type SavedSession, Session } from "./sessions/session.ts";
@@ -26,3 +27,5 @@ export {
 export { temporaryRoot } from "./sql/temporary-files.ts";
 export { tokensOf } from "./sql/tokens.ts";
 export { hashOfFile, versionOfFile } from "./start/read-without-trace.ts";
+export { pause } from "./start/pause.ts";
+export { hasRestarted } from "./start/restart-check.ts";

@@ -16,15 +16,16 @@ import {
   type WaitUntilActive,
 } from "../protocol.ts";
 import { findDifferingVariable, usesStandby } from "../variables.ts";
+import { type ActiveRole, notActive } from "./active-role.ts";
 import { Callbacks } from "./callbacks.ts";
 import { MigrationLock } from "./migration-lock.ts";
 import { OpenConnection } from "./open-connection.ts";
 import type { RunningNode, SharedNode } from "./shared-node.ts";
-import type { Standby } from "./standby.ts";
+import { checkStandbyIsUnused } from "./standby-setting.ts";
 
 export class LinkServer {
   /** True if the application on this link is active or is waiting to become active. */
-  needsStandbyLock = false;
+  needsActiveRole = false;
   readonly #end: LinkEnd;
   readonly #isGuest: boolean;
   readonly #node: SharedNode;
@@ -34,7 +35,9 @@ export class LinkServer {
   #lastCall: Promise<void> | undefined;
   #isClosed = false;
   /** Set once this link has finished waiting for the node to become active. */
-  #standby: Standby | undefined;
+  #role: ActiveRole | undefined;
+  /** Set if this link's process has peers, and doesn't say whether it uses standby mode. */
+  #checkStandbySetting: (() => void) | undefined;
 
   constructor({ end, isGuest }: AttachedLink, node: SharedNode) {
     this.#isGuest = isGuest;
@@ -98,11 +101,11 @@ export class LinkServer {
     if (!(await this.#node.hasPeers())) return "noPeers";
     if (this.#isClosed) return "closed";
     if (!canExit) throw onlyInWorker();
-    const isFirstRequest = !this.needsStandbyLock;
-    this.needsStandbyLock = true;
+    const isFirstRequest = !this.needsActiveRole;
+    this.needsActiveRole = true;
     // A guest can't see this thread's output, so reply early to let it print why it's waiting.
-    if (isFirstRequest && this.#isGuest && !this.#node.hasStandbyLock) return "standby";
-    this.#standby = await this.#node.waitUntilActive();
+    if (isFirstRequest && this.#isGuest && !this.#node.isActive) return "standby";
+    this.#role = await this.#node.waitUntilActive();
     return "active";
   }
 
@@ -112,13 +115,17 @@ export class LinkServer {
     saved: SavedConnection | undefined,
   ): Promise<void> {
     checkIsIntendedNode(settings);
-    const mustWait = (settings.usesStandby ?? usesStandby()) && this.#standby === undefined;
-    if (mustWait && (await this.#node.hasPeers())) throw notActive();
+    const hasPeers = await this.#node.hasPeers();
+    const isUnfenced = hasPeers && this.#role === undefined;
+    const standbySetting = settings.usesStandby ?? usesStandby();
+    if (isUnfenced && standbySetting === true) throw notActive();
     // Don't wait for a quorum when resuming a connection, because its ROLLBACK must not fail.
     const node = await (saved === undefined ? this.#node.open(settings) : this.#node.running);
-    const hasPeers = await this.#node.hasPeers();
-    if (this.#standby !== undefined) await this.#standby.fenced;
-    else if (hasPeers) this.#migrationLock ??= this.#newMigrationLock(node);
+    if (isUnfenced && standbySetting === undefined) {
+      this.#checkStandbySetting = () => checkStandbyIsUnused(node.database);
+      this.#checkStandbySetting();
+    }
+    if (isUnfenced) this.#migrationLock ??= this.#newMigrationLock(node);
     const parts = {
       ...node,
       hasPeers,
@@ -133,10 +140,16 @@ export class LinkServer {
   #call({ id, method, args, mayHaveRun }: Call): Promise<unknown> {
     const connection = this.#connections.get(id);
     if (connection === undefined) throw new Error(`connection ${id} is not open`);
-    if (method === "close") this.#connections.delete(id);
-    else if (this.#standby?.hasLockEnded) throw notActive();
     connection.mayHaveRun = mayHaveRun;
-    return this.#callbacks.during(() => Reflect.apply(connection[method], connection, args));
+    const run = () =>
+      this.#callbacks.during(() => Reflect.apply(connection[method], connection, args));
+    if (method === "close") {
+      this.#connections.delete(id);
+      return run();
+    }
+    // Check on every call, because this process may have started before the first active instance.
+    this.#checkStandbySetting?.();
+    return this.#role?.guard(run) ?? run();
   }
 
   #newMigrationLock({ database: { router }, locks, lender }: RunningNode): MigrationLock {
@@ -161,11 +174,6 @@ function onlyInWorker(): Error {
       "worker thread",
     "start the application with `node --import better-sqlite3` in addition to the preload script",
   );
-}
-
-function notActive(): Error {
-  const message = "this isn't the cluster's active application instance";
-  return rejection("QUORATE_LOCK_LOST", message, "restart it so that it waits as a standby");
 }
 
 function checkIsIntendedNode({ protocolVersion, replicationVariables }: ProcessSettings): void {

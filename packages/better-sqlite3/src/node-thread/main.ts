@@ -40,10 +40,10 @@ function serve(link: AttachedLink): void {
 async function onLinkClosed(server: LinkServer): Promise<void> {
   await server.close();
   servers.delete(server);
-  // Restart to give up the standby lock. Otherwise, if the host is just a one-off command, its node
+  // Restart to give up the active role. Otherwise, if the host is just a one-off command, its node
   // would stay active with no application running.
-  const isLockNeeded = [...servers].some((each) => each.needsStandbyLock);
-  if (server.needsStandbyLock && !isLockNeeded) stopWith("restart");
+  const isRoleNeeded = [...servers].some((each) => each.needsActiveRole);
+  if (server.needsActiveRole && !isRoleNeeded) stopWith("restart");
 }
 
 function stopWith(cause: Failure | "restart"): void {

@@ -15,6 +15,7 @@ import { databaseLost, DatabaseFile } from "../file/program-file.ts";
 import { print } from "../print.ts";
 import type { ConnectionSettings } from "../protocol.ts";
 import type { NodeData } from "../threads.ts";
+import type { ActiveRole } from "./active-role.ts";
 import { FunctionProxies } from "./function-proxies.ts";
 import { loadOptions } from "./options-file.ts";
 import { Standby } from "./standby.ts";
@@ -109,8 +110,8 @@ export class SharedNode {
     await Promise.race([this.#markerWritten, this.#noDatabase.promise, giveUp()]);
   }
 
-  get hasStandbyLock(): boolean {
-    return this.#standby?.lock !== undefined;
+  get isActive(): boolean {
+    return this.#standby?.role !== undefined;
   }
 
   async hasPeers(): Promise<boolean> {
@@ -121,15 +122,13 @@ export class SharedNode {
    * Resolves when the application is allowed to run. By then the marker has been written, unless
    * there's no database yet.
    */
-  async waitUntilActive(): Promise<Standby> {
-    const running = await this.running;
-    this.#standby ??= new Standby({ ...running, print, onLockEnded: this.#events.restart });
-    const { locked, fenced } = this.#standby;
-    const ready = Promise.all([fenced, this.#markerWritten]);
-    ready.catch(this.#events.onFailure);
-    await locked;
-    await Promise.race([ready, this.#noDatabase.promise]);
-    return this.#standby;
+  async waitUntilActive(): Promise<ActiveRole> {
+    const { database } = await this.running;
+    this.#standby ??= new Standby({ database, print, onLost: this.#events.restart });
+    this.#standby.active.catch(this.#events.onFailure);
+    const role = await this.#standby.active;
+    await Promise.race([this.#markerWritten, this.#noDatabase.promise]);
+    return role;
   }
 
   async close(): Promise<void> {

@@ -1,135 +1,128 @@
 // Implements `QUORATE_STANDBY`, where the application only runs on the *active* node and the other
 // nodes just replicate its data.
 //
-// 1. The active node is whichever one holds the standby lock. The Raft leader gets the first chance
-//    to take it, because writes are fastest on the leader. We don't use leadership itself, since
+// 1. The database's *fence* names the active process, and the leader rejects writes from all the
+//    earlier ones (see engine/fence.ts in @quorate/sqlite). Safety depends on this rule alone.
+// 2. A standby claims the role once it's vacant (vacancy.ts). The Raft leader gets the first
+//    chance, because writes are fastest there. We don't use leadership itself as the role, since
 //    every election would then terminate the application.
-// 2. Before the application reads anything, its node commits the lock's fencing token. From then
-//    on, the leader rejects writes from all earlier instances (see engine/fence.ts in
-//    @quorate/sqlite).
-// 3. A node only holds the lock once, and restarts when it loses it. Otherwise a pending write from
-//    the old instance could pick up the next token. The application then exits (see
-//    ../activation.ts).
+// 3. The active node doesn't renew anything, so a long statement can't cost it the role. It steps
+//    down when it sees a newer fence or can't find a leader (active-role.ts).
+// 4. A node only holds the role once, and then restarts. Otherwise a pending write from the old
+//    instance could pick up the next token. The application then exits (see ../activation.ts).
 
-import { type Clock, codeOf, isQuorateError, messageOf } from "@quorate/contracts";
-import type { Lock, Locks } from "@quorate/locks";
+import { isQuorateError } from "@quorate/contracts";
 import type { Database } from "@quorate/sqlite";
+import { pause } from "@quorate/sqlite/internal";
+import { ActiveRole } from "./active-role.ts";
+import { VacancyCheck } from "./vacancy.ts";
 
 type Parts = {
   readonly database: Database;
-  readonly locks: Locks;
   readonly print: (line: string) => void;
-  /** Called when the node no longer holds the lock and has to restart (rule 3). */
-  readonly onLockEnded: () => void;
+  /** Called when the node has lost the role and has to restart (rule 4). */
+  readonly onLost: () => void;
 };
 
-const LOCK_NAME = "better-sqlite3/active";
 const POLL_MS = 200;
 /**
- * Once the lock has been free for this long, any voter can take it, because the leader might not be
- * running the application.
+ * Once the role has been vacant for this long, any voter can claim it, because the leader might not
+ * be running the application.
  */
 const LEADER_FIRST_MS = 3000;
 /**
- * Limits how often we take leadership back. A leader with a full or slow disk hands leadership
- * away, so retrying immediately would make it flap.
+ * Keep requests short. A claim that was retried for longer could depose a node that has come back
+ * in the meantime, and a release delays shutdown.
  */
-const TRANSFER_EVERY_MS = 60_000;
+const briefly = { timeoutMs: 2000 };
 
 export class Standby {
-  /** Resolves when this node holds the lock (rule 1). */
-  readonly locked: Promise<Lock>;
-  /**
-   * Resolves when the fencing token is committed (rule 2). This needs the database to exist, so in
-   * a new cluster it waits for the application to create it.
-   */
-  readonly fenced: Promise<void>;
-  lock: Lock | undefined;
+  /** Resolves once this node has applied its own claim. The database may not exist yet. */
+  readonly active: Promise<ActiveRole>;
+  /** Set when `active` resolves. */
+  role: ActiveRole | undefined;
   readonly #parts: Parts;
-  readonly #clock: Clock;
-  #freeSinceMs: number | undefined;
+  readonly #vacancy: VacancyCheck;
+  #vacantSinceMs: number | undefined;
+  #lastClaim: Promise<void> | undefined;
+  #isClosing = false;
   #printedId: string | undefined;
 
   constructor(parts: Parts) {
     this.#parts = parts;
-    this.#clock = parts.database.router.clock;
-    this.locked = this.#waitForLock();
-    this.fenced = this.locked.then((lock) => this.#becomeActive(lock));
+    this.#vacancy = new VacancyCheck(parts.database);
+    parts.database.node.beforeClose(() => this.#release());
+    this.active = this.#becomeActive();
   }
 
-  /**
-   * True if the lock has been lost. This checks the clock, because after a process pause a
-   * statement could run before the lock's expiry timer fires.
-   */
-  get hasLockEnded(): boolean {
-    return this.lock?.signal.aborted === true;
+  /** The fencing token, if the fence names this process. */
+  get #ownToken(): number | undefined {
+    const { summary, runId } = this.#parts.database.engine;
+    const { fence } = summary.catalog;
+    return fence?.holder?.runId === runId ? fence.token : undefined;
   }
 
-  async #waitForLock(): Promise<Lock> {
+  async #becomeActive(): Promise<ActiveRole> {
+    const { database, print, onLost } = this.#parts;
     for (;;) {
-      try {
-        this.lock = await this.#tryToLock();
-        if (this.lock !== undefined) return this.lock;
-      } catch (error) {
-        // Retry temporary errors silently, since the node already reports when there's no leader.
-        if (!this.#isTemporary(error)) throw error;
-        this.#showActive(undefined);
+      await this.#claimIfVacant().catch((error: unknown) => this.#onError(error));
+      // Go by the fence rather than the claim's result, because a claim can lose to another one, or
+      // commit after it has timed out.
+      const token = this.#ownToken;
+      if (token !== undefined && !this.#isClosing) {
+        this.role = new ActiveRole(database, token, (reason) => {
+          print(`quorate: this node is no longer active, because ${reason}`);
+          this.#showActive(undefined);
+          onLost();
+        });
+        this.#showActive(database.node.id);
+        return this.role;
       }
-      await this.#pause();
+      await pause(database.router.clock, POLL_MS);
     }
   }
 
-  async #tryToLock(): Promise<Lock | undefined> {
-    const { database, locks } = this.#parts;
-    // Inspect the lock before trying to take it, because every `tryAcquire` is a write that would
-    // also be uploaded to the archive.
-    const held = await locks.inspect(LOCK_NAME);
-    const { id, role, configuration } = database.node.raft.currentStatus();
-    // Only report the owner if it's another current member. The lock may still name this node after
-    // a crash, or a node that existed before a restore.
-    const members = [...configuration.voters, ...configuration.learners];
-    this.#showActive(members.find((member) => member === held?.owner && member !== id));
-    if (held !== undefined) {
-      this.#freeSinceMs = undefined;
-      return undefined;
-    }
-    this.#freeSinceMs ??= this.#clock.now();
-    const isOverdue = this.#clock.now() - this.#freeSinceMs >= LEADER_FIRST_MS;
-    const mayRequest = role === "leader" || (isOverdue && configuration.voters.includes(id));
-    return mayRequest ? locks.tryAcquire(LOCK_NAME) : undefined;
+  async #claimIfVacant(): Promise<void> {
+    const { node, engine, router } = this.#parts.database;
+    await node.catchUp(briefly);
+    if (this.#ownToken !== undefined) return;
+    const { token = 0, holder = null } = engine.summary.catalog.fence ?? {};
+    const isVacant = holder === null || (await this.#vacancy.isGone(holder));
+    this.#showActive(isVacant ? undefined : holder.nodeId);
+    this.#vacantSinceMs = isVacant ? (this.#vacantSinceMs ?? router.clock.now()) : undefined;
+    if (!this.#mayClaim()) return;
+    const claim = { token: token + 1, holder: { nodeId: node.id, runId: engine.runId } };
+    this.#lastClaim = router.link.raiseFence(claim, briefly);
+    await this.#lastClaim;
   }
 
-  async #becomeActive({ token, signal }: Lock): Promise<void> {
-    const { database, print, onLockEnded } = this.#parts;
-    signal.addEventListener("abort", () => {
-      const isLost = codeOf(signal.reason) === "QUORATE_LOCK_LOST";
-      if (isLost) print(`quorate: this node is no longer active: ${messageOf(signal.reason)}`);
-      this.#showActive(undefined);
-      onLockEnded();
-    });
-    this.#showActive(database.node.id);
-    const untilLockEnds = { timeoutMs: Infinity, signal };
-    await database.ready(untilLockEnds);
-    await database.router.link.fence(token, untilLockEnds);
-    void this.#keepLeadership();
+  #mayClaim(): boolean {
+    if (this.#vacantSinceMs === undefined || this.#isClosing) return false;
+    const { node, router } = this.#parts.database;
+    const { role, configuration } = node.raft.currentStatus();
+    const isOverdue = router.clock.now() - this.#vacantSinceMs >= LEADER_FIRST_MS;
+    return role === "leader" || (isOverdue && configuration.voters.includes(node.id));
+  }
+
+  /** Retries temporary errors silently, since the node already reports when there's no leader. */
+  #onError(error: unknown): void {
+    const isTemporary = isQuorateError(error) && (error.retryable || error.outcome === "unknown");
+    if (!isTemporary || this.#parts.database.signal.aborted) throw error;
+    this.#showActive(undefined);
   }
 
   /**
-   * Keeps leadership on the active node. On a follower, every statement in a transaction would need
-   * a round trip to the leader.
+   * Lets a standby take over right away. Failures are harmless, because the role also becomes
+   * vacant once this node restarts or goes silent.
    */
-  async #keepLeadership(): Promise<void> {
-    const { raft } = this.#parts.database.node;
-    let nextTransferMs = -Infinity;
-    while (!this.hasLockEnded) {
-      const { id, leaderId = id } = raft.currentStatus();
-      if (leaderId !== id && this.#clock.now() >= nextTransferMs) {
-        nextTransferMs = this.#clock.now() + TRANSFER_EVERY_MS;
-        // A failed transfer is harmless, because the application still works on a follower.
-        await raft.transferLeadership(id).catch(() => {});
-      }
-      await this.#pause();
-    }
+  async #release(): Promise<void> {
+    this.#isClosing = true;
+    this.role?.end();
+    await this.#lastClaim?.catch(() => {});
+    const token = this.#ownToken;
+    if (token === undefined) return;
+    const { link } = this.#parts.database.router;
+    await link.raiseFence({ token: token + 1, holder: null }, briefly).catch(() => {});
   }
 
   #showActive(id: string | undefined): void {
@@ -140,16 +133,5 @@ export class Standby {
     const own =
       id === node.id ? "so the application runs here" : "so this node is waiting as a standby";
     this.#parts.print(`quorate: node "${node.monitor.names.of(id)}" is active, ${own}`);
-  }
-
-  #isTemporary(error: unknown): boolean {
-    if (this.#parts.database.signal.aborted || !isQuorateError(error)) return false;
-    return error.retryable || error.outcome === "unknown";
-  }
-
-  #pause(): Promise<void> {
-    return new Promise(
-      (resolve) => void this.#clock.schedule(this.#clock.now() + POLL_MS, resolve),
-    );
   }
 }

@@ -9,6 +9,8 @@ import { askCluster } from "../cluster/requests.ts";
 type Leadership = {
   readonly leader: { readonly id: string; readonly name?: string; readonly http: string | null };
   readonly term: number;
+  /** Explains that an application in standby mode hasn't moved to the new leader. */
+  readonly notice?: string;
 };
 
 export function addLeaderCommands(cli: Cli): void {
@@ -47,7 +49,9 @@ export function addLeaderCommands(cli: Cli): void {
         body: { to },
         unknownOutcomeHint,
       });
-      print(body as Leadership);
+      const leadership = body as Leadership;
+      print(leadership);
+      if (leadership.notice !== undefined) cli.io.stderr(`${leadership.notice}\n`);
     });
 }
 

@@ -1,4 +1,4 @@
-// The line that `status` prints for a database.
+// What `status` and `leader transfer` print about a database.
 
 import { serve } from "@quorate/server";
 import { blockWrites, VirtualCluster } from "@quorate/sqlite/fixtures";
@@ -27,4 +27,18 @@ it("names the active node of a program with standbys", async () => {
   const { stdout } = await cluster.settle(quorate(["status"], service));
 
   expect(stdout).toMatch(new RegExp(`^database .*  active node ${follower.node.id}$`, "m"));
+});
+
+it.each([
+  ["stays on the old leader", "leader", /active node "\w".*stop or restart it on that node\n$/],
+  ["already runs on the new leader", "follower", /^$/],
+] as const)("`leader transfer` when the application %s", async (_, active, notice) => {
+  const cluster = await VirtualCluster.start();
+  const { leader, follower } = cluster;
+  await using service = await serve(leader.node, {});
+  leader.engine.monitor.activeNodeId = cluster[active].node.id;
+
+  const transfer = quorate(["leader", "transfer", follower.node.id], service);
+
+  expect(await cluster.settle(transfer)).toMatchObject({ stderr: expect.stringMatching(notice) });
 });

@@ -7,8 +7,9 @@ import type { CallOptions } from "@quorate/raft";
 import { withRemoval } from "@quorate/raft/internal";
 import { type CallResult, traceparentsOf } from "@quorate/state/protocol";
 import { unwrap } from "../engine/completions.ts";
-import { encodeRequest, OVERHEAD_BYTES } from "../engine/requests.ts";
+import { encodePayload, encodeRequest, OVERHEAD_BYTES } from "../engine/requests.ts";
 import type { SequenceMark, SqlRequest } from "../engine/requests.ts";
+import type { Fence } from "../replication/summary.ts";
 
 export type { DatabaseNode };
 
@@ -35,9 +36,10 @@ export class LeaderLink {
   readonly chunkLimitCause: string | undefined;
   /** The log index of this node's latest write, if the node hasn't applied that write yet. */
   unappliedIndex: number | undefined;
+  /** Attached to every request. Only set it once this process holds the fence. */
+  fencingToken: number | undefined;
   readonly #timeoutMs: number;
   readonly #statementHangMs: number;
-  #fencingToken: number | undefined;
 
   constructor(node: DatabaseNode, { timeoutMs, statementHangMs }: Defaults) {
     const roomBytes = node.raft.limits.maxCommandBytes - OVERHEAD_BYTES;
@@ -67,12 +69,11 @@ export class LeaderLink {
   }
 
   /**
-   * Attaches a fencing token to all future requests. Resolves once requests with a lower token can
-   * no longer write.
+   * Asks the leader to record `fence`. This also resolves if another request got there first, so
+   * check the catalog to see who won.
    */
-  async fence(token: number, options: CallOptions): Promise<void> {
-    this.#fencingToken = token;
-    await this.send({ type: "fence", ticket: undefined, payload: new Uint8Array(0) }, options);
+  async raiseFence(fence: Fence, options: CallOptions): Promise<void> {
+    await this.send({ type: "fence", ticket: undefined, payload: encodePayload(fence) }, options);
   }
 
   async #send(request: SqlRequest, options: SendOptions): Promise<unknown> {
@@ -85,7 +86,7 @@ export class LeaderLink {
     const holdsLock = ticket !== undefined && ticket.token !== 0;
     const limitMs = this.#limitMsOf(options);
     const traceparents = traceparentsOf(options.traceparent);
-    const body = encodeRequest(request, this.#fencingToken);
+    const body = encodeRequest(request, this.fencingToken);
     const call = { body, isForwardedSeparately, holdsLock, limitMs, traceparents };
     let result: CallResult;
     try {

@@ -1,27 +1,27 @@
-// Rejects writes from an application instance that has lost its lock to another instance
-// (Kleppmann, "How to do distributed locking", 2016). The old holder may have been paused, or may
-// still have a request in flight.
+// Records which process is running the application in standby mode, and rejects writes from the
+// processes that ran it earlier (Kleppmann, "How to do distributed locking", 2016). An old instance
+// may have been paused, or may still have a request in flight.
 //
-// 1. While a node holds the lock, its requests carry the lock's *fencing token*.
-// 2. Before its first read, a new holder sends a `fence` request to commit its token to the
-//    catalog. That request needs the write lock, so it waits for any transaction that the old
-//    holder has open.
-// 3. The leader rejects requests with a lower token. Requests without a token are always accepted.
+// 1. A process claims or releases the role with a `fence` request that carries the next *fencing
+//    token*. Only the first request for each token has any effect. It needs the write lock, so it
+//    waits for any transaction that the old instance has open.
+// 2. Once a process has applied its own claim, all of its requests carry that token.
+// 3. The leader rejects requests with any other token. Requests without one are always accepted.
 //
-// As a result, every write from the old holder either happens before the new holder's first read or
-// has no effect.
+// As a result, every write from the old instance either happens before the new instance's first
+// read or has no effect.
 
 import { QuorateError } from "@quorate/contracts";
 import type { ReplicatedPages } from "../replication/replicated-pages.ts";
+import type { Fence } from "../replication/summary.ts";
 import type { SqlRequest } from "./requests.ts";
 
-/**
- * Records a new fencing token in the catalog (rule 2). The request must already have passed
- * `checkFence`.
- */
-export function raiseFence(pages: ReplicatedPages, { fencingToken = 0 }: SqlRequest): void {
+/** Records `fence` in the catalog, unless another request has already used its token (rule 1). */
+export function raiseFence(pages: ReplicatedPages, fence: Fence): void {
   const { header, catalog } = pages.versions.pending;
-  pages.writes.add({ header, catalog: { ...catalog, fence: fencingToken } });
+  const currentToken = catalog.fence?.token ?? 0;
+  if (fence.token !== currentToken + 1) return;
+  pages.writes.add({ header, catalog: { ...catalog, fence } });
 }
 
 /**
@@ -29,13 +29,11 @@ export function raiseFence(pages: ReplicatedPages, { fencingToken = 0 }: SqlRequ
  * version, since that's what the request would run on.
  */
 export function checkFence(pages: ReplicatedPages, { fencingToken }: SqlRequest): void {
-  const { fence = 0 } = pages.versions.pending.catalog;
-  if (fencingToken === undefined || fencingToken >= fence) return;
+  const { fence } = pages.versions.pending.catalog;
+  if (fencingToken === undefined || fencingToken === fence?.token) return;
   throw new QuorateError({
     code: "QUORATE_LOCK_LOST",
-    message:
-      "this instance can no longer write, because the application on another node has become " +
-      "active",
+    message: "this instance can no longer write, because its node is no longer the active one",
     hint: "let this process exit, then restart it as a standby",
     outcome: "none",
   });

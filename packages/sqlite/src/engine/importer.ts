@@ -40,7 +40,9 @@ export function create(pages: ReplicatedPages, payload: Uint8Array): boolean {
   const firstPage = payload.subarray(0, PAGE_BYTES);
   const importedHash = Buffer.from(payload).toString("hex", PAGE_BYTES);
   const pageCount = firstPage.length === 0 ? 1 : Buffer.from(firstPage).readUInt32BE(28);
-  const empty = { isCreated: true, steps: [] };
+  // Keep the fence, because the first application instance becomes active before it creates the
+  // database.
+  const empty = { ...pages.versions.pending.catalog, isCreated: true };
   const catalog: Catalog = firstPage.length === 0 ? empty : { ...empty, importedHash };
   write(pages, { firstPage: 1, bytes: firstPage }, { pageCount, catalog });
   return true;

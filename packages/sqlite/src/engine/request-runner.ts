@@ -172,7 +172,7 @@ export class RequestRunner {
       case "create":
         return ok(create(this.#pages, payload));
       case "fence":
-        raiseFence(this.#pages, request);
+        raiseFence(this.#pages, decodePayload("fence", payload));
         return ok(undefined);
       case "rollback":
       case "upload":

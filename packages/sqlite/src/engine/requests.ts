@@ -8,6 +8,7 @@
 
 import type { Data } from "@quorate/state";
 import { Decoder, Encoder } from "@quorate/state/internal";
+import type { Fence, NodeProcess } from "../replication/summary.ts";
 import type { Statement } from "../sql/statement.ts";
 
 /**
@@ -21,7 +22,7 @@ import type { Statement } from "../sql/statement.ts";
  * | `rollback` |                 |             | released            |
  * | `import`   | `ImportedPages` |             | kept                |
  * | `create`   | see importer.ts |             | released            |
- * | `fence`    |                 |             | released            |
+ * | `fence`    | `Fence`         |             | released            |
  *
  * The first three types are *provisional*, meaning that the leader responds immediately and doesn't
  * write them to the log.
@@ -100,24 +101,19 @@ export type Work = {
 
 export type ImportedPages = { readonly firstPage: number; readonly bytes: Uint8Array };
 
-type Payloads = { execute: Statement[]; write: Work; import: ImportedPages };
+type Payloads = { execute: Statement[]; write: Work; import: ImportedPages; fence: Fence };
 
 /** Space reserved in each message for a request's type and ticket, or for a response's envelope. */
 export const OVERHEAD_BYTES = 512;
 
 const writer = new Encoder();
 
-/**
- * Identifies the process that created a ticket. `runId` is random so that a node never reuses
- * ticket IDs after a restart.
- */
-type TicketOwner = { readonly nodeId: string; readonly runId: string };
-
-export function ticketId({ nodeId, runId }: TicketOwner, counter: number): string {
+/** Includes the run ID so that a node never reuses ticket IDs after a restart. */
+export function ticketId({ nodeId, runId }: NodeProcess, counter: number): string {
   return `${nodeId} ${runId}-${counter}`;
 }
 
-export function ownerOfTicket(id: string): TicketOwner {
+export function ownerOfTicket(id: string): NodeProcess {
   const space = id.lastIndexOf(" ");
   return { nodeId: id.slice(0, space), runId: id.slice(space + 1, id.lastIndexOf("-")) };
 }

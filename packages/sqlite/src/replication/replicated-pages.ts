@@ -53,10 +53,11 @@ export class ReplicatedPages {
     this.#spool = new Spool(parts.files.name.directory);
   }
 
-  /** True if the cluster hasn't started creating or importing the database yet. */
+  /** True if the cluster doesn't have a fence, and hasn't started creating the database. */
   get isUnused(): boolean {
     const { pageCount, catalog } = this.versions.committed.summary;
-    return !catalog.isCreated && pageCount === 1 && this.#spool.count === 0;
+    const isCatalogEmpty = !catalog.isCreated && catalog.fence === undefined;
+    return isCatalogEmpty && pageCount === 1 && this.#spool.count === 0;
   }
 
   /** See `Engine.seal`. */

@@ -13,9 +13,19 @@ export type Catalog = {
   readonly importedHash?: string;
   /** A checksum for each `migrate` step that has been applied. */
   readonly steps: readonly number[];
-  /** The lowest fencing token that's allowed to write. See engine/fence.ts. */
-  readonly fence?: number;
+  /** Only set if the cluster has used standby mode. */
+  readonly fence?: Fence;
 };
+
+/** Says which application instance is allowed to write. See engine/fence.ts. */
+export type Fence = {
+  readonly token: number;
+  /** The active process, or null if it has released the role. */
+  readonly holder: NodeProcess | null;
+};
+
+/** Identifies one run of a node. `runId` is random, and changes whenever the node restarts. */
+export type NodeProcess = { readonly nodeId: string; readonly runId: string };
 
 /** Metadata for one version of the database. */
 export type Summary = {

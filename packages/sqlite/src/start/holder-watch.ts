@@ -7,11 +7,11 @@
 // dead because its worker thread still answers heartbeats.
 
 import type { Clock } from "@quorate/contracts";
-import { callTypes } from "../call-types.ts";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import { ownerOfTicket } from "../engine/requests.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import type { Holder } from "../engine/write-lock.ts";
+import { hasRestarted } from "./restart-check.ts";
 
 type Parts = { readonly node: DatabaseNode; readonly engine: SqlEngine; readonly clock: Clock };
 
@@ -76,17 +76,9 @@ export class HolderWatch {
     }
   }
 
-  /**
-   * Compares run IDs to detect a quick restart, which heartbeats can't reveal because the new
-   * process answers them.
-   */
   async #abortIfRestarted(holder: Holder): Promise<void> {
     const { node, engine } = this.#parts;
-    const { nodeId, runId } = ownerOfTicket(holder.id);
-    const request = Uint8Array.of(callTypes.databaseRunId);
-    const asking = node.raft.peerCalls.call(nodeId, request, { timeoutMs: NO_CONTACT_MS });
-    const response = await asking.catch(() => undefined);
-    if (response === undefined || new TextDecoder().decode(response) === runId) return;
-    engine.abortTransaction(holder, "its node restarted");
+    const isGone = await hasRestarted(node, ownerOfTicket(holder.id), NO_CONTACT_MS);
+    if (isGone) engine.abortTransaction(holder, "its node restarted");
   }
 }

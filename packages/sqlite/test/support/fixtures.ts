@@ -1,7 +1,7 @@
 // The helpers that the tests of other packages use. This entry point is not published.
 
-export { expectEverywhere, runUntil, sleep } from "./steps.ts";
-export { VirtualCluster } from "./virtual-cluster.ts";
+export { expectEverywhere, hold, runUntil, sleep } from "./steps.ts";
+export { type MemberOptions, VirtualCluster } from "./virtual-cluster.ts";
 export { blockWrites } from "./blocked-writes.ts";
 export { corruptSecondPage, tearCheckpoint } from "./corrupted-files.ts";
 export { state } from "./notes.ts";

@@ -3,7 +3,7 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Message, Transport } from "@quorate/contracts";
+import type { Archive, Message, Transport } from "@quorate/contracts";
 import {
   type MemoryDisk,
   memoryDisk,
@@ -12,9 +12,9 @@ import {
   memorySnapshotStore,
   VirtualClock,
 } from "@quorate/memory";
-import { startNode, type StartNodeOptions, type StateNode } from "@quorate/node";
+import { restoreCommand, startNode, type StartNodeOptions, type StateNode } from "@quorate/node";
 import { VirtualThread } from "@quorate/node/fixtures";
-import type { NodeEvent, SnapshotTuning } from "@quorate/raft";
+import { type NodeEvent, readArchive, type SnapshotTuning, writeNewCluster } from "@quorate/raft";
 import { ListedConditions } from "@quorate/raft/fixtures";
 import type { State } from "@quorate/state";
 import { seededRandom } from "@quorate/testkit/random";
@@ -165,6 +165,17 @@ export class VirtualCluster {
   /** Replaces the disk of a member that does not run by an empty one. */
   loseDisk(id: string): void {
     this.#places.delete(id);
+  }
+
+  /** Gives a stopped member the data for a new one-node cluster, as `quorate restore` does. */
+  async restore(id: string, archive: Archive): Promise<void> {
+    this.loseDisk(id);
+    const { disk, directory } = this.#placeOf(id);
+    const store = memorySnapshotStore(disk);
+    const snapshots = databaseStore({ directory, store, fileSystem: immediateFileSystem });
+    const data = await this.settle(readArchive(archive, { clock: this.clock }));
+    const voter = { cluster: "shop", id, address: id, commands: [restoreCommand()] };
+    await this.settle(writeNewCluster(data, voter, { storage: memoryLogStorage(disk), snapshots }));
   }
 
   /** Cuts all links from and to a member, until `network.heal()`. */

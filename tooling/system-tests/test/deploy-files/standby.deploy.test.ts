@@ -22,7 +22,7 @@ test("a standby continues with all stored edits of a killed program", async () =
   await expectNoLostEdit(setUp);
 });
 
-test("a program that was paused past its lock overwrites nothing", async () => {
+test("a program that was paused until it was replaced overwrites nothing", async () => {
   const { setUp, active, standbys } = await startEditing();
 
   process.kill(active.pid, "SIGSTOP");

@@ -59,4 +59,18 @@ export const targets: Readonly<Record<string, Target>> = {
     omittedTests: [],
     omittedTitles: [],
   },
+  standby: {
+    folder: "packages/better-sqlite3/src/node-thread",
+    files: "{standby,standby-setting,active-role,vacancy}.ts",
+    tests: ["packages/better-sqlite3/test/standby/*.test.ts"],
+    omittedTests: ["**/*.search.test.ts"],
+    omittedTitles: [],
+  },
+  fence: {
+    folder: "packages/sqlite/src",
+    files: "{engine/fence,start/restart-check}.ts",
+    tests: ["packages/better-sqlite3/test/standby/*.test.ts"],
+    omittedTests: ["**/*.search.test.ts"],
+    omittedTitles: [],
+  },
 };

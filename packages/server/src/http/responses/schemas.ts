@@ -59,6 +59,7 @@ export const probe: v.GenericSchema = v.object({ status: v.literal("ok") });
 export const newLeader: v.GenericSchema = v.object({
   leader: v.object({ id: text, name: v.optional(text), http: address }),
   term: whole,
+  notice: v.optional(text),
 });
 
 export const takenSnapshot: v.GenericSchema = responseSchema({

@@ -2,6 +2,7 @@
 // or by default to the voter with the most up-to-date log.
 
 import { codeOf } from "@quorate/contracts";
+import { healthOf } from "@quorate/raft";
 import { type Context, Hono } from "hono";
 import * as v from "valibot";
 import { scopeOf } from "../context.ts";
@@ -66,7 +67,22 @@ async function transfer(c: Context, service: Service, to: string | undefined): P
   const leader = name === leaderId ? place : { ...place, name };
   const { clusterId, lastApplied: index } = raft.currentStatus();
   const details = { clusterId, position: { index, term }, consistency: "stale" } as const;
-  return jsonResponse(c, { leader, term }, { details });
+  const notice = standbyNotice(service, leaderId);
+  return jsonResponse(c, { leader, term, ...(notice && { notice }) }, { details });
+}
+
+/**
+ * Operators transfer leadership to clear a host for maintenance, so they need to know that an
+ * application in standby mode doesn't move with it.
+ */
+function standbyNotice({ node }: Service, leaderId: string): string | undefined {
+  const activeId = healthOf(node).database?.activeNodeId;
+  if (activeId === undefined || activeId === leaderId) return undefined;
+  return (
+    `the application is still running on the active node "${node.monitor.names.of(activeId)}", ` +
+    "which will take leadership back. To move the application to a standby, stop or restart it " +
+    "on that node"
+  );
 }
 
 /**

@@ -1,0 +1,97 @@
+// The active node's side of standby mode (see standby.ts for the rules). It keeps leadership on
+// this node, and stops the application's calls once another instance may have started.
+
+import type { QuorateError } from "@quorate/contracts";
+import { copyError } from "@quorate/contracts/internal";
+import type { Database } from "@quorate/sqlite";
+import { pause } from "@quorate/sqlite/internal";
+import { rejection } from "../failures.ts";
+
+const POLL_MS = 200;
+/** Long enough to outlast an election, but shorter than the time that standbys wait (vacancy.ts). */
+const LEADERLESS_MS = 5000;
+/** A poll that takes this long means that a statement has been blocking the thread. */
+const BLOCKED_MS = 1000;
+/**
+ * Limits how often we take leadership back. A leader with a full or slow disk hands leadership
+ * away, so retrying immediately would make it flap.
+ */
+const TRANSFER_EVERY_MS = 60_000;
+
+export class ActiveRole {
+  readonly #database: Database;
+  readonly #token: number;
+  #hasEnded = false;
+  #leaderlessMs = 0;
+  #nextTransferMs = -Infinity;
+
+  /** The fence must already name this process, with `token`. */
+  constructor(database: Database, token: number, onLost: (reason: string) => void) {
+    this.#database = database;
+    this.#token = token;
+    database.router.link.fencingToken = token;
+    void this.#watch(onLost);
+  }
+
+  /** Runs one of the application's calls. Rejects with `QUORATE_LOCK_LOST` if the role has ended. */
+  async guard<Result>(call: () => Promise<Result>): Promise<Result> {
+    if (this.#hasEnded || this.#isReplaced) throw notActive();
+    const result = await call();
+    // A read may have caught up with the next instance's writes, which mustn't be mixed with this
+    // instance's caches.
+    if (this.#isReplaced) throw copyError(notActive(), { outcome: "unknown" });
+    return result;
+  }
+
+  /** Ends the role without calling `onLost`, because the node is already shutting down. */
+  end(): void {
+    this.#hasEnded = true;
+  }
+
+  get #isReplaced(): boolean {
+    const { fence } = this.#database.engine.summary.catalog;
+    return (fence?.token ?? 0) > this.#token;
+  }
+
+  async #watch(onLost: (reason: string) => void): Promise<void> {
+    const { router, signal } = this.#database;
+    let reason: string | undefined;
+    while (reason === undefined) {
+      this.#keepLeadership();
+      const startMs = router.clock.now();
+      await pause(router.clock, POLL_MS);
+      if (this.#hasEnded || signal.aborted) return;
+      // After a long statement, the Raft status is out of date and doesn't show a leader.
+      if (router.clock.now() - startMs < BLOCKED_MS) this.#countLeaderlessTime();
+      reason = this.#reasonToStepDown();
+    }
+    this.#hasEnded = true;
+    onLost(reason);
+  }
+
+  #countLeaderlessTime(): void {
+    const { leaderId } = this.#database.node.raft.currentStatus();
+    this.#leaderlessMs = leaderId === undefined ? this.#leaderlessMs + POLL_MS : 0;
+  }
+
+  #reasonToStepDown(): string | undefined {
+    if (this.#isReplaced) return "another node has taken over";
+    if (this.#leaderlessMs <= LEADERLESS_MS) return undefined;
+    return `it hasn't been able to reach a leader for ${LEADERLESS_MS} ms`;
+  }
+
+  /** On a follower, every statement in a transaction would need a round trip to the leader. */
+  #keepLeadership(): void {
+    const { node, router } = this.#database;
+    const { leaderId = node.id } = node.raft.currentStatus();
+    if (leaderId === node.id || router.clock.now() < this.#nextTransferMs) return;
+    this.#nextTransferMs = router.clock.now() + TRANSFER_EVERY_MS;
+    // A failed transfer is harmless, because the application still works on a follower.
+    node.raft.transferLeadership(node.id).catch(() => {});
+  }
+}
+
+export function notActive(): QuorateError {
+  const message = "this isn't the cluster's active application instance";
+  return rejection("QUORATE_LOCK_LOST", message, "restart it so that it waits as a standby");
+}

@@ -1,0 +1,52 @@
+// Decides whether the active process has gone, so that a standby can replace it. It has gone if its
+// node has restarted, has left the cluster, or has stopped responding to the leader's heartbeats.
+// Raft's worker thread answers those even during a long statement.
+
+import type { Database } from "@quorate/sqlite";
+import { hasRestarted, type NodeProcess } from "@quorate/sqlite/internal";
+
+/**
+ * This is longer than the time an active node waits for a leader (see active-role.ts), so that a
+ * partitioned application exits before its successor starts.
+ */
+const SILENCE_MS = 8000;
+const RESTART_CHECK_MS = 2000;
+
+export class VacancyCheck {
+  readonly #database: Database;
+  /** The last process whose node turned out to have restarted. */
+  #endedRunId: string | undefined;
+  /** The process that was silent at the previous check. */
+  #silentRunId: string | undefined;
+
+  constructor(database: Database) {
+    this.#database = database;
+  }
+
+  /**
+   * Call this repeatedly, with a process other than this one. When in doubt, it resolves with
+   * false.
+   */
+  async isGone(holder: NodeProcess): Promise<boolean> {
+    const { node } = this.#database;
+    if (holder.nodeId === node.id || holder.runId === this.#endedRunId) return true;
+    const wasSilent = holder.runId === this.#silentRunId;
+    this.#silentRunId = undefined;
+    const view = await node.leaderView();
+    if (view === undefined) return false;
+    const member = view.members.find(({ id }) => id === holder.nodeId);
+    if (member === undefined) return true;
+    // Don't wait for the response, because a request to a node that's down has to time out.
+    void this.#checkForRestart(holder);
+    const isSilent = (member.lastContactMs ?? 0) >= SILENCE_MS;
+    if (isSilent) this.#silentRunId = holder.runId;
+    // It takes two checks in a row, because a leader that has just been paused hasn't heard from
+    // any of its peers for a while.
+    return isSilent && wasSilent;
+  }
+
+  async #checkForRestart(holder: NodeProcess): Promise<void> {
+    const { node } = this.#database.router.link;
+    if (await hasRestarted(node, holder, RESTART_CHECK_MS)) this.#endedRunId = holder.runId;
+  }
+}

@@ -1,0 +1,297 @@
+// When a standby takes over and when it doesn't, in virtual time.
+
+import { QuorateError } from "@quorate/contracts";
+import { memoryArchive } from "@quorate/memory";
+import { hold, runUntil } from "@quorate/sqlite/fixtures";
+import { describe, expect, test, vi } from "vitest";
+import { type Instance, StandbyCluster } from "../support/standby-cluster.ts";
+
+const WRITE = "insert into t values (1)";
+const lockLost = { code: "QUORATE_LOCK_LOST", outcome: "none" };
+
+const shownAt = ({ database }: Instance) => database.engine.status().activeNodeId;
+const lastIndexOf = ({ leader }: StandbyCluster) => leader.node.raft.currentStatus().lastIndex;
+
+async function startActive(options: { readonly hasWorker?: boolean } = {}) {
+  const cluster = await StandbyCluster.startNodes(options);
+  const active = await cluster.startApplications();
+  await cluster.clock.run(1000);
+  const standbys = cluster.instances.filter(({ id }) => id !== active.id);
+  return { cluster, active, standbys };
+}
+
+describe("the first active node", () => {
+  test("is the leader, and each node names it once", async () => {
+    const cluster = await StandbyCluster.startNodes();
+    const { id } = cluster.leader.node;
+    expect(await cluster.msOf(() => cluster.startApplications())).toBeLessThan(200);
+    await cluster.clock.run(4000);
+
+    expect(cluster.activeIds).toEqual([id]);
+    for (const instance of cluster.instances) {
+      const own = instance.id === id ? "the application runs here" : "waiting as a standby";
+      expect(instance.lines).toEqual([expect.stringMatching(`"${id}" is active, .*${own}`)]);
+      expect(shownAt(instance)).toBe(id);
+    }
+  });
+
+  test("is one of the followers if the leader doesn't run the application", async () => {
+    const cluster = await StandbyCluster.startNodes();
+    const followers = [...cluster.running.values()].filter((each) => each !== cluster.leader);
+    for (const follower of followers) cluster.startApplication(follower);
+
+    await cluster.clock.run(2900);
+    expect(cluster.activeIds).toEqual([]);
+    await cluster.clock.run(600);
+
+    expect(cluster.activeIds).toHaveLength(1);
+    // The loser claimed the same token, and must not be able to write as if it had won.
+    const tokens = followers.map(({ router }) => router.link.fencingToken);
+    expect(tokens.toSorted()).toEqual([1, undefined]);
+  });
+
+  test("is never a learner", async () => {
+    const cluster = await StandbyCluster.startNodes();
+    const { leader, follower } = cluster;
+    await cluster.settle(
+      leader.node.raft.changeMembership([{ type: "demote", id: follower.node.id }]),
+    );
+    cluster.startApplication(follower);
+
+    await cluster.clock.run(5000);
+
+    expect(cluster.activeIds).toEqual([]);
+  });
+
+  test("waits out an outage, but stops on an error that can't be retried", async () => {
+    const cluster = await StandbyCluster.startNodes();
+    const { leader } = cluster;
+    const problem = { code: "QUORATE_INTERNAL", message: "it failed" } as const;
+    const lasting = new QuorateError({ ...problem, outcome: "none" });
+    vi.spyOn(leader.router.link, "raiseFence")
+      .mockRejectedValueOnce(new QuorateError({ ...problem, outcome: "none", retryable: true }))
+      .mockRejectedValueOnce(new QuorateError({ ...problem, outcome: "unknown" }))
+      .mockRejectedValueOnce(lasting);
+
+    const { standby } = cluster.startApplication(leader);
+
+    await expect(cluster.settle(standby.active)).rejects.toBe(lasting);
+  });
+});
+
+describe("the active node keeps its role", () => {
+  test("while it's idle, without writing anything", async () => {
+    const { cluster, active } = await startActive();
+    const before = lastIndexOf(cluster);
+
+    await cluster.clock.run(20_000);
+
+    expect(lastIndexOf(cluster)).toBe(before);
+    expect(cluster.activeIds).toEqual([active.id]);
+  });
+
+  test("through transfers, and asks for leadership back once a minute", async () => {
+    const { cluster, active } = await startActive();
+    const { raft } = active.database.node;
+    const leadsAfter = async (ms: number) => {
+      await cluster.clock.run(ms);
+      return cluster.leader === active.database;
+    };
+
+    await cluster.settle(raft.transferLeadership(cluster.follower.node.id));
+    expect(await leadsAfter(1000)).toBe(true);
+    await cluster.settle(raft.transferLeadership(cluster.follower.node.id));
+
+    expect([await leadsAfter(58_000), await leadsAfter(2000)]).toEqual([false, true]);
+    expect(cluster.activeIds).toEqual([active.id]);
+  });
+
+  test("through several elections that each take almost 5 seconds", async () => {
+    const { cluster, active } = await startActive();
+
+    for (let election = 0; election < 3; election += 1) {
+      cluster.isLost = () => true;
+      await cluster.clock.run(4600);
+      cluster.isLost = () => false;
+      await cluster.clock.run(2000);
+    }
+
+    expect(cluster.activeIds).toEqual([active.id]);
+  });
+
+  test.each([
+    ["one statement that takes 20 seconds", 1, 20_000],
+    ["30 statements in a row that take 2 seconds each", 30, 2000],
+  ])("during %s", async (_, count, ms) => {
+    const { cluster, active } = await startActive({ hasWorker: true });
+    const thread = cluster.threads.get(active.id)?.application;
+
+    for (let statement = 0; statement < count; statement += 1) {
+      thread?.block();
+      await cluster.clock.run(ms);
+      thread?.resume();
+      await cluster.clock.run(1);
+    }
+
+    await cluster.clock.run(1000);
+    expect(cluster.activeIds).toEqual([active.id]);
+  });
+
+  test("if the leader only reports it as silent now and then", async () => {
+    const { cluster, active, standbys } = await startActive();
+    const [standby] = standbys as [Instance];
+    const { node } = standby.database;
+    const view = await cluster.settle(node.leaderView());
+    const members = view?.members.map((member) => ({ ...member, lastContactMs: 60_000 })) ?? [];
+    const afterPause = view && { ...view, members };
+    const views = [afterPause, view, afterPause, undefined, afterPause, view];
+    vi.spyOn(node, "leaderView").mockImplementation(async () => views.shift() ?? undefined);
+
+    while (views.length > 0) {
+      await cluster.clock.run(50);
+      expect(shownAt(standby)).toBe(active.id);
+    }
+  });
+});
+
+describe("a standby takes over", () => {
+  test("right away when the active node shuts down", async () => {
+    const { cluster, active } = await startActive();
+
+    const closing = active.database.close({ timeoutMs: 10_000 });
+
+    expect(await cluster.msOf(() => cluster.untilActive(active))).toBeLessThan(600);
+    await cluster.settle(closing);
+    await expect(active.role.guard(async () => {})).rejects.toMatchObject(lockLost);
+    expect(active.losses).toBe(0);
+  });
+
+  test("right away when a node shuts down while its claim is in flight", async () => {
+    const cluster = await StandbyCluster.startNodes();
+    const { leader, follower } = cluster;
+    const open = await hold(cluster, follower, WRITE);
+    const closed = cluster.startApplication(follower);
+    await cluster.clock.run(3500);
+    cluster.startApplication(leader);
+    await cluster.clock.run(100);
+
+    const closing = follower.close({ timeoutMs: 10_000 });
+    await open.commit();
+
+    expect(await cluster.msOf(() => cluster.untilActive())).toBeLessThan(600);
+    await cluster.settle(closing);
+    expect(cluster.activeIds).toEqual([leader.node.id]);
+    expect(closed.standby.role).toBeUndefined();
+  });
+
+  test("as soon as a crashed node is back, even if it doesn't run the application", async () => {
+    const { cluster, active } = await startActive();
+    await cluster.crash(active.id);
+    await cluster.clock.run(1000);
+    expect(cluster.activeIds).toEqual([]);
+
+    await cluster.settle(cluster.start(active.id));
+
+    expect(await cluster.msOf(() => cluster.untilActive())).toBeLessThan(600);
+    expect(active.losses).toBe(0);
+  });
+
+  test("from its own earlier process", async () => {
+    const cluster = await StandbyCluster.startNodes();
+    const { id } = cluster.startApplication(cluster.leader);
+    await cluster.untilActive();
+    await cluster.crash(id);
+
+    const restarted = cluster.startApplication(await cluster.settle(cluster.start(id)));
+
+    await cluster.clock.run(1000);
+    expect(shownAt(restarted)).not.toBe(id);
+    expect(await cluster.msOf(() => cluster.untilActive())).toBeLessThan(3000);
+  });
+
+  test("8 seconds after an election, once the partitioned instance has stopped", async () => {
+    const { cluster, active, standbys } = await startActive();
+    cluster.isolate(active.id);
+
+    const stoppedMs = await cluster.msOf(() => runUntil(cluster, () => active.losses > 0));
+    const gapMs = await cluster.msOf(() => cluster.untilActive(active));
+
+    expect(stoppedMs).toBeGreaterThan(5000);
+    expect(gapMs).toBeGreaterThan(2000);
+    expect(stoppedMs + gapMs).toBeGreaterThan(8000);
+    expect(stoppedMs + gapMs).toBeLessThan(9000);
+    expect(active.lines.at(-1)).toContain("reach a leader for 5000 ms");
+    expect([active.losses, shownAt(active)]).toEqual([1, undefined]);
+    await expect(active.role.guard(async () => {})).rejects.toMatchObject(lockLost);
+    await cluster.clock.run(500);
+    expect(standbys.map(shownAt)).toEqual([cluster.leader.node.id, cluster.leader.node.id]);
+  });
+
+  test("from a paused node, which finds out when it resumes", async () => {
+    const { cluster, active } = await startActive({ hasWorker: true });
+    const thread = cluster.threads.get(active.id);
+    thread?.application.block();
+    thread?.worker.block();
+
+    const next = await cluster.untilActive(active);
+    thread?.application.resume();
+    thread?.worker.resume();
+    await cluster.clock.run(1000);
+
+    expect(cluster.activeIds).toEqual([next.id]);
+    expect(active.lines.at(-1)).toContain("another node has taken over");
+  });
+
+  test("only once a majority is back", async () => {
+    const { cluster, active, standbys } = await startActive();
+    cluster.isLost = () => true;
+    await cluster.clock.run(20_000);
+    expect(cluster.activeIds).toEqual([]);
+    expect(standbys.map(shownAt)).toEqual([undefined, undefined]);
+
+    await cluster.crash(active.id);
+    cluster.isLost = () => false;
+    await cluster.settle(cluster.start(active.id));
+
+    expect(await cluster.msOf(() => cluster.untilActive())).toBeLessThan(4000);
+  });
+
+  test.each(["leader", "follower"] as const)(
+    "right away after restoring a backup onto the old %s",
+    async (role) => {
+      const archive = memoryArchive();
+      const cluster = await StandbyCluster.startNodes({ node: { archive } });
+      const old = await cluster.startApplications();
+      await cluster.settle(old.database.execute(WRITE));
+      await cluster.clock.run(3000);
+      const { id } = cluster[role].node;
+      const ids = [...cluster.running.keys()];
+      for (const each of ids) await cluster.crash(each);
+
+      await cluster.restore(id, archive);
+      const node = { members: { [id]: id } };
+      const restored = await cluster.settle(cluster.start(id, { node }));
+      cluster.startApplication(restored);
+
+      expect(await cluster.msOf(() => cluster.untilActive())).toBeLessThan(200);
+      await cluster.settle(restored.execute(WRITE));
+      expect(await cluster.settle(restored.sql`select a from t`)).toHaveLength(2);
+    },
+  );
+});
+
+test("a standby that's shutting down doesn't claim the role", async () => {
+  const cluster = await StandbyCluster.startNodes();
+  const { follower, leader } = cluster;
+  const { standby } = cluster.startApplication(follower);
+  const slowHook = Promise.withResolvers<void>();
+  follower.node.beforeClose(() => slowHook.promise);
+
+  const closing = follower.close({ timeoutMs: 10_000 });
+  await cluster.clock.run(5000);
+  slowHook.resolve();
+  await cluster.settle(closing);
+
+  expect(leader.engine.summary.catalog.fence).toBeUndefined();
+  await expect(cluster.settle(standby.active)).rejects.toMatchObject({ code: "QUORATE_CLOSED" });
+});
