@@ -50,6 +50,13 @@ export function onTestFinished(hook: Action): void {
   cleanUps.push(hook);
 }
 
+/** Makes `temporaryDirectory` clean up after each test, so it can't be called outside one. */
+export const TestRunner = { getCurrentTest: () => cleanUps };
+
+export function afterAll(): never {
+  throw new Error("`afterAll` isn't supported during mutation testing");
+}
+
 async function runWithHooks(body: Action, around: readonly Suite[]): Promise<void> {
   const ownCleanUps: Action[] = [];
   cleanUps = ownCleanUps;
