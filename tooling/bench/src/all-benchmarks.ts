@@ -45,6 +45,7 @@ export async function loadBenchmarks({
     ]),
     import("./benchmarks/archive-week.ts").then((file) => file.weekBenchmarks()),
     import("./benchmarks/witness.ts").then((file) => file.witnessBenchmarks()),
+    import("./benchmarks/takeover.ts").then((file) => file.takeoverBenchmarks()),
     import("./benchmarks/service.ts").then((file) => file.serviceBenchmarks()),
     import("./benchmarks/locks.ts").then((file) => file.lockBenchmarks),
     import("./benchmarks/deploys.ts").then((file) => [file.deployBenchmark]),
