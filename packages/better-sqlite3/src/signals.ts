@@ -3,14 +3,14 @@
 // script enables this, since an application that imports the driver directly can install its own
 // handler.
 //
-// Our listener replaces the signal's default action, so it's only installed while there are no
-// other listeners. Libraries such as signal-exit count listeners, and would never terminate the
-// process if they saw an extra one. If an application's handler calls `process.exit`,
+// We only replace the signal's default action, and do so without a listener that the application
+// could see (signal-trap.ts). If it has its own handler and that calls `process.exit`,
 // link/node-handle.ts stops the node.
 
 import { constants } from "node:os";
 import { isatty } from "node:tty";
 import { stopNodes } from "./nodes.ts";
+import { restoreDefaultAction, trapSignal } from "./signal-trap.ts";
 import { stopWorkerHost, watchForWorkerHost } from "./worker-host.ts";
 
 /** Windows never delivers SIGTERM and can't raise SIGHUP, so we only handle SIGINT there. */
@@ -20,7 +20,7 @@ const SIGNALS: readonly NodeJS.Signals[] =
 let state: "disabled" | "enabled" | "listening" = "disabled";
 
 /**
- * Enables signal handling but doesn't install listeners yet, because this process may be npm, which
+ * Enables signal handling but doesn't trap any signals yet, because this process may be npm, which
  * never loads the driver.
  */
 export function enableSignals(): void {
@@ -29,39 +29,32 @@ export function enableSignals(): void {
 }
 
 /**
- * Installs the signal listeners. Call this after any blocking waits at startup, because a blocked
- * thread can't run them.
+ * Traps the signals. Call this after any blocking waits at startup, because a blocked thread can't
+ * respond to them.
  */
 export function listenForSignals(): void {
   if (state !== "enabled") return;
   state = "listening";
-  updateListeners();
-  process.on("newListener", onListenersChanged);
-  process.on("removeListener", onListenersChanged);
-  // Reinstall our listener on exit. A `once` handler leaves the signal with no listeners, so a
-  // second signal would interrupt the final upload.
-  process.prependListener("exit", updateListeners);
+  trapSignals();
+  process.on("removeListener", onListenerRemoved);
+  // Trap the signals again on exit. Removing a `once` handler also removes the trap, so a second
+  // signal would interrupt the final upload.
+  process.prependListener("exit", trapSignals);
   process.prependOnceListener("beforeExit", receivePendingSignal);
   interceptKill();
-}
-
-function onSignal(signal: NodeJS.Signals, signalNumber?: number): void {
-  // Ignore events from `process.emit("SIGINT")`, which have no signal number and wouldn't normally
-  // terminate the process.
-  if (signalNumber !== undefined && !hasOtherListener(signal)) stopAndRaise(signal);
 }
 
 function stopAndRaise(signal: NodeJS.Signals): never {
   // Keep listening during shutdown. A signal often arrives twice, from the terminal and from npm,
   // and the second one mustn't interrupt the upload.
-  updateListeners();
+  trapSignals();
   stopNodes();
   stopWorkerHost();
   // Leave raw mode ourselves, because Node.js only resets the terminal if the signal has never had
   // a listener.
   if (isatty(0) && process.stdin.isRaw) process.stdin.setRawMode(false);
   state = "disabled";
-  process.removeAllListeners(signal);
+  restoreDefaultAction(signal);
   process.kill(process.pid, signal);
   // In a container, PID 1 survives the signal, so exit explicitly rather than keep running without
   // a database.
@@ -69,22 +62,14 @@ function stopAndRaise(signal: NodeJS.Signals): never {
   process.exit(128 + constants.signals[signal]);
 }
 
-function onListenersChanged(event: string | symbol): void {
-  // Defer the update, because `newListener` fires before the listener is added. Also, code that has
-  // just removed its listener may go on to count the remaining ones, or rely on the default action
+function onListenerRemoved(event: string | symbol): void {
+  // Defer this, because code that has just removed its listener may rely on the default action
   // while it blocks.
-  if (SIGNALS.some((signal) => signal === event)) queueMicrotask(updateListeners);
+  if (SIGNALS.some((signal) => signal === event)) queueMicrotask(trapSignals);
 }
 
-function updateListeners(): void {
-  for (const signal of SIGNALS) {
-    if (hasOtherListener(signal)) process.off(signal, onSignal);
-    else if (process.listenerCount(signal) === 0) process.on(signal, onSignal);
-  }
-}
-
-function hasOtherListener(signal: NodeJS.Signals): boolean {
-  return process.listeners(signal).some((listener) => listener !== onSignal);
+function trapSignals(): void {
+  for (const signal of SIGNALS) trapSignal(signal, () => stopAndRaise(signal));
 }
 
 /**
@@ -105,11 +90,11 @@ function interceptKill(): void {
   const kill = Reflect.get(process, "_kill");
   Reflect.set(process, "_kill", (pid: number | string, signalNumber: number): unknown => {
     const signal = SIGNALS.find((name) => constants.signals[name] === signalNumber);
-    if (state === "listening" && signal !== undefined && !hasOtherListener(signal)) {
+    if (state === "listening" && signal !== undefined && process.listenerCount(signal) === 0) {
       if (Number(pid) === process.pid) stopAndRaise(signal);
       // Make sure we're listening, since the target may be a process group that includes this
       // process.
-      updateListeners();
+      trapSignals();
     }
     return Reflect.apply(kill, process, [pid, signalNumber]);
   });

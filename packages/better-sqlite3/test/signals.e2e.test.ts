@@ -76,6 +76,46 @@ test("a handler that raises the signal if it is alone, as signal-exit does, dies
   expect(isUploaded()).toBe(true);
 });
 
+test("a `once` handler that exits later if no listeners are left finds none", async () => {
+  const { program, isUploaded } = await startWriter();
+  await program.run(() => {
+    const exitIfAlone = () => process.exit(process.listenerCount("SIGTERM") === 0 ? 0 : 1);
+    process.once("SIGTERM", () => setImmediate(exitIfAlone));
+  });
+
+  expect(await program.stop("SIGTERM")).toBe(0);
+
+  expect(isUploaded()).toBe(true);
+});
+
+test("the application can't see a listener, or remove it by accident", async () => {
+  const { program, isUploaded } = await startWriter();
+
+  const seen = await program.run(() => [
+    ...process.eventNames().filter((name) => String(name).startsWith("SIG")),
+    ...process.rawListeners("SIGTERM"),
+    process.emit("SIGTERM"),
+    Object.hasOwn(process, "emit"),
+  ]);
+  await program.run(() => void process.removeAllListeners("SIGTERM"));
+
+  expect(seen).toEqual([false, false]);
+  expect([await program.stop("SIGTERM"), isUploaded()]).toEqual(["SIGTERM", true]);
+});
+
+test("a second signal after a `once` handler has run still waits for the upload", async () => {
+  const { program, isUploaded } = await startWriter();
+  await program.run(() => {
+    process.once("SIGTERM", () => setImmediate(() => console.error("handled")));
+  });
+  const ended = program.stop("SIGTERM");
+  await expect.poll(() => program.log).toContain("handled");
+
+  process.kill(program.pid, "SIGTERM");
+
+  expect([await ended, isUploaded()]).toEqual(["SIGTERM", true]);
+});
+
 test("a script that receives a signal in its last statement dies of it", async () => {
   const script = `
     require("better-sqlite3")("shop.db");
@@ -134,10 +174,14 @@ test("a signal ends a start that waits for its cluster", async () => {
 test.for([
   ["only inherits the preload", "", preload],
   ["imports the driver directly", `require("@quorate/better-sqlite3")("shop.db");`, {}],
-] as const)("a process that %s has no listener", async ([, source, variables]) => {
-  const script = `${source} setImmediate(() => console.log(process.listeners("SIGTERM")));`;
+] as const)("a process that %s doesn't catch signals", async ([, source, variables]) => {
+  const script = `${source} setImmediate(() => {
+    console.log(process.listeners("SIGTERM"));
+    require("node:child_process").execSync("kill " + process.pid);
+    console.log("caught");
+  });`;
 
   const ended = await new Project().launch(script, variables).ended;
 
-  expect(ended).toEqual({ exitCode: 0, output: "[]\n" });
+  expect(ended).toEqual({ exitCode: undefined, output: "[]\n" });
 });
