@@ -1,14 +1,16 @@
 // Implements the application's side of `QUORATE_STANDBY` (see node-thread/standby.ts for the
 // rules). The application blocks until its node is active, and exits when that node stops. It has
 // to exit because another instance may start writing at that point, which would make this one's
-// caches stale.
+// caches stale. If it hangs instead, its supervisor kills it (see hangs/hang-watch.ts).
 
 import { getEnvironmentData, isMainThread, setEnvironmentData } from "node:worker_threads";
 import { errorOf } from "./errors.ts";
 import type { Link } from "./link/link.ts";
+import type { NodeHandle } from "./link/node-handle.ts";
 import { print } from "./print.ts";
 import type { Activation } from "./protocol.ts";
-import { processSettings } from "./variables.ts";
+import { restoreDefaultAction } from "./signal-trap.ts";
+import { hangLimitMs, processSettings } from "./variables.ts";
 
 /** `EX_TEMPFAIL` from sysexits.h, which signals that the process can be restarted. */
 const EXIT_CODE = 75;
@@ -26,21 +28,29 @@ const noLongerActive = {
   outcome: "none",
 } as const;
 
-/**
- * Blocks until the node is active. A node without peers doesn't have to wait. `currentLink` is a
- * function because the link is replaced after each takeover.
- */
-export function waitUntilActive(currentLink: () => Link): void {
+/** Blocks until the node is active. A node without peers doesn't have to wait. */
+export function waitUntilActive(node: NodeHandle): void {
+  const limitMs = hangLimitMs();
+  const { pid } = process;
   const canExit = isMainThread || getEnvironmentData(IS_ACTIVE) === true;
   const restoreHandlers = removeSignalHandlers();
   try {
     for (;;) {
-      const link = currentLink();
-      const reply = link.call({ type: "waitUntilActive", settings: processSettings(), canExit });
+      // The link is replaced after each takeover.
+      const { link } = node;
+      const reply = link.call({
+        type: "waitUntilActive",
+        settings: processSettings(),
+        canExit,
+        pid,
+      });
       if (reply.type === "disconnect" && reply.isTakeover) continue;
       if (reply.failure !== undefined) throw errorOf(reply.failure);
       const state = "value" in reply ? (reply.value as Activation) : undefined;
-      if (state === "active") exitWith(link);
+      if (state === "active") {
+        exitWith(link);
+        node.killIfHung(limitMs);
+      }
       if (state !== "standby") return;
       print(WAITING_NOTICE);
     }
@@ -74,9 +84,9 @@ function exitWith(link: Link): void {
  */
 function removeSignalHandlers(): () => void {
   const emitter: NodeJS.EventEmitter = process;
-  const names = ["SIGTERM", "SIGINT", "SIGHUP"];
+  const names = ["SIGTERM", "SIGINT", "SIGHUP"] as const;
   const saved = names.map((name) => [name, emitter.rawListeners(name)] as const);
-  for (const name of names) emitter.removeAllListeners(name);
+  for (const name of names) restoreDefaultAction(name);
   return () => {
     for (const [name, handlers] of saved) {
       for (const handler of handlers) emitter.on(name, handler);

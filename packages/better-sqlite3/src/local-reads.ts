@@ -12,6 +12,7 @@ import {
   type SqlConsistency,
   type Statement,
 } from "@quorate/sqlite/internal";
+import { duringSql } from "./hangs/pulse.ts";
 import type { Column, Executed, Execution, Methods, Prepared } from "./protocol.ts";
 import { analyse, type Analysis, columnsOf } from "./sql-text.ts";
 
@@ -109,7 +110,7 @@ export class LocalReads {
     // has to be taken again.
     if (analysis.concernsSchema && caller.needsMigrationLock()) return undefined;
     const { functionCalls } = borrower;
-    const result = borrower.read(statement);
+    const result = duringSql(() => borrower.read(statement));
     if (borrower.functionCalls > functionCalls) analysis.skippedRuns = SKIPPED_AFTER_FUNCTION;
     return result;
   }

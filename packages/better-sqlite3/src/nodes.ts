@@ -53,7 +53,7 @@ export function startConfiguredNode(): void {
   restoreMarker(paths);
   const node = new NodeHandle({ ...paths, timeoutMs: 0 }, { isEager: true });
   nodes.set(paths.directory, node);
-  if (isStandby) waitUntilActive(() => node.link);
+  if (isStandby) waitUntilActive(node);
   // A new server doesn't have the marker yet. Wait for it, or the application would conclude that
   // its database doesn't exist.
   if (!existsSync(file)) node.link.call({ type: "waitForMarker" });

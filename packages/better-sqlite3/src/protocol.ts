@@ -13,7 +13,7 @@ import type {
  * Increment this whenever a message changes, because a guest and its host may be running different
  * versions.
  */
-export const PROTOCOL_VERSION = 5;
+export const PROTOCOL_VERSION = 6;
 
 /**
  * The values of the environment variables that control replication. Unset variables are omitted.
@@ -118,6 +118,8 @@ export type WaitUntilActive = {
    * after the lock was lost.
    */
   readonly canExit: boolean;
+  /** The ID of the application's process, which isn't the node's process if it's a guest. */
+  readonly pid: number;
 };
 
 export type Request =

@@ -21,6 +21,10 @@ const REPLICATION_VARIABLES = [
 ];
 const PATHS = ["QUORATE_DATABASE", "QUORATE_DATA", "QUORATE_OPTIONS_FILE", "QUORATE_ARCHIVE"];
 
+const DEFAULT_HANG_MS = 30_000;
+/** Anything shorter would kill healthy applications, and was probably meant as seconds. */
+const MIN_HANG_MS = 1000;
+
 export function configuredFile(): string | undefined {
   const path = pathIn("QUORATE_DATABASE");
   return path === undefined ? undefined : realPathOf(path);
@@ -75,6 +79,19 @@ export function findDifferingVariable(others: ReplicationVariables): string | un
 
 export function usesStandby(): boolean | undefined {
   return flagIn("QUORATE_STANDBY");
+}
+
+/** Returns how long an active application may block outside SQL, which can be `Infinity`. */
+export function hangLimitMs(): number {
+  const text = process.env["QUORATE_STANDBY_HANG_MS"];
+  if (!text) return DEFAULT_HANG_MS;
+  const limitMs = Number(text);
+  if (limitMs >= MIN_HANG_MS) return limitMs;
+  throw invalidSetting(
+    `environment variable QUORATE_STANDBY_HANG_MS has invalid value "${text}"`,
+    `set it to a number of milliseconds that's at least ${MIN_HANG_MS}, or to "Infinity" to ` +
+      "turn off hang detection",
+  );
 }
 
 export function beginsImmediate(): boolean {

@@ -1,7 +1,12 @@
 // A process shares a node only if it would replicate its writes to the same places.
 
 import { afterEach, expect, test, vi } from "vitest";
-import { findDifferingVariable, replicationVariables, usesStandby } from "../src/variables.ts";
+import {
+  findDifferingVariable,
+  hangLimitMs,
+  replicationVariables,
+  usesStandby,
+} from "../src/variables.ts";
 
 afterEach(() => vi.unstubAllEnvs());
 
@@ -23,6 +28,24 @@ test.each([
 
   expect(findDifferingVariable(variables)).toBe(differs ? name : undefined);
 });
+
+test.each([
+  [undefined, 30_000],
+  ["", 30_000],
+  ["1000", 1000],
+  ["Infinity", Infinity],
+])("QUORATE_STANDBY_HANG_MS=%s sets the limit to %d ms", (text, limitMs) => {
+  vi.stubEnv("QUORATE_STANDBY_HANG_MS", text);
+  expect(hangLimitMs()).toBe(limitMs);
+});
+
+test.each(["30s", "999", "0", "-1", " ", "NaN"])(
+  "QUORATE_STANDBY_HANG_MS=%j is rejected",
+  (text) => {
+    vi.stubEnv("QUORATE_STANDBY_HANG_MS", text);
+    expect(hangLimitMs).toThrow(/^QUORATE_OPTIONS_INVALID: .*QUORATE_STANDBY_HANG_MS/);
+  },
+);
 
 test("a misspelt QUORATE_STANDBY does not let the program run on every node", () => {
   vi.stubEnv("QUORATE_STANDBY", "1");

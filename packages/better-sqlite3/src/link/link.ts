@@ -9,6 +9,7 @@ import {
   type Worker,
 } from "node:worker_threads";
 import { busy } from "../errors.ts";
+import { duringSql } from "../hangs/pulse.ts";
 import type {
   Callback,
   Disconnect,
@@ -69,7 +70,7 @@ export class Link {
     try {
       send(this.#end, request);
       for (;;) {
-        const message = this.#receive();
+        const message = duringSql(() => this.#receive());
         if (message.type === "response" || message.type === "disconnect") return message;
         if (message.type === "goodbye") this.hasStoppedCleanly = true;
         else send(this.#end, onCallback?.(message) ?? { error: "no such function" });

@@ -3,6 +3,7 @@
 
 import { isMainThread, type Worker } from "node:worker_threads";
 import { notStarted } from "../errors.ts";
+import { startPulse, type WatchRequest } from "../hangs/pulse.ts";
 import type { LocalReads } from "../local-reads.ts";
 import { loadLocalReads, type NodeData, startThread, type SupervisorData } from "../threads.ts";
 import { STOP_LIMIT_MS } from "../worker-host.ts";
@@ -74,6 +75,11 @@ export class NodeHandle {
   newLink(): Link {
     if (!this.#hasStopped) return new Link(this.#supervisor);
     throw notStarted("the database threads have exited", "restart the process");
+  }
+
+  /** Has the supervisor kill the process if this thread hangs for `limitMs` from now on. */
+  killIfHung(limitMs: number): void {
+    this.#supervisor.postMessage({ memory: startPulse(), limitMs } satisfies WatchRequest, []);
   }
 
   /**

@@ -52,7 +52,7 @@ export class RemoteSession {
     if (result.failure?.code !== "QUORATE_LOCK_LOST") return result;
     // The node is in standby mode but this thread hasn't waited for it to become active. This
     // happens when a one-off command is run without its server's `QUORATE_STANDBY` setting.
-    waitUntilActive(() => this.#node.link);
+    waitUntilActive(this.#node);
     return open();
   }
 

@@ -93,11 +93,12 @@ export class LinkServer {
     }
   }
 
-  async #waitUntilActive({ settings, canExit }: WaitUntilActive): Promise<Activation> {
+  async #waitUntilActive({ settings, canExit, pid }: WaitUntilActive): Promise<Activation> {
     checkIsIntendedNode(settings);
     if (!(await this.#node.hasPeers())) return "noPeers";
     if (this.#isClosed) return "closed";
     if (!canExit) throw onlyInWorker();
+    if (pid === 1) throw runsAsInit();
     const isFirstRequest = !this.needsStandbyLock;
     this.needsStandbyLock = true;
     // A guest can't see this thread's output, so reply early to let it print why it's waiting.
@@ -160,6 +161,21 @@ function onlyInWorker(): Error {
     "when QUORATE_STANDBY is set, the main thread must load the driver before starting a " +
       "worker thread",
     "start the application with `node --import better-sqlite3` in addition to the preload script",
+  );
+}
+
+/**
+ * The kernel drops any signal that PID 1 doesn't handle, and a blocked standby can't handle any. It
+ * would miss SIGTERM and then take over during a shutdown. PID 1 also can't kill itself if it
+ * hangs.
+ */
+function runsAsInit(): Error {
+  return rejection(
+    "QUORATE_OPTIONS_INVALID",
+    "an application that uses QUORATE_STANDBY can't run as PID 1, because it would ignore " +
+      "SIGTERM while it's a standby",
+    "run it under an init process: use `docker run --init`, `init: true` in Compose, or " +
+      "`shareProcessNamespace: true` in Kubernetes",
   );
 }
 

@@ -14,7 +14,7 @@ import {
   incrementAndWake,
   send,
 } from "../link/channel.ts";
-import type { Disconnect, Failure } from "../protocol.ts";
+import type { Disconnect, Failure, WaitUntilActive } from "../protocol.ts";
 import { type NodeData, startThread } from "../threads.ts";
 import { replicationVariables } from "../variables.ts";
 import { endedBy, failedWith, type NodeAccess, takeover } from "./node-access.ts";
@@ -32,6 +32,14 @@ import {
  * forever.
  */
 const CALLBACK_LIMIT_MS = 10_000;
+
+/** The links from other processes whose application is active or is waiting to become active. */
+const otherApplications = new Set<Socket>();
+
+/** Returns true if killing this process would take the node away from another application. */
+export function hostsOtherApplication(): boolean {
+  return otherApplications.size > 0;
+}
 
 /**
  * Locks the data directory and starts its node. Returns undefined if another supervisor holds the
@@ -135,11 +143,17 @@ async function serveGuest(socket: Socket, attach: (end: LinkEnd) => void): Promi
   });
   await readMessages(socket, (message) => {
     clearTimeout(callbackLimit);
+    if (isWaitUntilActive(message) && message.pid !== process.pid) otherApplications.add(socket);
     send(end, message);
   });
+  otherApplications.delete(socket);
   clearInterval(timer);
   // The guest has gone, so unblock any statement that's waiting for one of its functions or is
   // about to call one.
   failCallback();
   end.port.close();
+}
+
+function isWaitUntilActive(message: unknown): message is WaitUntilActive {
+  return Object(message).type === "waitUntilActive";
 }

@@ -1,5 +1,6 @@
 // Entry point for the supervisor thread (rules 4 and 5 in index.ts). It connects one application
 // thread's links to the node for a data directory, and disconnects them when that node stops.
+// In standby mode, it also kills the process if that thread hangs.
 //
 //   host:    application ──────────────────────────────────▶ node thread
 //   guest:   application ─▶ guest.ts ─▶ socket ─▶ host.ts ─▶ node thread
@@ -8,13 +9,16 @@ import { setTimeout as delay } from "node:timers/promises";
 import { parentPort, workerData } from "node:worker_threads";
 import { errorOf } from "../errors.ts";
 import { failureOf } from "../failures.ts";
+import type { HangWatch } from "../hangs/hang-watch.ts";
+import { killIfHung } from "../hangs/kill-if-hung.ts";
+import type { WatchRequest } from "../hangs/pulse.ts";
 import { type NewLink, incrementAndWake } from "../link/channel.ts";
 import { print } from "../print.ts";
 import type { Disconnect } from "../protocol.ts";
 import type { SupervisorData } from "../threads.ts";
 import { announceWorkerHost } from "../worker-host.ts";
 import { becomeGuest, checkMayTakeOver } from "./guest.ts";
-import { becomeHost } from "./host.ts";
+import { becomeHost, hostsOtherApplication } from "./host.ts";
 import { endedBy, failedWith, type NodeAccess, unreachable } from "./node-access.ts";
 
 /**
@@ -28,10 +32,13 @@ const { node, isEager, isOfWorker, started, stopped }: SupervisorData = workerDa
 const links = new Set<NewLink>();
 /** Cleared after a failure, so that the next link triggers a new attempt. */
 let current: Promise<NodeAccess> | undefined;
+let hangWatch: HangWatch | undefined;
 let isStopping = false;
 
-parentPort?.on("message", (message: NewLink | "stop") => {
-  void (message === "stop" ? stop() : attach(message));
+parentPort?.on("message", (message: NewLink | WatchRequest | "stop") => {
+  if (message === "stop") void stop();
+  else if ("end" in message) void attach(message);
+  else hangWatch ??= killIfHung(message, { isMainThread: !isOfWorker, hostsOtherApplication });
 });
 process.on("exit", () => {
   incrementAndWake(node.revocations);
@@ -51,6 +58,7 @@ async function attach(link: NewLink): Promise<void> {
 
 async function stop(): Promise<void> {
   isStopping = true;
+  hangWatch?.stop();
   const access = await current;
   access?.stop();
   await access?.ended;

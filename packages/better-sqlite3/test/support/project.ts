@@ -67,3 +67,14 @@ export async function threeNodes(): Promise<[Variables, Variables, Variables]> {
   });
   return [node(0), node(1), node(2)];
 }
+
+/** Returns the variables for a one-node standby cluster, which needs the `voters: 1` option. */
+export async function loneStandby(): Promise<Variables> {
+  const [node] = await threeNodes();
+  return {
+    ...node,
+    QUORATE_STANDBY: "true",
+    QUORATE_PEERS: node["QUORATE_LISTEN"],
+    QUORATE_BOOTSTRAP_UNTIL: new Date(Date.now() + 7_200_000).toISOString(),
+  };
+}

@@ -1,0 +1,65 @@
+// Records an application thread's signs of life in shared memory, where its supervisor can read
+// them even while the thread is blocked. hang-watch.ts decides what they mean.
+
+import { subscribe } from "node:diagnostics_channel";
+import { ownInspectorPort } from "./debugger.ts";
+
+export type Pulse = {
+  /** Changes whenever the event loop runs our timer or a statement finishes. */
+  readonly beats: number;
+  readonly isInSql: boolean;
+  /** True until the event loop first runs after the application has become active. */
+  readonly isStarting: boolean;
+  /** True once the thread has listened for connections, which one-off commands don't do. */
+  readonly isServer: boolean;
+  /** The inspector's port as of the last timer tick, if it was open. */
+  readonly inspectorPort: number | undefined;
+};
+
+/** Asks a supervisor to watch its application thread, which has just become active. */
+export type WatchRequest = { readonly memory: Int32Array; readonly limitMs: number };
+
+const BEAT_MS = 100;
+const SLOTS = { beats: 0, isInSql: 1, hasStarted: 2, isServer: 3, inspectorPort: 4 } as const;
+const SIZE_BYTES = Object.keys(SLOTS).length * Int32Array.BYTES_PER_ELEMENT;
+
+const own = new Int32Array(new SharedArrayBuffer(SIZE_BYTES));
+
+/** Starts recording this thread's pulse, and returns the memory to pass to `readPulse`. */
+export function startPulse(): Int32Array {
+  const markAsServer = () => void Atomics.store(own, SLOTS.isServer, 1);
+  // An application that loads the driver lazily may already be listening.
+  if (process.getActiveResourcesInfo().includes("TCPServerWrap")) markAsServer();
+  subscribe("tracing:net.server.listen:asyncStart", markAsServer);
+  setImmediate(() => Atomics.store(own, SLOTS.hasStarted, 1));
+  onTick();
+  setInterval(onTick, BEAT_MS).unref();
+  return own;
+}
+
+/** Calls `run`, which executes SQL or waits for the node, without the time counting as a hang. */
+export function duringSql<Value>(run: () => Value): Value {
+  Atomics.store(own, SLOTS.isInSql, 1);
+  try {
+    return run();
+  } finally {
+    Atomics.add(own, SLOTS.beats, 1);
+    Atomics.store(own, SLOTS.isInSql, 0);
+  }
+}
+
+export function readPulse(memory: Int32Array): Pulse {
+  return {
+    // Read this before `beats`, so that a statement that's just finishing shows up in one of them.
+    isInSql: Atomics.load(memory, SLOTS.isInSql) === 1,
+    beats: Atomics.load(memory, SLOTS.beats),
+    isStarting: Atomics.load(memory, SLOTS.hasStarted) === 0,
+    isServer: Atomics.load(memory, SLOTS.isServer) === 1,
+    inspectorPort: Atomics.load(memory, SLOTS.inspectorPort) || undefined,
+  };
+}
+
+function onTick(): void {
+  Atomics.add(own, SLOTS.beats, 1);
+  Atomics.store(own, SLOTS.inspectorPort, ownInspectorPort() ?? 0);
+}
