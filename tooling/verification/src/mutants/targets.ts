@@ -66,6 +66,13 @@ export const targets: Readonly<Record<string, Target>> = {
     omittedTests: ["**/*.search.test.ts"],
     omittedTitles: [],
   },
+  hangs: {
+    folder: "packages/better-sqlite3/src/hangs",
+    files: "hang-watch.ts",
+    tests: ["packages/better-sqlite3/test/hangs/hang-watch.test.ts"],
+    omittedTests: [],
+    omittedTitles: [],
+  },
   fence: {
     folder: "packages/sqlite/src",
     files: "{engine/fence,start/restart-check}.ts",
