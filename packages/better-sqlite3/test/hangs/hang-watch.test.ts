@@ -1,28 +1,20 @@
 // When a blocked application counts as hung and is killed, in virtual time.
 
-import type { Clock } from "@quorate/contracts";
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { VirtualClock } from "@quorate/memory";
+import { beforeEach, expect, test, vi } from "vitest";
 import { HangWatch, type HangWatchParts } from "../../src/hangs/hang-watch.ts";
 import type { Pulse } from "../../src/hangs/pulse.ts";
 
 const LIMIT_MS = 30_000;
 const CHECK_MS = 250;
-const HOUR_MS = 3_600_000;
+/** Many times longer than any limit in these tests. */
+const AGES_MS = 600_000;
 
-const clock: Clock = {
-  now: () => Date.now(),
-  wallTime: () => Date.now(),
-  schedule(atMs, callback) {
-    const timer = setTimeout(callback, atMs - Date.now());
-    return () => clearTimeout(timer);
-  },
-  defer: (callback) => queueMicrotask(callback),
-};
+let clock: VirtualClock;
 
-beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "Date"] }));
-afterEach(() => void vi.useRealTimers());
+beforeEach(() => void (clock = new VirtualClock()));
 
-const run = (ms: number) => vi.advanceTimersByTimeAsync(ms);
+const run = (ms: number) => clock.run(ms);
 
 /** Watches a server's main thread, which is blocked from now on unless the test changes `pulse`. */
 async function watch(initial: Partial<Pulse> = {}, parts: Partial<HangWatchParts> = {}) {
@@ -52,20 +44,22 @@ async function expectKillAfter(ms: number, kills: readonly string[]): Promise<vo
   expect(kills).toHaveLength(1);
 }
 
-test.for([true, false])(
+test.each([true, false])(
   "a main thread is killed once, at the limit (server: %s)",
   async (isServer) => {
     const { kills, warnings } = await watch({ isServer });
 
     await expectKillAfter(LIMIT_MS, kills);
-    await run(HOUR_MS);
+    await run(AGES_MS);
 
-    expect(kills).toEqual([expect.stringMatching(/SQL for 30000 ms\. .*QUORATE_STANDBY_HANG_MS/)]);
+    expect(kills).toEqual([
+      expect.stringMatching(/killing.*SQL for 30000 ms\. .*QUORATE_STANDBY_HANG_MS/),
+    ]);
     expect(warnings).toEqual([]);
   },
 );
 
-test.for([1000, 120_000])("the limit can be set to %i ms", async (limitMs) => {
+test.each([1000, 120_000])("the limit can be set to %i ms", async (limitMs) => {
   const { kills } = await watch({}, { limitMs });
 
   await expectKillAfter(limitMs, kills);
@@ -74,7 +68,7 @@ test.for([1000, 120_000])("the limit can be set to %i ms", async (limitMs) => {
 test("an infinite limit is never reached", async () => {
   const { kills } = await watch({}, { limitMs: Infinity });
 
-  await run(HOUR_MS);
+  await run(AGES_MS);
 
   expect(kills).toEqual([]);
 });
@@ -90,7 +84,7 @@ test("two stalls with a beat between them don't add up", async () => {
 
 test("a long statement doesn't count, but a hang right after it does", async () => {
   const { pulse, kills } = await watch({ isInSql: true });
-  await run(HOUR_MS);
+  await run(AGES_MS);
 
   pulse.isInSql = false;
 
@@ -101,9 +95,13 @@ test("time during which the whole process was paused doesn't count", async () =>
   const { kills } = await watch();
   await run(LIMIT_MS / 2);
 
-  vi.setSystemTime(Date.now() + HOUR_MS);
+  // During a pause, the next timer fires late.
+  const schedule = clock.schedule.bind(clock);
+  vi.spyOn(clock, "schedule").mockImplementationOnce((atMs, check) =>
+    schedule(atMs + AGES_MS, check),
+  );
 
-  await expectKillAfter(LIMIT_MS / 2, kills);
+  await expectKillAfter(AGES_MS + LIMIT_MS / 2, kills);
 });
 
 test("startup gets ten times the limit", async () => {
@@ -128,7 +126,7 @@ test("a blocked worker thread only counts if it's a server", async () => {
   const server = await watch({ isServer: true }, { isMainThread: false });
 
   await expectKillAfter(LIMIT_MS, server.kills);
-  await run(HOUR_MS);
+  await run(AGES_MS);
 
   expect([idle.kills, idle.warnings]).toEqual([[], []]);
 });
@@ -136,8 +134,8 @@ test("a blocked worker thread only counts if it's a server", async () => {
 test("a command that hosts a server's node is spared until the server leaves", async () => {
   const hostsOtherApplication = vi.fn<() => boolean>(() => true);
   const { kills, warnings } = await watch({ isServer: false }, { hostsOtherApplication });
-  await run(HOUR_MS);
-  expect(warnings).toEqual([expect.stringContaining("QUORATE_STANDBY_HANG_MS")]);
+  await run(AGES_MS);
+  expect(warnings).toEqual([expect.stringMatching(/30000 ms.*_HANG_MS.*using its node/)]);
 
   hostsOtherApplication.mockReturnValue(false);
 
@@ -163,20 +161,22 @@ test("the limit is suspended while a debugger is attached, and then starts over"
 test("a process that's exiting isn't killed, and the checks stop", async () => {
   const { kills, hangWatch } = await watch();
   await run(LIMIT_MS - 1);
+  const schedule = vi.spyOn(clock, "schedule");
 
   hangWatch.stop();
-  await run(HOUR_MS);
+  await run(AGES_MS);
 
-  expect([kills, vi.getTimerCount()]).toEqual([[], 0]);
+  expect(kills).toEqual([]);
+  expect(schedule).not.toHaveBeenCalled();
 });
 
 type Watched = Awaited<ReturnType<typeof watch>>;
 
-test.for([
+test.each([
   ["recovers", ({ pulse }: Watched): void => void (pulse.beats += 1)],
   ["starts a statement", ({ pulse }: Watched): void => void (pulse.isInSql = true)],
   ["starts exiting", ({ hangWatch }: Watched) => hangWatch.stop()],
-] as const)("an application that %s during the debugger check survives", async ([, change]) => {
+] as const)("an application that %s during the debugger check survives", async (_, change) => {
   const { promise, resolve } = Promise.withResolvers<boolean>();
   const watched = await watch({}, { isDebuggerAttached: () => promise });
   await run(LIMIT_MS);

@@ -33,7 +33,11 @@ describe.each<[string, (database: Database) => Promise<unknown>]>([
 
     cluster.network.heal();
 
-    expect(await cluster.settle(delayed)).toMatchObject(lockLost);
+    expect(await cluster.settle(delayed)).toMatchObject({
+      ...lockLost,
+      message: expect.stringContaining("no longer the active one"),
+      hint: expect.stringContaining("standby"),
+    });
     expect(await cluster.settle(rowsAt(next.database))).toEqual([]);
   });
 });
@@ -86,12 +90,20 @@ test("the fence survives a snapshot and a restart, and allows writes without a t
   await cluster.settle(Promise.all(ids.map((id) => cluster.start(id))));
   const { leader, follower: old } = cluster;
 
-  // A token can be too high if the cluster was restored to an earlier time.
-  for (const token of [1, 3]) {
-    old.router.link.fencingToken = token;
-    await expect(cluster.settle(old.execute(WRITE))).rejects.toMatchObject(lockLost);
-  }
+  old.router.link.fencingToken = 1;
+
+  await expect(cluster.settle(old.execute(WRITE))).rejects.toMatchObject(lockLost);
   await cluster.settle(leader.execute(WRITE));
+});
+
+test.each([0, 1])("a token from after a restore point is rejected (%d claims)", async (claims) => {
+  const cluster = await StandbyCluster.startNodes();
+  const { leader, follower: old } = cluster;
+  await cluster.settle(claim(leader, claims));
+
+  old.router.link.fencingToken = 2;
+
+  await expect(cluster.settle(old.execute(WRITE))).rejects.toMatchObject(lockLost);
 });
 
 test("a fence that's raised before the database exists survives a snapshot and creation", async () => {
@@ -155,7 +167,8 @@ test("an application without QUORATE_STANDBY is rejected once any node has been 
   expect(() => checkStandbyIsUnused(follower)).toThrow(
     expect.objectContaining({
       code: "QUORATE_OPTIONS_INVALID",
-      hint: expect.stringContaining("QUORATE_STANDBY=false"),
+      message: expect.stringMatching(/QUORATE_STANDBY .* two instances/),
+      hint: expect.stringMatching(/QUORATE_STANDBY=true.*QUORATE_STANDBY=false/),
     }),
   );
 });

@@ -2,12 +2,18 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { memoryArchive } from "@quorate/memory";
-import { hold, runUntil } from "@quorate/sqlite/fixtures";
+import { hold, runUntil, sleep } from "@quorate/sqlite/fixtures";
+import { hasRestarted } from "@quorate/sqlite/internal";
 import { describe, expect, test, vi } from "vitest";
 import { type Instance, StandbyCluster } from "../support/standby-cluster.ts";
 
 const WRITE = "insert into t values (1)";
-const lockLost = { code: "QUORATE_LOCK_LOST", outcome: "none" };
+const notActive = {
+  code: "QUORATE_LOCK_LOST",
+  outcome: "none",
+  message: expect.stringContaining("isn't the cluster's active"),
+  hint: expect.stringContaining("standby"),
+};
 
 const shownAt = ({ database }: Instance) => database.engine.status().activeNodeId;
 const lastIndexOf = ({ leader }: StandbyCluster) => leader.node.raft.currentStatus().lastIndex;
@@ -38,6 +44,7 @@ describe("the first active node", () => {
   test("is one of the followers if the leader doesn't run the application", async () => {
     const cluster = await StandbyCluster.startNodes();
     const followers = [...cluster.running.values()].filter((each) => each !== cluster.leader);
+    await cluster.clock.run(5000);
     for (const follower of followers) cluster.startApplication(follower);
 
     await cluster.clock.run(2900);
@@ -61,6 +68,21 @@ describe("the first active node", () => {
     await cluster.clock.run(5000);
 
     expect(cluster.activeIds).toEqual([]);
+  });
+
+  test("doesn't claim the role again if its claim commits after timing out", async () => {
+    const cluster = await StandbyCluster.startNodes();
+    const { link } = cluster.leader.router;
+    const timeout = { code: "QUORATE_PROPOSAL_TIMEOUT", message: "", outcome: "unknown" } as const;
+    vi.spyOn(link, "raiseFence").mockImplementationOnce(async (...args) => {
+      void sleep(cluster, 100).then(() => link.raiseFence(...args));
+      throw new QuorateError(timeout);
+    });
+
+    cluster.startApplication(cluster.leader);
+    await cluster.untilActive();
+
+    expect(link.fencingToken).toBe(1);
   });
 
   test("waits out an outage, but stops on an error that can't be retried", async () => {
@@ -119,21 +141,32 @@ describe("the active node keeps its role", () => {
     expect(cluster.activeIds).toEqual([active.id]);
   });
 
-  test.each([
-    ["one statement that takes 20 seconds", 1, 20_000],
-    ["30 statements in a row that take 2 seconds each", 30, 2000],
-  ])("during %s", async (_, count, ms) => {
+  test("during a statement that takes 20 seconds", async () => {
     const { cluster, active } = await startActive({ hasWorker: true });
     const thread = cluster.threads.get(active.id)?.application;
 
-    for (let statement = 0; statement < count; statement += 1) {
+    thread?.block();
+    await cluster.clock.run(20_000);
+    thread?.resume();
+    await cluster.clock.run(1000);
+
+    expect(cluster.activeIds).toEqual([active.id]);
+  });
+
+  test("during a series of slow statements that each leave its status out of date", async () => {
+    const { cluster, active } = await startActive({ hasWorker: true });
+    const thread = cluster.threads.get(active.id)?.application;
+    const { raft } = active.database.node;
+    const outdated = { ...raft.currentStatus(), leaderId: undefined };
+    vi.spyOn(raft, "currentStatus").mockReturnValue(outdated);
+
+    for (let statement = 0; statement < 30; statement += 1) {
       thread?.block();
-      await cluster.clock.run(ms);
+      await cluster.clock.run(1100);
       thread?.resume();
       await cluster.clock.run(1);
     }
 
-    await cluster.clock.run(1000);
     expect(cluster.activeIds).toEqual([active.id]);
   });
 
@@ -158,11 +191,13 @@ describe("a standby takes over", () => {
   test("right away when the active node shuts down", async () => {
     const { cluster, active } = await startActive();
 
+    active.database.node.beforeClose(() => sleep(cluster, 2000));
+
     const closing = active.database.close({ timeoutMs: 10_000 });
 
+    await expect(active.role.guard(async () => {})).rejects.toMatchObject(notActive);
     expect(await cluster.msOf(() => cluster.untilActive(active))).toBeLessThan(600);
     await cluster.settle(closing);
-    await expect(active.role.guard(async () => {})).rejects.toMatchObject(lockLost);
     expect(active.losses).toBe(0);
   });
 
@@ -222,7 +257,7 @@ describe("a standby takes over", () => {
     expect(stoppedMs + gapMs).toBeLessThan(9000);
     expect(active.lines.at(-1)).toContain("reach a leader for 5000 ms");
     expect([active.losses, shownAt(active)]).toEqual([1, undefined]);
-    await expect(active.role.guard(async () => {})).rejects.toMatchObject(lockLost);
+    await expect(active.role.guard(async () => {})).rejects.toMatchObject(notActive);
     await cluster.clock.run(500);
     expect(standbys.map(shownAt)).toEqual([cluster.leader.node.id, cluster.leader.node.id]);
   });
@@ -245,9 +280,10 @@ describe("a standby takes over", () => {
   test("only once a majority is back", async () => {
     const { cluster, active, standbys } = await startActive();
     cluster.isLost = () => true;
-    await cluster.clock.run(20_000);
-    expect(cluster.activeIds).toEqual([]);
+    await cluster.clock.run(3000);
     expect(standbys.map(shownAt)).toEqual([undefined, undefined]);
+    await cluster.clock.run(10_000);
+    expect(cluster.activeIds).toEqual([]);
 
     await cluster.crash(active.id);
     cluster.isLost = () => false;
@@ -282,16 +318,29 @@ describe("a standby takes over", () => {
 
 test("a standby that's shutting down doesn't claim the role", async () => {
   const cluster = await StandbyCluster.startNodes();
-  const { follower, leader } = cluster;
+  const { follower } = cluster;
+  const raiseFence = vi.spyOn(follower.router.link, "raiseFence");
   const { standby } = cluster.startApplication(follower);
-  const slowHook = Promise.withResolvers<void>();
-  follower.node.beforeClose(() => slowHook.promise);
+  follower.node.beforeClose(() => sleep(cluster, 5000));
 
-  const closing = follower.close({ timeoutMs: 10_000 });
-  await cluster.clock.run(5000);
-  slowHook.resolve();
-  await cluster.settle(closing);
+  await cluster.settle(follower.close({ timeoutMs: 10_000 }));
 
-  expect(leader.engine.summary.catalog.fence).toBeUndefined();
+  expect(raiseFence).not.toHaveBeenCalled();
+  expect(cluster.problems.filter(({ type }) => type === "incident")).toEqual([]);
   await expect(cluster.settle(standby.active)).rejects.toMatchObject({ code: "QUORATE_CLOSED" });
+});
+
+test("a node that doesn't respond in time isn't taken to have restarted", async () => {
+  const cluster = await StandbyCluster.startNodes();
+  const { leader, follower } = cluster;
+  cluster.isolate(follower.node.id);
+
+  const asking = hasRestarted(
+    leader.router.link.node,
+    { nodeId: follower.node.id, runId: "" },
+    300,
+  );
+
+  expect(await cluster.msOf(() => cluster.settle(asking))).toBe(300);
+  expect(await asking).toBe(false);
 });
