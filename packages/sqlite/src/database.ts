@@ -209,10 +209,10 @@ export class Database<S extends State = State>
    * statement. Any statements that the callback didn't await are awaited when it returns, and the
    * transaction rolls back if one of them fails.
    *
-   * Rejects with `QUORATE_TRANSACTION_LOST` if the leader changes or the callback goes 5 s without
-   * running a statement. In that case the transaction has no effect. If you set `retries`, the
-   * callback is rerun after a lost transaction, unless the callback itself was at fault. Other
-   * errors are never retried.
+   * Rejects with `QUORATE_TRANSACTION_LOST` if the leader changes, or if another write is waiting
+   * and the callback has gone 5 s without running a statement. In that case the transaction has no
+   * effect. If you set `retries`, the callback is rerun after a lost transaction, unless the
+   * callback itself was at fault. Other errors are never retried.
    */
   async transaction<Value>(
     callback: (tx: Transaction) => Value | Promise<Value>,

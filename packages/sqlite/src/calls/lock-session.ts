@@ -105,8 +105,8 @@ export class LockSession {
   }
 
   /**
-   * Releases the lock on a best-effort basis. If this request fails too, the leader will time out
-   * the idle transaction.
+   * Releases the lock on a best-effort basis. If this request fails too, the leader will roll back
+   * the idle transaction once another write needs the lock.
    */
   #releaseLock(): void {
     const request = { type: "rollback", ticket: this.#ticket(), payload: nothing } as const;

@@ -1,11 +1,11 @@
 // Executes the requests defined in requests.ts on the leader, enforcing the write lock.
 
-import { type Clock, QuorateError, type Random } from "@quorate/contracts";
+import { QuorateError, type Random } from "@quorate/contracts";
 import { concatBytes } from "@quorate/contracts/adapter-kit";
 import type { EngineRun } from "@quorate/state";
 import type { ReplicatedPages } from "../replication/replicated-pages.ts";
 import type { Hooks } from "../sql/connection.ts";
-import { alreadyRolledBack, lostByOwnFault, sqlErrorOf, transactionLost } from "../sql/errors.ts";
+import { alreadyRolledBack, sqlErrorOf, transactionLost } from "../sql/errors.ts";
 import type { Result } from "../sql/statement.ts";
 import { checkFence, raiseFence } from "./fence.ts";
 import { create, importPages } from "./importer.ts";
@@ -18,7 +18,6 @@ import { type Admit, Writer } from "./writer.ts";
 export type RunnerSettings = Hooks & {
   readonly admit: Admit;
   readonly random: Random;
-  readonly clock: Clock;
   /**
    * The size limit for the results of a `write`. Results are stored in the log and kept in memory
    * on every node.
@@ -41,17 +40,15 @@ export class RequestRunner {
   readonly #pages: ReplicatedPages;
   readonly #writer: Writer;
   readonly #sequences = new Sequences();
-  readonly #clock: Clock;
   readonly #maxResultBytes: number;
   readonly #onSqlError: RunnerSettings["onSqlError"];
 
   constructor(pages: ReplicatedPages, settings: RunnerSettings) {
-    const { random, clock, maxResultBytes, onSqlError } = settings;
+    const { random, maxResultBytes, onSqlError } = settings;
     this.#onSqlError = onSqlError;
     this.lock = new WriteLock(random);
     this.#pages = pages;
     this.#writer = new Writer(pages, settings, settings.admit);
-    this.#clock = clock;
     this.#maxResultBytes = maxResultBytes;
   }
 
@@ -74,22 +71,10 @@ export class RequestRunner {
     }
   }
 
-  /** Rolls back the lock holder's transaction if it has been idle for too long. */
-  expire(elapsedMs: number): void {
-    const { holder } = this.lock;
-    if (holder === undefined) return;
-    // The deadline was set when the last statement started. That statement may have been slow, so
-    // measure the idle time from when it finished.
-    const leftMs = (holder.idleSinceMs ?? -Infinity) + holder.idleLimitMs - this.#clock.now();
-    const reason = `it didn't run any statements for ${holder.idleLimitMs} ms`;
-    if (leftMs >= 1) holder.deadlineMs = elapsedMs + Math.floor(leftMs);
-    else this.#release(holder.id, () => lostByOwnFault(reason));
-  }
-
   /** Revokes the write lock and rolls back the holder's transaction. */
-  abort(reason: string): void {
+  abort(loss: Loss): void {
     const { holder } = this.lock;
-    if (holder !== undefined) this.#release(holder.id, () => transactionLost(reason));
+    if (holder !== undefined) this.#release(holder.id, loss);
   }
 
   /**
@@ -99,7 +84,7 @@ export class RequestRunner {
   reset(reason = "the leader changed"): void {
     this.#writer.close();
     this.#sequences.clear();
-    this.abort(reason);
+    this.abort(() => transactionLost(reason));
   }
 
   /** Runs a provisional request at most once. Duplicates get the cached response. */
@@ -110,7 +95,6 @@ export class RequestRunner {
     if (request.type === "execute") holder.undelivered = this.#execute(request, holder);
     const completion = ok(nextChunk(holder, ticket.chunkBytes));
     holder.last = { step, completion };
-    holder.idleSinceMs = this.#clock.now();
     return completion;
   }
 

@@ -33,7 +33,7 @@ import { failed } from "./completions.ts";
 import type { Pin, ReadView } from "./read-views.ts";
 import { decodeRequest, type SqlRequest } from "./requests.ts";
 import { Throttle } from "./throttle.ts";
-import type { Holder } from "./write-lock.ts";
+import type { Holder, Loss } from "./write-lock.ts";
 
 export type EngineSettings = ReplicaSettings &
   ApplierSettings & {
@@ -74,6 +74,7 @@ export class SqlEngine implements Engine {
    * that had already finished.
    */
   readonly canBeInterrupted = false;
+  readonly nextDueMs: number = Infinity;
   /** The generation of database files that the next `restore` will open. */
   generation = 0;
   observer: Observer | undefined;
@@ -244,19 +245,14 @@ export class SqlEngine implements Engine {
     return { completion: failed(rejection), revisions: 0, isProvisional: rejection.retryable };
   }
 
-  get nextDueMs(): number {
-    return this.#replica?.runner.lock.holder?.deadlineMs ?? Infinity;
-  }
-
-  runDue({ elapsedMs }: EngineContext): number {
-    this.#open.runner.expire(elapsedMs);
+  runDue(): number {
     return 0;
   }
 
   /** Rolls back `holder`'s transaction if it's still open. */
-  abortTransaction(holder: Holder, reason: string): void {
+  abortTransaction(holder: Holder, loss: Loss): void {
     if (this.lockHolder !== holder) return;
-    this.#open.runner.abort(reason);
+    this.#open.runner.abort(loss);
     this.#settings.onUnblocked();
   }
 

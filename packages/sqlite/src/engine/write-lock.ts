@@ -5,7 +5,10 @@ import type { QuorateError, Random } from "@quorate/contracts";
 import { transactionLost } from "../sql/errors.ts";
 import type { Ticket } from "./requests.ts";
 
-/** A lock holder that doesn't send a request for this long loses the lock. */
+/**
+ * A lock holder that hasn't sent a request for this long loses the lock as soon as something else
+ * is waiting for it. See start/holder-watch.ts.
+ */
 export const IDLE_LIMIT_MS = 5000;
 /**
  * Imports get a longer idle limit, because they wait for checkpoints between requests and there are
@@ -24,11 +27,9 @@ export type Holder = {
   readonly token: number;
   /** When the lock was acquired, in terms of `elapsedMs`. */
   readonly sinceMs: number;
-  /** When the lock expires, in terms of `elapsedMs`. */
-  deadlineMs: number;
+  /** The time since the last request finished, as counted by `HolderWatch`. */
+  idleMs: number;
   idleLimitMs: number;
-  /** When the last provisional request finished, according to the node's clock. */
-  idleSinceMs?: number;
   /** The last provisional request and its completion, which is resent if a duplicate arrives. */
   last?: { readonly step: number; readonly completion: Uint8Array };
   /** See `Step.version`. */
@@ -75,14 +76,14 @@ export class WriteLock {
     if (this.#holder === undefined && this.isNeededBy(ticket)) {
       const token = 1 + Math.floor(this.#random() * 2 ** 48);
       const empty = { uploaded: [], undelivered: new Uint8Array(0), transaction: "none" as const };
-      const times = { sinceMs: elapsedMs, deadlineMs: 0, idleLimitMs: IDLE_LIMIT_MS };
+      const times = { sinceMs: elapsedMs, idleMs: 0, idleLimitMs: IDLE_LIMIT_MS };
       this.#holder = { id: ticket.id, token, ...times, ...empty };
     }
     const holder = this.#holder;
     if (holder?.id !== ticket.id || (ticket.token !== 0 && ticket.token !== holder.token)) {
       throw this.#ended.get(ticket.id)?.() ?? transactionLost("the leader changed");
     }
-    holder.deadlineMs = elapsedMs + holder.idleLimitMs;
+    holder.idleMs = 0;
     return holder;
   }
 

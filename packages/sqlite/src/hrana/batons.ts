@@ -3,7 +3,7 @@
 // requests can never use a stream at the same time. See portable-batons.ts for all other streams.
 //
 // Only streams with an open transaction expire. They're closed lazily during a later request;
-// there's no need for a timer because the leader times out idle transactions itself.
+// there's no need for a timer because the leader rolls back an idle transaction that's in the way.
 
 import { randomBytes } from "node:crypto";
 import { QuorateError } from "@quorate/contracts";

@@ -83,7 +83,7 @@ export type Client = {
 
 /**
  * Equivalent to `Transaction` in `@libsql/client`. The transaction is rolled back if it's idle for
- * 5 seconds.
+ * 5 seconds and another write is waiting.
  */
 export type Transaction = {
   /** Runs a statement. The transaction can still be used after a SQLite error. */

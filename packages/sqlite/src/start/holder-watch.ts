@@ -1,10 +1,12 @@
-// Releases the write lock when the process that owns the open transaction has died. Otherwise all
-// writes would be blocked until the transaction's idle timeout expired. Calls that are still
-// waiting for the lock are dropped by the call layer.
+// Takes the write lock away from a transaction that's holding up other work, either because it's
+// idle or because its process has died. Calls that are still waiting for the lock are dropped by
+// the call layer.
 //
-// A process that's merely blocking its main thread keeps the lock until the timeout, because a
-// transaction callback may legitimately do heavy computation between statements. It doesn't look
-// dead because its worker thread still answers heartbeats.
+// A transaction that isn't in anyone's way can stay idle indefinitely, just as it can with a plain
+// SQLite file. Checkpoints, snapshots, leadership transfers and shutdown never wait for one.
+//
+// A process that's merely blocking its main thread counts as idle rather than dead, because its
+// worker thread still answers heartbeats.
 
 import type { Clock } from "@quorate/contracts";
 import { callTypes } from "../call-types.ts";
@@ -12,6 +14,7 @@ import type { DatabaseNode } from "../calls/leader-link.ts";
 import { ownerOfTicket } from "../engine/requests.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import type { Holder } from "../engine/write-lock.ts";
+import { lostByOwnFault, transactionLost } from "../sql/errors.ts";
 
 type Parts = { readonly node: DatabaseNode; readonly engine: SqlEngine; readonly clock: Clock };
 
@@ -44,7 +47,7 @@ export class HolderWatch {
     const { engine } = this.#parts;
     const holder = engine.lockHolder;
     if (holder === undefined || ownerOfTicket(holder.id).nodeId !== peer) return;
-    engine.abortTransaction(holder, "its node was disconnected from the leader");
+    this.#abort(holder, "its node was disconnected from the leader");
   }
 
   close(): void {
@@ -52,25 +55,42 @@ export class HolderWatch {
   }
 
   #check(): void {
-    const { node, engine } = this.#parts;
+    const { engine } = this.#parts;
     const holder = engine.lockHolder;
     this.#cancelTimer = undefined;
     if (holder === undefined) return;
     this.start();
+    // Count checks rather than elapsed time. Otherwise the holder would look idle after its own
+    // slow statement, or after a pause that left its next request unread.
+    holder.idleMs += CHECK_EVERY_MS;
+    if (!this.#isAnythingWaiting()) return;
+    if (holder.idleMs <= holder.idleLimitMs) {
+      this.#abortIfGone(holder);
+      return;
+    }
+    const reason = `it was idle for ${holder.idleLimitMs} ms and was blocking other writes`;
+    engine.abortTransaction(holder, () => lostByOwnFault(reason));
+  }
+
+  /**
+   * The blocked calls include every request that needs the write lock, such as a migration or a
+   * standby's fence. A full disk counts too, because the WAL can't shrink during a transaction.
+   */
+  #isAnythingWaiting(): boolean {
+    const { machine, raft } = this.#parts.node;
+    return machine.layer.blockedCalls > 0 || raft.currentStatus().isDiskLow;
+  }
+
+  #abortIfGone(holder: Holder): void {
+    const { node } = this.#parts;
     const { nodeId } = ownerOfTicket(holder.id);
-    // An unresponsive node may still come back, so leave its transaction alone as long as it isn't
-    // blocking other writes.
-    if (nodeId === node.id || node.machine.layer.blockedCalls === 0) return;
     const { role, peers } = node.raft.currentStatus();
-    if (role !== "leader") return;
+    if (nodeId === node.id || role !== "leader") return;
     const peer = peers.find(({ id }) => id === nodeId);
     if (peer === undefined) {
-      engine.abortTransaction(holder, "its node was removed from the cluster");
+      this.#abort(holder, "its node was removed from the cluster");
     } else if (peer.lastContactMs >= NO_CONTACT_MS && peer.silentMs >= OVERDUE_MS) {
-      engine.abortTransaction(
-        holder,
-        "its node stopped responding while other writes were waiting",
-      );
+      this.#abort(holder, "its node stopped responding while other writes were waiting");
     } else {
       void this.#abortIfRestarted(holder);
     }
@@ -81,12 +101,16 @@ export class HolderWatch {
    * process answers them.
    */
   async #abortIfRestarted(holder: Holder): Promise<void> {
-    const { node, engine } = this.#parts;
+    const { node } = this.#parts;
     const { nodeId, runId } = ownerOfTicket(holder.id);
     const request = Uint8Array.of(callTypes.databaseRunId);
     const asking = node.raft.peerCalls.call(nodeId, request, { timeoutMs: NO_CONTACT_MS });
     const response = await asking.catch(() => undefined);
     if (response === undefined || new TextDecoder().decode(response) === runId) return;
-    engine.abortTransaction(holder, "its node restarted");
+    this.#abort(holder, "its node restarted");
+  }
+
+  #abort(holder: Holder, reason: string): void {
+    this.#parts.engine.abortTransaction(holder, () => transactionLost(reason));
   }
 }

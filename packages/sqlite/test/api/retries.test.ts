@@ -65,6 +65,7 @@ describe.each(Object.entries(handlers))("a callback that %s errors", (_name, han
     const slow: Body = async (tx) => {
       await tx.sql`insert into t values (1)`;
       await sleep(cluster, 5500);
+      await cluster.leader.sql`delete from t`;
       await tx.sql`select 1`;
     };
     const careless: Body = async (tx) => {

@@ -234,6 +234,7 @@ describe("a lost transaction that a savepoint has begun", () => {
     const { cluster, one } = await start();
     await one("savepoint s", "insert into t values (1)");
     await cluster.clock.run(6000);
+    await cluster.settle(cluster.leader.sql`delete from t`);
     return one;
   }
 
