@@ -74,8 +74,16 @@ export async function serveAdmin<S extends State>(
   // Import the server through our own entry point. If we used the package name, esbuild would leave
   // it uninitialized in applications that also import `quorate/server`.
   const { serve } = await import("./server.ts");
-  const { host, port, hosts = [], limits = {}, tls, ...others } = admin;
-  const http = { host, port, hosts, limits, option: "admin", ...(tls !== undefined && { tls }) };
+  const { host, port, hosts = [], limits = {}, tls, liveness, ...others } = admin;
+  const http = {
+    host,
+    port,
+    hosts,
+    limits,
+    liveness,
+    option: "admin",
+    ...(tls !== undefined && { tls }),
+  };
   const service = await closingOnAbort(node, signal, () => serve(node, { ...others, http }));
   if (signal?.aborted === true) {
     // The node was closed while the port was opening, so the hooks below would never run.

@@ -16,9 +16,12 @@ import { listenOf } from "./addresses.ts";
 
 /**
  * Starts a node from options that have already been validated and merged with their defaults. Also
- * used by `openDatabase` and the service.
+ * used by `openDatabase` and the service. See `HttpPort` for `liveness`.
  */
-export async function launch<S extends State>(options: StartOptions<S>): Promise<StateNode<S>> {
+export async function launch<S extends State>(
+  options: StartOptions<S>,
+  liveness?: Int32Array,
+): Promise<StateNode<S>> {
   const ofNode = Object.entries(options).filter(([name]) => name in nodeOptions);
   const admin = adminOptionsOf(options.admin);
   const placement = placementOf(options);
@@ -36,7 +39,9 @@ export async function launch<S extends State>(options: StartOptions<S>): Promise
   // can't follow. `startNode` validates them at run time.
   const node = await startNode(composed as StartNodeOptions<S>);
   try {
-    if (admin !== undefined) await serveAdmin(node, admin, options.host?.startSignal);
+    if (admin !== undefined) {
+      await serveAdmin(node, { ...admin, liveness }, options.host?.startSignal);
+    }
     if (options.data === IN_MEMORY) {
       // Don't wait if there's a custom clock. A virtual clock doesn't advance while the test is
       // awaiting `start`, so this would hang.

@@ -34,6 +34,13 @@ export type HttpPort = HostPort & {
    * @internal
    */
   readonly option?: string;
+  /**
+   * If set, the port runs in its own thread so that `/livez` can respond while the node's thread is
+   * blocked. See http/listener/liveness.ts for the contents of this shared memory.
+   *
+   * @internal
+   */
+  readonly liveness?: Int32Array | undefined;
 };
 
 type HostsAlone = Required<Pick<HttpPort, "hosts">>;
@@ -93,6 +100,7 @@ const httpFields = {
   ...address,
   hosts: optional(listOf(text)),
   limits,
+  liveness: optional(anyObject),
 };
 const httpPort = portOr(object<HttpPort>(httpFields));
 const hostsAlone = object<HostsAlone>({ hosts: listOf(text) });
@@ -145,7 +153,7 @@ export function checkServeOptions(options: Pick<ServeOptions, "http" | "client">
  * start the node first.
  */
 export function checkAdminOptions(admin: HttpPort & Omit<ServeOptions, "http">): void {
-  const { option: _internal, ...fields } = { ...httpFields, ...serviceFields };
+  const { option: _option, liveness: _liveness, ...fields } = { ...httpFields, ...serviceFields };
   check(exactObject(fields), { name: "admin", value: admin, hint: "fix this option" });
   const { client } = portsOf(admin);
   checkLimits({ http: admin, client }, { http: "admin.limits.", client: "admin.client.limits." });

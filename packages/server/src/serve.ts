@@ -19,6 +19,7 @@ import type { Access, Role } from "./access/rules.ts";
 import { type ClientListener, listenClients } from "./client-port/listener.ts";
 import { type HttpService, startHttpService } from "./http/start-http-service.ts";
 import { type HttpListener, listenHttp } from "./http/listener/listener.ts";
+import { listenInThread } from "./http/listener/threaded-listener.ts";
 import type { HostRules } from "./http/middleware/other-sites.ts";
 import { checkServeOptions, portsOf, type ServeOptions } from "./options.ts";
 import { urlOf } from "./sockets/addresses.ts";
@@ -188,10 +189,10 @@ async function listen<S extends State>(
   let clientListener: ClientListener | undefined;
   try {
     if (http !== undefined) {
-      const { tls, limits = {} } = http;
-      const handler = service.handle;
+      const { tls, limits = {}, liveness } = http;
+      const options = { listen: http, tls, limits, handler: service.handle, onDefect };
       httpListener = await whenFree(node, () =>
-        listenHttp({ listen: http, tls, limits, handler, onDefect }),
+        liveness === undefined ? listenHttp(options) : listenInThread(options, liveness),
       );
     }
     if (client !== undefined) {

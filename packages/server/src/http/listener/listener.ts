@@ -44,7 +44,7 @@ export type HttpListener = {
 
 const IDLE_CHECK_MS = 20;
 
-type ListenOptions = {
+export type ListenOptions = {
   /** Use port 0 to let the OS pick a free port. */
   readonly listen: HostPort & { readonly option?: string };
   readonly handler: HttpHandler;

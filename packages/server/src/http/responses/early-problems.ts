@@ -8,9 +8,8 @@
 import type { ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
 import { codeOf, fullCodeOf } from "@quorate/contracts";
-import { problemHeaders } from "./problem.ts";
+import { jsonLine, problemHeaders } from "./format.ts";
 import { describeProblem, problemType } from "./problem-catalogue.ts";
-import { jsonLine } from "./success.ts";
 
 /** How long to give a client to read the final response and close the connection. */
 const LINGER_MS = 1000;

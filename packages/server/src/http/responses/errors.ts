@@ -7,13 +7,13 @@ import type { HTTPException } from "hono/http-exception";
 import { findScope } from "../context.ts";
 import { rejectsRedirect } from "../requests/parameters.ts";
 import type { Service } from "../service.ts";
+import { problemHeaders } from "./format.ts";
 import { replaceResponse } from "./success.ts";
 import {
   detailOf,
   impliesNoEffect,
   leaderOf,
   pathOf,
-  problemHeaders,
   problemResponse,
   requestError,
 } from "./problem.ts";

@@ -10,6 +10,7 @@ import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { clusterHeaderOf } from "../../node/expected-cluster.ts";
 import { findScope } from "../context.ts";
 import type { Service } from "../service.ts";
+import { problemHeaders } from "./format.ts";
 import { sendJson } from "./success.ts";
 import { describeProblem, problemType } from "./problem-catalogue.ts";
 
@@ -21,11 +22,6 @@ export type ProblemOptions = {
   readonly hint?: string;
   readonly headers?: Readonly<Record<string, string>>;
 };
-
-export const problemHeaders = {
-  "content-type": "application/problem+json",
-  "cache-control": "no-store",
-} as const;
 
 /** Statuses that browsers, proxies and HTTP libraries retry automatically. */
 const retriedStatuses: ReadonlySet<number> = new Set([307, 308, 408, 421, 429, 503]);

@@ -4,6 +4,7 @@ import type { Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { clusterHeaderOf } from "../../node/expected-cluster.ts";
 import type { ResponseDetails, ServiceEnv } from "../context.ts";
+import { jsonLine } from "./format.ts";
 
 type HeaderValues = Readonly<Record<string, string>>;
 
@@ -60,14 +61,6 @@ export function headersOf(details: ResponseDetails): Record<string, string> {
   };
   if (ageMs !== undefined) headers["raft-age-ms"] = String(Math.round(ageMs));
   return headers;
-}
-
-/**
- * Adds a trailing newline so that the shell prompt doesn't end up on the same line as `curl`
- * output.
- */
-export function jsonLine(body: unknown): string {
-  return `${JSON.stringify(body)}\n`;
 }
 
 /** Like `c.json`, but also saves the serialized text so that the listener can write it directly. */
