@@ -9,6 +9,6 @@ export { nodeOptions } from "./options.ts";
 export { ReplicatedState } from "./state/replicated-state.ts";
 export type { RaftSetup } from "./state/state-raft.ts";
 export { LeaseBorrower, type LentLease } from "./worker/lent-lease.ts";
-export { LongWork } from "./worker/long-work.ts";
+export { LongWork, runningWork, type SharedLongWork } from "./worker/long-work.ts";
 export { memoryOfProcess } from "./state/memory.ts";
 export type { DatabaseNode } from "./state-node.ts";

@@ -1,6 +1,7 @@
 // Exposes sessions and statement helpers to @quorate/better-sqlite3. These APIs don't validate
 // their arguments.
 
+export { runningWork, type SharedLongWork } from "@quorate/node/internal";
 export type { SqlConsistency } from "./calls/statement-router.ts";
 export type { SetupStep } from "./killable/protocol.ts";
 export { RecordedSetup } from "./killable/recorded-setup.ts";

@@ -38,7 +38,9 @@ type OwnOptions<S extends State> = {
   readonly timeoutMs?: number | undefined;
   /**
    * How long a write from this node may block the leader before it's discarded, in milliseconds.
-   * This doesn't apply to calls that have their own finite `timeoutMs`. Defaults to 300,000.
+   * This doesn't apply to calls that have their own finite `timeoutMs`. With the better-sqlite3
+   * driver in standby mode, any statement that runs for longer kills its process. Defaults to
+   * 300,000.
    */
   readonly statementHangMs?: number | undefined;
   /** Cancels startup and closes the node. Has no effect once the database is ready. */
@@ -61,6 +63,19 @@ type OwnOptions<S extends State> = {
   readonly creation?: CreationRules;
   /** @internal */
   readonly keepsContext?: boolean;
+  /**
+   * For applications that can't pass a timeout with each call. Lets every write run for up to
+   * `statementHangMs`, and doesn't time out writes while the leader is working on a long one.
+   *
+   * @internal
+   */
+  readonly allowsLongWrites?: boolean;
+  /**
+   * See `HttpPort.liveness`.
+   *
+   * @internal
+   */
+  readonly liveness?: Int32Array;
 };
 
 /** Options for `openDatabase`, including those inherited from `start`. */
@@ -90,7 +105,13 @@ const ownSchemas = {
 };
 
 const internal = { check: () => undefined, isInternal: true };
-const internalRows = { pageLimits: internal, creation: internal, keepsContext: internal };
+const internalRows = {
+  pageLimits: internal,
+  creation: internal,
+  keepsContext: internal,
+  allowsLongWrites: internal,
+  liveness: internal,
+};
 /** Options that `start` accepts but `openDatabase` doesn't. */
 const reserved = new Set(["clock", "random", "host"]);
 

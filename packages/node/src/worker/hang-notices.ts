@@ -1,12 +1,13 @@
 // While its application is hung, a worker sends hang notices to the other nodes. This file defines
 // the notices and how they're handled. They're answered by the receiver's application thread rather
-// than its worker, and serve three purposes:
+// than its worker, and serve four purposes:
 //
 // - A response proves that the receiver is able to take over as leader. See watchdog.ts.
 // - Receivers log the incident, which the hung application may never get to do.
 // - Receivers refuse to run the write that's blocking the sender. Otherwise it would block each
 //   leader in turn, because its caller retries it, and because every node on the same release
 //   submits the same migration.
+// - While a long write is within its time limit, receivers know that it's worth waiting for.
 
 import { type Clock, type IncidentEvent, QuorateError } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
@@ -19,6 +20,8 @@ export type Culprit = { readonly fingerprint: number; readonly limitMs: number }
 type Notice = Pick<IncidentEvent, "detail" | "hint"> & {
   readonly peer: NodeId;
   readonly culprit: Culprit | undefined;
+  /** True if the sender is running a write that can still commit. */
+  readonly isWithinLimit: boolean;
 };
 
 /**
@@ -27,12 +30,13 @@ type Notice = Pick<IncidentEvent, "detail" | "hint"> & {
  */
 const VALID_MS = 10_000;
 
-const { number, object, optional, text } = schema;
+const { flag, number, object, optional, text } = schema;
 const noticeSchema = object<Notice>({
   peer: text,
   detail: text,
   hint: text,
   culprit: optional(object<Culprit>({ fingerprint: number, limitMs: number })),
+  isWithinLimit: flag,
 });
 
 export function encodeNotice(notice: Notice): Uint8Array {
@@ -41,6 +45,8 @@ export function encodeNotice(notice: Notice): Uint8Array {
 
 /** Tracks the latest hang notice from each peer. */
 export class HangNotices {
+  /** When the leader last reported a long write that was within its time limit. */
+  longWriteAtMs: number = -Infinity;
   readonly #clock: Clock;
   readonly #latest = new Map<NodeId, Notice & { readonly untilMs: number }>();
 
@@ -57,6 +63,7 @@ export class HangNotices {
     const notice = aboutOf(data, noticeSchema) as Notice | undefined;
     if (notice === undefined) return;
     const { peer, detail, hint } = notice;
+    if (notice.isWithinLimit) this.longWriteAtMs = this.#clock.now();
     this.#expire();
     const isNew = this.#latest.get(peer)?.detail !== detail;
     this.#latest.set(peer, { ...notice, untilMs: this.#clock.now() + VALID_MS });
@@ -87,7 +94,9 @@ export class HangNotices {
         code: mayRetry ? "QUORATE_BUSY" : "QUORATE_POISON_COMMAND",
         ...(mayRetry && { reason: "earlierLeader" }),
         message: `the same write took too long on a previous leader (${detail})`,
-        hint: "the write had no effect; fix it, split it up, or call it with a higher `timeoutMs`",
+        hint:
+          "the write had no effect; fix it, split it up, or call it with a higher `timeoutMs` " +
+          "(with the better-sqlite3 driver, increase the `statementHangMs` option)",
         details: { limitMs: culprit.limitMs },
       });
     }

@@ -37,12 +37,15 @@ const FINGERPRINT = 2;
 const NAME_BYTES = 3;
 const FIELD_COUNT = 4;
 const MAX_NAME_BYTES = 1024;
+/** A write that takes at least this long updates `longWriteAtMs`. */
+const LONG_WRITE_MS = 1000;
 
 const encoder = /* @__PURE__ */ new TextEncoder();
 
 export class LongWork {
   /** Notices from other nodes' workers about the work that's blocking those nodes. */
   readonly notices: HangNotices;
+  readonly #clock: Clock;
   /** Only allocated if there's a worker, because shared memory isn't available in browsers. */
   #shared: SharedLongWork | undefined;
   #depth = 0;
@@ -52,9 +55,26 @@ export class LongWork {
    */
   #name = "";
   #nameBytes = 0;
+  /** Undefined unless the running work is a write. */
+  #writeStartMs: number | undefined;
+  #longWriteAtMs = -Infinity;
 
   constructor(clock: Clock) {
     this.notices = new HangNotices(clock);
+    this.#clock = clock;
+  }
+
+  /**
+   * The last time that the leader, which may be this node, was known to be working on a long write.
+   * `-Infinity` if that has never happened.
+   */
+  get longWriteAtMs(): number {
+    return Math.max(this.#longWriteAtMs, this.notices.longWriteAtMs);
+  }
+
+  /** Records that a long write has just made progress. */
+  noteLongWrite(): void {
+    this.#longWriteAtMs = this.#clock.now();
   }
 
   /** True if a worker is monitoring this thread. */
@@ -91,6 +111,7 @@ export class LongWork {
     if (work.kind === "write") {
       fields[LIMIT_MS] = work.limitMs;
       fields[FINGERPRINT] = work.fingerprint ?? Number.NaN;
+      this.#writeStartMs = this.#clock.now();
     }
     Atomics.add(counter, 0, 1);
   }
@@ -106,7 +127,11 @@ export class LongWork {
   end(): void {
     if (this.#shared === undefined || this.#depth === 0) return;
     this.#depth -= 1;
-    if (this.#depth === 0) Atomics.add(this.#shared.counter, 0, 1);
+    if (this.#depth > 0) return;
+    Atomics.add(this.#shared.counter, 0, 1);
+    if (this.#writeStartMs === undefined) return;
+    if (this.#clock.now() - this.#writeStartMs >= LONG_WRITE_MS) this.noteLongWrite();
+    this.#writeStartMs = undefined;
   }
 
   /**

@@ -103,7 +103,8 @@ export class Watchdog {
     const { id, configuration } = raft.currentStatus();
     const { detail, hint } = this.#incident;
     const hang = this.isHanging ? this.#block : undefined;
-    const notice = encodeNotice({ peer: id, detail, hint, culprit });
+    const isWithinLimit = !this.isHanging;
+    const notice = encodeNotice({ peer: id, detail, hint, culprit, isWithinLimit });
     this.#nextNoticeMs = clock.now() + NOTICE_EVERY_MS;
     this.#hasNamedCulprit ||= culprit !== undefined;
     for (const voter of configuration.voters) {
@@ -112,6 +113,10 @@ export class Watchdog {
         if (hang !== undefined && hang === this.#block) this.#transferTo(voter);
       };
       raft.peerCalls.call(voter, notice, {}).then(onResponse, () => {});
+    }
+    // Learners can't take over, but their calls may be waiting for the write too.
+    for (const learner of configuration.learners) {
+      if (learner !== id) raft.peerCalls.call(learner, notice, {}).catch(() => {});
     }
   }
 

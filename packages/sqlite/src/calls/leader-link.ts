@@ -22,7 +22,11 @@ export type SendOptions = StateCallOptions & {
 };
 
 /** The `openDatabase` options of the same name. */
-type Defaults = { readonly timeoutMs: number; readonly statementHangMs: number };
+type Defaults = {
+  readonly timeoutMs: number;
+  readonly statementHangMs: number;
+  readonly allowsLongWrites: boolean;
+};
 
 /** Larger messages would delay the Raft messages queued behind them. */
 const MAX_CHUNK_BYTES = 512 * 1024;
@@ -35,22 +39,32 @@ export class LeaderLink {
   readonly chunkLimitCause: string | undefined;
   /** The log index of this node's latest write, if the node hasn't applied that write yet. */
   unappliedIndex: number | undefined;
+  readonly statementHangMs: number;
   readonly #timeoutMs: number;
-  readonly #statementHangMs: number;
+  readonly #allowsLongWrites: boolean;
   #fencingToken: number | undefined;
 
-  constructor(node: DatabaseNode, { timeoutMs, statementHangMs }: Defaults) {
+  constructor(node: DatabaseNode, { timeoutMs, statementHangMs, allowsLongWrites }: Defaults) {
     const roomBytes = node.raft.limits.maxCommandBytes - OVERHEAD_BYTES;
     this.node = node;
     this.chunkBytes = Math.max(1, Math.min(MAX_CHUNK_BYTES, roomBytes));
     this.chunkLimitCause = roomBytes < MAX_CHUNK_BYTES ? node.raft.commandLimitCause : undefined;
     this.#timeoutMs = timeoutMs;
-    this.#statementHangMs = statementHangMs;
+    this.statementHangMs = statementHangMs;
+    this.#allowsLongWrites = allowsLongWrites;
   }
 
   /** The timeout for migrations run by third-party tools, which have no way to pass options. */
   get migrationTimeoutMs(): number {
-    return Math.max(this.#timeoutMs, this.#statementHangMs);
+    return Math.max(this.#timeoutMs, this.statementHangMs);
+  }
+
+  /**
+   * The time, on the node's clock, until which a long write explains why the leader hasn't
+   * responded. This is one default timeout after the write was last known to be in progress.
+   */
+  get busyUntilMs(): number {
+    return this.node.machine.longWork.longWriteAtMs + this.#timeoutMs;
   }
 
   /** Returns a call's timeout and signal, filling in the default timeout if none was given. */
@@ -87,9 +101,12 @@ export class LeaderLink {
     const traceparents = traceparentsOf(options.traceparent);
     const body = encodeRequest(request, this.#fencingToken);
     const call = { body, isForwardedSeparately, holdsLock, limitMs, traceparents };
+    // A fence request is only valid for a short time, so it has to keep its own timeout.
+    const isPatient = this.#allowsLongWrites && request.type !== "fence";
+    const extendTimeout = isPatient ? this.#extendTimeout : undefined;
     let result: CallResult;
     try {
-      result = await this.node.callDatabase(call, { ...options, ...bounds });
+      result = await this.node.callDatabase(call, { ...options, ...bounds, extendTimeout });
     } catch (error) {
       throw this.node.monitor.names.inError(withRemoval(error, this.node.raft));
     }
@@ -105,9 +122,17 @@ export class LeaderLink {
 
   /** Returns how long a write is allowed to block the leader. The limit is always finite. */
   #limitMsOf({ timeoutMs }: CallOptions): number {
-    if (timeoutMs === undefined) return Math.min(this.#timeoutMs, this.#statementHangMs);
-    return timeoutMs === Infinity ? this.#statementHangMs : timeoutMs;
+    if (this.#allowsLongWrites || timeoutMs === Infinity) return this.statementHangMs;
+    return timeoutMs ?? Math.min(this.#timeoutMs, this.statementHangMs);
   }
+
+  /**
+   * Keeps a call waiting while the leader is working on a long write. Simply using a longer timeout
+   * would also block the application for minutes whenever the cluster is down. The extensions stop
+   * eventually, because someone else's transaction could run long statements forever.
+   */
+  readonly #extendTimeout = (timeoutMs: number): number =>
+    timeoutMs < this.#timeoutMs + this.statementHangMs ? this.busyUntilMs : -Infinity;
 
   /**
    * Returns true if this node executed the request as leader, and has therefore already applied it.

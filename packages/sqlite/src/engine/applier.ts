@@ -20,6 +20,8 @@ type Parts = ApplierSettings & {
   /** Throws `QUORATE_CLOSED` once the engine is closed, which aborts any change that's waiting. */
   readonly replica: () => OpenReplica;
   readonly onApplied: () => void;
+  /** Called for each part of a large transaction except the last. */
+  readonly onPart: () => void;
 };
 
 /** How long to wait before retrying a blocked change. */
@@ -41,6 +43,7 @@ export class Applier {
     const part = decodePart(effects);
     if (!part.isLast) {
       this.#parts.replica().pages.keepPart(effects);
+      this.#parts.onPart();
       return undefined;
     }
     const mustWait = part.position > 0 || this.#isDelayed(part);

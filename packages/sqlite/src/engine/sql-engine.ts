@@ -100,9 +100,10 @@ export class SqlEngine implements Engine {
       this.#trimWal();
       this.#onCommitted();
     };
+    const onPart = (): void => settings.longWork.noteLongWrite();
     this.#settings = settings;
     this.#throttle = new Throttle(settings);
-    this.#applier = new Applier({ ...settings, replica: () => this.#open, onApplied });
+    this.#applier = new Applier({ ...settings, replica: () => this.#open, onApplied, onPart });
   }
 
   /**
@@ -236,7 +237,10 @@ export class SqlEngine implements Engine {
    */
   #runLimited({ type, payload }: SqlRequest, limitMs: number, run: () => EngineRun): EngineRun {
     const { longWork } = this.#settings;
-    if (type !== "write" && type !== "execute") return longWork.run(finishing, run);
+    if (type !== "write" && type !== "execute") {
+      // A commit can be slow too, for example if it has to flush a full-text index.
+      return longWork.run({ ...finishing, limitMs: Math.max(finishing.limitMs, limitMs) }, run);
+    }
     const write = { kind: "write", limitMs, fingerprint: crc32(payload) } as const;
     const rejection = longWork.notices.rejectionOf(write);
     if (rejection === undefined) return longWork.run(write, run);
@@ -280,6 +284,7 @@ export class SqlEngine implements Engine {
 
   confirm(): void {
     this.#settings.longWork.run(finishing, () => this.#open.pages.confirm());
+    if (this.hasBacklog) this.#settings.longWork.noteLongWrite();
     this.#onCommitted();
   }
 

@@ -27,6 +27,7 @@ type StartSettings<S extends State> = DatabaseSettings & {
   readonly consistency?: SqlConsistency | undefined;
   readonly timeoutMs?: number | undefined;
   readonly statementHangMs?: number | undefined;
+  readonly allowsLongWrites?: boolean | undefined;
   readonly signal?: AbortSignal | undefined;
   /** Called once the cluster has a database. No statements run until it resolves. */
   readonly onCreated?: () => Promise<void>;
@@ -51,7 +52,7 @@ export async function startDatabase<S extends State>(
   settings: StartSettings<S>,
 ): Promise<{ readonly database: Database<S>; readonly opened: Promise<void> }> {
   const { clock, consistency = "lease", timeoutMs = DEFAULT_TIMEOUT_MS } = settings;
-  const { statementHangMs = DEFAULT_STATEMENT_HANG_MS } = settings;
+  const { statementHangMs = DEFAULT_STATEMENT_HANG_MS, allowsLongWrites = false } = settings;
   const engine = new DatabaseEngine(settings);
   const { runId } = engine;
   let node: StateNode<S>;
@@ -61,7 +62,7 @@ export async function startDatabase<S extends State>(
     engine.close();
     throw error;
   }
-  const link = new LeaderLink(node, { timeoutMs, statementHangMs });
+  const link = new LeaderLink(node, { timeoutMs, statementHangMs, allowsLongWrites });
   const { repair } = engine;
   const { readPool: pool } = settings;
   const killable = pool && new KillableReads({ node, engine, repair, pool });

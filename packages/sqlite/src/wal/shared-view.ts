@@ -15,7 +15,8 @@ const PHASE = 0;
 const READ = 1;
 /** The word that records when the last read ended, as the low 32 bits of `uptimeMs`. */
 const LAST_READ_MS = 2;
-const WORD_COUNT = 3;
+const READ_COUNTER = 3;
+const WORD_COUNT = 4;
 
 const IDLE = 0;
 const OFFERED = 1;
@@ -61,6 +62,14 @@ export class SharedView {
   get idleMs(): number {
     if (Atomics.load(this.words, READ) !== NO_READ) return 0;
     return (uptimeMs() - Atomics.load(this.words, LAST_READ_MS)) >>> 0;
+  }
+
+  /**
+   * A single word that's incremented when a read starts and again when it ends, so that another
+   * thread can notice a read that never ends.
+   */
+  get readCounter(): Int32Array {
+    return this.words.subarray(READ_COUNTER, READ_COUNTER + 1);
   }
 
   // Methods called on the node's thread
@@ -114,9 +123,12 @@ export class SharedView {
 
   beginRead(): void {
     Atomics.store(this.words, READ, VALID_READ);
+    Atomics.or(this.words, READ_COUNTER, 1);
   }
 
   endRead(): void {
+    // Round up to an even number, even if a stack overflow prevented `beginRead` from running.
+    Atomics.store(this.words, READ_COUNTER, (Atomics.load(this.words, READ_COUNTER) | 1) + 1);
     Atomics.store(this.words, LAST_READ_MS, uptimeMs());
     Atomics.store(this.words, READ, NO_READ);
   }

@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import type { Database } from "../../src/database.ts";
 import { libsql } from "../../src/libsql/index.ts";
 import { expectEqualFiles } from "../support/equal-files.ts";
+import { roles, smallLimits, watch } from "../support/steps.ts";
 import { type MemberOptions, VirtualCluster } from "../support/virtual-cluster.ts";
 
 const patient = { timeoutMs: 600_000 };
@@ -160,10 +161,10 @@ describe("The leader's application hangs", () => {
     const writing = leader.execute(insert);
     await cluster.clock.run(10_000);
     const leaders: (string | undefined)[] = [];
-    const watch = async () => {
+    const follow = async () => {
       for await (const { leaderId } of leader.node.raft.status()) leaders.push(leaderId);
     };
-    void watch();
+    void follow();
     await cluster.clock.run(1);
     slow.finish(id);
     await cluster.settle(writing);
@@ -309,5 +310,66 @@ describe("A long write", () => {
     slow.finish(successor);
     await cluster.settle(writing);
     expect(await cluster.settle(follower.sql`select n from t`)).toEqual([{ n: 2 }]);
+  });
+});
+
+describe("With the better-sqlite3 driver's limits", () => {
+  const driver = { timeoutMs: 30_000, allowsLongWrites: true };
+
+  describe.each(roles)("a statement from the %s", (role) => {
+    test.each<[string, Use]>([
+      ["on its own", (db) => db.execute(insert)],
+      ["in a transaction", (db) => db.transaction((tx) => tx.execute(insert))],
+    ])("commits after almost five minutes %s, as does a write behind it", async (_, write) => {
+      const { slow, cluster, id, term, ...members } = await SlowCluster.start(driver);
+      const writing = write(members[role]);
+      await cluster.clock.run(100);
+      const waiting = members.other.execute("insert into t values (2)");
+
+      await cluster.clock.run(290_000);
+      slow.finish(id);
+
+      await cluster.settle(Promise.all([writing, waiting]));
+      expect(slow.runs).toEqual([id]);
+      expect(slow.term).toBe(term);
+      expect(await cluster.settle(members.other.sql`select n from t`)).toHaveLength(2);
+    });
+
+    test("commits even if replicating it takes longer than the timeout", async () => {
+      const options = { ...driver, timeoutMs: 1000, limits: smallLimits };
+      const { cluster, ...members } = await SlowCluster.start(options);
+      const startMs = cluster.clock.now();
+      cluster.delayMsOf = ({ type }) => (type === "appendResponse" ? 100 : 0);
+
+      await cluster.settle(members[role].execute("insert into t values (randomblob(2000000))"));
+
+      expect(cluster.clock.now() - startMs).toBeGreaterThan(2000);
+    });
+  });
+
+  test("an endless write is discarded after `statementHangMs`, and the error says so", async () => {
+    const limited = { ...driver, statementHangMs: 60_000 };
+    const { slow, cluster, follower, id, term } = await SlowCluster.start(limited);
+    const writing = errorOf(follower.execute(insert));
+
+    await cluster.clock.run(59_000);
+    expect(slow.term).toBe(term);
+    await cluster.clock.run(3000);
+
+    expect(cluster.leader.node.id).not.toBe(id);
+    const hint = expect.stringContaining("statementHangMs");
+    expect(await cluster.settle(writing)).toMatchObject({ ...abandoned, hint });
+  });
+
+  test("a call still times out if the cluster fails during a long statement", async () => {
+    const { cluster, follower } = await SlowCluster.start(driver);
+    const writing = watch(follower.execute(insert));
+    await cluster.clock.run(50_000);
+    expect(writing.isSettled).toBe(false);
+
+    cluster.isolate(follower.node.id);
+    await cluster.clock.run(30_500);
+
+    expect(writing.isSettled).toBe(true);
   });
 });

@@ -40,6 +40,7 @@ export type MemberOptions = OfEngine & {
   /** Real processes. Await their reads without `settle`, which would let their time run out. */
   readonly readPool?: ReadPool;
   readonly statementHangMs?: number;
+  readonly allowsLongWrites?: boolean;
   readonly onRunning?: (database: Database) => void;
   /** Puts Raft behind a port, as in a worker. A test can then block either side: see `threads`. */
   readonly hasWorker?: boolean;
@@ -58,6 +59,7 @@ export class VirtualCluster {
   readonly nodes = new Map<string, StateNode<State>>();
   readonly threads = new Map<string, VirtualThread>();
   isLost = (_message: Message): boolean => false;
+  delayMsOf = (_message: Message): number => 0;
   readonly #options: MemberOptions;
   readonly #places = new Map<string, { readonly disk: MemoryDisk; readonly directory: string }>();
   readonly #root = temporaryDirectory();
@@ -230,7 +232,10 @@ export class VirtualCluster {
       start: (receiver) => transport.start(receiver),
       setPeers: (peers) => transport.setPeers(peers),
       send: (message) => {
-        if (!this.isLost(message)) transport.send(message);
+        if (this.isLost(message)) return;
+        const delayMs = this.delayMsOf(message);
+        if (delayMs === 0) transport.send(message);
+        else this.clock.schedule(this.clock.now() + delayMs, () => transport.send(message));
       },
       close: () => transport.close(),
     };

@@ -28,11 +28,18 @@ export type CallOwner = {
   onEnd(call: OutgoingCall, error: QuorateError | undefined): void;
 };
 
+/**
+ * Called when a call is about to time out after `timeoutMs`. Returns a new deadline on the node's
+ * clock, which is ignored if it has already passed.
+ */
+export type ExtendTimeout = (timeoutMs: number) => number;
+
 export class OutgoingCall implements Wakeable {
   readonly task: Task;
   readonly promise: Promise<CallResult>;
   readonly startMs: number;
-  readonly deadlineMs: number;
+  deadlineMs: number;
+  extendTimeout: ExtendTimeout | undefined;
   wakeAtMs: number;
   /** Identifies this call in the owner's `SharedTimer`. */
   key = 0;
@@ -137,8 +144,19 @@ export class OutgoingCall implements Wakeable {
   }
 
   wake(nowMs: number): void {
-    if (nowMs >= this.deadlineMs) this.#owner.onDeadline(this);
-    else this.#owner.send(this);
+    if (nowMs < this.deadlineMs) {
+      this.#owner.send(this);
+      return;
+    }
+    const laterMs = this.extendTimeout?.(this.deadlineMs - this.startMs) ?? nowMs;
+    if (laterMs <= nowMs) {
+      this.#owner.onDeadline(this);
+      return;
+    }
+    this.deadlineMs = laterMs;
+    this.wakeAtMs = laterMs;
+    const isInFlight = this.attempts.open.some((attempt) => this.isCurrent(attempt));
+    if (!isInFlight) this.#owner.send(this);
   }
 
   /**

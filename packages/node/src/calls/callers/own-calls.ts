@@ -29,7 +29,7 @@ import type { CallLayer } from "../call-layer.ts";
 import { OVERHEAD_BYTES } from "../format/cache-changes.ts";
 import { callsIn, type EncodedResult } from "../submission.ts";
 import type { Forwarder } from "./forwarding.ts";
-import { type CallOwner, OutgoingCall, type Task } from "./outgoing-call.ts";
+import { type CallOwner, type ExtendTimeout, OutgoingCall, type Task } from "./outgoing-call.ts";
 import { pauseMsAfter } from "../../retry.ts";
 import { SharedTimer } from "./shared-timer.ts";
 
@@ -39,6 +39,7 @@ export type OwnCallOptions = CallOptions & {
    * submitted.
    */
   readonly start?: CallStart;
+  readonly extendTimeout?: ExtendTimeout | undefined;
 };
 
 type OwnCallsDependencies = {
@@ -110,6 +111,7 @@ export class OwnCalls implements CallOwner {
     }
     this.#usedAtMs = startMs;
     const call = this.#add(new OutgoingCall(task, this, { startMs, timeoutMs, signal }));
+    call.extendTimeout = options.extendTimeout;
     const hasKey = task.type === "call" && task.key !== undefined;
     if (hasKey) call.start = start ?? this.#dependencies.layer.noteStart();
     this.send(call);
