@@ -1,5 +1,6 @@
 // A node keeps the lock while it migrates, and no longer. Other nodes wait for a bounded time.
 
+import { QuorateError } from "@quorate/contracts";
 import type { Lock, Locks } from "@quorate/locks";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { MigrationLock } from "../src/node-thread/migration-lock.ts";
@@ -11,18 +12,35 @@ afterEach(() => void vi.useRealTimers());
 
 /** Returns the migration locks of two nodes, and the state that they share. */
 function twoNodes() {
-  const shared = { isLocked: false, schemaVersion: 0, localReadEndsAtMs: -Infinity };
+  const shared = {
+    isLocked: false,
+    isWanted: false,
+    schemaVersion: 0,
+    localReadEndsAtMs: -Infinity,
+    hasWriteTransaction: false,
+    /** While this is set, requests for the lock time out. */
+    outage: undefined as "longStatement" | "noQuorum" | undefined,
+  };
   const release = async () => {
     shared.isLocked = false;
   };
   const tryAcquire = async () => {
+    if (shared.outage) throw new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", message: "" });
     if (shared.isLocked) return undefined;
     shared.isLocked = true;
-    return { release } as Lock;
+    return { release, signal: new AbortController().signal } as Lock;
   };
+  async function* lead() {
+    shared.isWanted = true;
+    yield;
+  }
+  const inspect = async () => (shared.isWanted ? {} : undefined);
   const parts = {
-    locks: { tryAcquire } as unknown as Locks,
-    isInTransaction: () => false,
+    locks: { tryAcquire, lead, inspect } as unknown as Locks,
+    isInTransaction: () => shared.hasWriteTransaction,
+    holdsWriteLock: () => shared.hasWriteTransaction,
+    waitForWriteLock: async () => (shared.hasWriteTransaction = false),
+    mayStillRespond: (silentMs: number) => silentMs < 1000 || shared.outage === "longStatement",
     msSinceLocalRead: () => Math.max(0, performance.now() - shared.localReadEndsAtMs),
     schemaVersion: async () => shared.schemaVersion,
     timeoutMs: 15_000,
@@ -78,4 +96,40 @@ test("a node keeps the lock during a long read in the application's thread", asy
 
   await vi.advanceTimersByTimeAsync(200);
   expect(shared.isLocked).toBe(false);
+});
+
+test("a node keeps the lock after a long statement that doesn't change the schema", async () => {
+  const { shared, first } = twoNodes();
+  await first.acquireFor(CREATE);
+
+  await first.during(() => vi.advanceTimersByTimeAsync(120_000));
+
+  expect(shared.isLocked).toBe(true);
+});
+
+test("an idle transaction keeps the lock until another node wants it, and then ends", async () => {
+  const { shared, first, second } = twoNodes();
+  await first.acquireFor(CREATE);
+  await first.during(async () => (shared.hasWriteTransaction = true));
+  await vi.advanceTimersByTimeAsync(60_000);
+  expect(shared).toMatchObject({ isLocked: true, hasWriteTransaction: true });
+
+  const atItsTurn = second.acquireFor(CREATE).then(() => ({ ...shared }));
+  await vi.advanceTimersByTimeAsync(2200);
+
+  expect(await atItsTurn).toMatchObject({ hasWriteTransaction: false });
+});
+
+test("a node waits for the lock during a long statement, but not during an outage", async () => {
+  const { shared, first } = twoNodes();
+  const onFailure = vi.fn<(error: unknown) => void>();
+  shared.outage = "longStatement";
+
+  first.acquireFor(CREATE).catch(onFailure);
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(onFailure).not.toHaveBeenCalled();
+
+  shared.outage = "noQuorum";
+  await vi.advanceTimersByTimeAsync(200);
+  expect(onFailure.mock.calls).toMatchObject([[{ outcome: "none" }]]);
 });

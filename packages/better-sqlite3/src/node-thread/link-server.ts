@@ -139,10 +139,15 @@ export class LinkServer {
     return this.#callbacks.during(() => Reflect.apply(connection[method], connection, args));
   }
 
-  #newMigrationLock({ database: { router }, locks, lender }: RunningNode): MigrationLock {
+  #newMigrationLock({ database, locks, lender, timeoutMs }: RunningNode): MigrationLock {
+    const { router } = database;
     return new MigrationLock({
       locks,
       isInTransaction: () => [...this.#connections.values()].some((each) => each.isInTransaction),
+      holdsWriteLock: () => [...this.#connections.values()].some((each) => each.holdsWriteLock),
+      waitForWriteLock: () => router.newLockSession().send("rollback", new Uint8Array(0), {}),
+      mayStillRespond: (silentMs) =>
+        silentMs < timeoutMs || router.clock.now() < router.link.busyUntilMs,
       msSinceLocalRead: () => (this.#isGuest ? Infinity : lender.view.idleMs),
       async schemaVersion() {
         // Ignore errors here so that they don't mask the result of the application's statement.

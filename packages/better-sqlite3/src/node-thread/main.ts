@@ -23,6 +23,7 @@ const servers = new Set<LinkServer>();
 const node = new SharedNode(workerData, {
   onFailure: (error) => stopWith(failureOf(error)),
   restart: () => stopWith("restart"),
+  watchStatements: (watched) => parentPort?.postMessage(watched, []),
 });
 let isStopping = false;
 

@@ -6,13 +6,16 @@
 // starting, but every tool begins by inspecting the schema. So each process takes a lock before its
 // first schema-related statement, and holds it until it appears to have finished.
 
-import { codeOf, QuorateError } from "@quorate/contracts";
+import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import type { Lock, Locks } from "@quorate/locks";
 import { rejection } from "../failures.ts";
 import { concernsSchema } from "../sql-text.ts";
+import { KeptLock } from "./kept-lock.ts";
 
 const LOCK_NAME = "better-sqlite3/migration";
+/** Held by a process that's waiting for the migration lock, so that the holder can tell. */
+const WAITING_LOCK_NAME = "better-sqlite3/migration-waiting";
 /** The lock is released once no statements have run for this long. */
 const QUIET_MS = 2000;
 /**
@@ -25,6 +28,14 @@ const POLL_MS = 100;
 type Parts = {
   readonly locks: Locks;
   readonly isInTransaction: () => boolean;
+  readonly holdsWriteLock: () => boolean;
+  /** Waits for the write lock and releases it again, which rolls back an idle transaction. */
+  readonly waitForWriteLock: () => Promise<unknown>;
+  /**
+   * Returns true if it's still worth waiting for a cluster that hasn't responded for `silentMs`,
+   * for example because its leader is running a long statement.
+   */
+  readonly mayStillRespond: (silentMs: number) => boolean;
   /**
    * The time since the last read on the application thread, or 0 if one is running. The node
    * doesn't otherwise see those reads.
@@ -41,9 +52,10 @@ export class MigrationLock {
   wasAcquired = false;
   readonly #parts: Parts;
   #schemaVersion: unknown;
-  #lock: Lock | undefined;
+  #lock: KeptLock | undefined;
   #changedAtMs = 0;
   #lastStatementAtMs = 0;
+  #statementCount = 0;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(parts: Parts) {
@@ -56,7 +68,8 @@ export class MigrationLock {
    */
   async acquireFor(statements: readonly string[]): Promise<void> {
     if (this.wasAcquired || !statements.some(concernsSchema)) return;
-    this.#lock = await this.#acquire();
+    const lock = await this.#acquire();
+    this.#lock = lock && new KeptLock(this.#parts.locks, lock);
     this.wasAcquired = true;
     this.#schemaVersion = await this.#parts.schemaVersion();
     this.#changedAtMs = performance.now();
@@ -68,6 +81,8 @@ export class MigrationLock {
   async during<Value>(run: () => Promise<Value>): Promise<Value> {
     if (this.#lock === undefined) return run();
     clearTimeout(this.#timer);
+    this.#statementCount += 1;
+    const startMs = performance.now();
     try {
       return await run();
     } finally {
@@ -76,6 +91,9 @@ export class MigrationLock {
       const schemaVersion = await this.#parts.schemaVersion();
       const nowMs = performance.now();
       this.#lastStatementAtMs = nowMs;
+      // Only count the start of a slow statement. Otherwise a migration that rewrites a large table
+      // would lose the lock before it could record that it had finished.
+      this.#changedAtMs += Math.max(0, nowMs - startMs - QUIET_MS);
       if (schemaVersion !== this.#schemaVersion) this.#changedAtMs = nowMs;
       this.#schemaVersion = schemaVersion;
       if (nowMs - this.#changedAtMs >= WITHOUT_CHANGE_MS) this.#releaseUnlessInTransaction();
@@ -100,26 +118,38 @@ export class MigrationLock {
   }
 
   #releaseUnlessInTransaction(): void {
-    // If a transaction has been idle for this long, the leader has already rolled it back.
-    const isAbandoned = performance.now() - this.#lastStatementAtMs > WITHOUT_CHANGE_MS;
-    if (this.#parts.isInTransaction() && !isAbandoned) this.#releaseWhenQuiet();
+    const { isInTransaction, holdsWriteLock } = this.#parts;
+    const isIdle = performance.now() - this.#lastStatementAtMs > WITHOUT_CHANGE_MS;
+    if (!isInTransaction()) void this.release();
+    else if (!isIdle) this.#releaseWhenQuiet();
+    else if (holdsWriteLock()) void this.#giveWayIfWanted();
     else void this.release();
   }
 
   /**
-   * Polls for the lock, because `locks.acquire` would keep waiting if the cluster were unavailable.
+   * Lets an idle write transaction keep the lock until another process wants it. The transaction
+   * then has to end first, or it could commit after that process had inspected the schema.
    */
-  async #acquire(): Promise<Lock | undefined> {
-    const { locks, timeoutMs } = this.#parts;
-    const deadlineMs = performance.now() + timeoutMs;
+  async #giveWayIfWanted(): Promise<void> {
+    const { locks, waitForWriteLock } = this.#parts;
+    const statementCount = this.#statementCount;
+    let hasEnded = false;
     try {
-      while (performance.now() < deadlineMs) {
-        const lock = await locks.tryAcquire(LOCK_NAME);
-        if (lock !== undefined) return lock;
-        await new Promise((resolve) => setTimeout(resolve, POLL_MS));
-      }
-      const hint = `another node is still changing the schema after ${timeoutMs} ms; try again later`;
-      throw rejection("SQLITE_BUSY", "database is locked", hint);
+      const isWanted = (await locks.inspect(WAITING_LOCK_NAME)) !== undefined;
+      if (isWanted) await waitForWriteLock();
+      hasEnded = isWanted;
+    } catch {
+      // The cluster is unavailable, so try again later.
+    }
+    // If the application has carried on in the meantime, `during` schedules the next check.
+    if (statementCount !== this.#statementCount || this.#lock === undefined) return;
+    if (hasEnded) await this.release();
+    else this.#releaseWhenQuiet();
+  }
+
+  async #acquire(): Promise<Lock | undefined> {
+    try {
+      return await this.#poll();
     } catch (error) {
       // The leader calls `openDatabase` directly and hasn't enabled locks, so carry on without one.
       if (codeOf(error) === "QUORATE_NOT_DEFINED") return undefined;
@@ -127,4 +157,48 @@ export class MigrationLock {
       throw error instanceof QuorateError ? copyError(error, { outcome: "none" }) : error;
     }
   }
+
+  /**
+   * Polls for the lock, because `locks.acquire` would keep waiting if the cluster were unavailable.
+   * `KeptLock` also relies on this.
+   */
+  async #poll(): Promise<Lock> {
+    const { locks, mayStillRespond, timeoutMs } = this.#parts;
+    const deadlineMs = performance.now() + timeoutMs;
+    const waiting = new AbortController();
+    let announcing: Promise<void> | undefined;
+    let respondedAtMs = performance.now();
+    try {
+      while (performance.now() < deadlineMs) {
+        try {
+          const lock = await locks.tryAcquire(LOCK_NAME);
+          if (lock !== undefined) return lock;
+          respondedAtMs = performance.now();
+          announcing ??= announceWaiting(locks, waiting.signal);
+        } catch (error) {
+          const silentMs = performance.now() - respondedAtMs;
+          if (!isTemporary(error) || !mayStillRespond(silentMs)) throw error;
+        }
+        await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+      }
+    } finally {
+      waiting.abort();
+    }
+    const hint = `another node is still changing the schema after ${timeoutMs} ms; try again later`;
+    throw rejection("SQLITE_BUSY", "database is locked", hint);
+  }
+}
+
+/** Holds the waiting lock, or queues for it, until `signal` is aborted. */
+async function announceWaiting(locks: Locks, signal: AbortSignal): Promise<void> {
+  try {
+    for await (const _ of locks.lead(WAITING_LOCK_NAME, { signal }));
+  } catch {
+    // The node has stopped, which the next poll will report.
+  }
+}
+
+function isTemporary(error: unknown): boolean {
+  if (!isQuorateError(error) || error.code === "QUORATE_CLOSED") return false;
+  return error.retryable || error.outcome === "unknown";
 }

@@ -88,6 +88,10 @@ export class OpenConnection implements Methods {
     return this.#session.isInTransaction;
   }
 
+  get holdsWriteLock(): boolean {
+    return this.#holdsWriteLock;
+  }
+
   get saved(): SavedSession {
     return this.#session.saved;
   }

@@ -12,8 +12,10 @@ import { cannotOpen } from "../errors.ts";
 import { rejection } from "../failures.ts";
 import { contentOf } from "../file/marker.ts";
 import { databaseLost, DatabaseFile } from "../file/program-file.ts";
+import { newCounter } from "../link/channel.ts";
 import { print } from "../print.ts";
 import type { ConnectionSettings } from "../protocol.ts";
+import type { Watched } from "../supervisor/statement-watch.ts";
 import type { NodeData } from "../threads.ts";
 import { FunctionProxies } from "./function-proxies.ts";
 import { loadOptions } from "./options-file.ts";
@@ -34,6 +36,7 @@ type Events = {
    * application has just created.
    */
   readonly restart: () => void;
+  readonly watchStatements: (watched: Watched) => void;
 };
 
 /** Matches the `openDatabase` default, and has to be long enough for an election. */
@@ -60,6 +63,7 @@ export class SharedNode {
   /** Resolves once this node has caught up and written the marker file. */
   readonly #markerWritten: Promise<void>;
   readonly #userOptions = loadOptions();
+  readonly #liveness = newCounter();
   #standby: Standby | undefined;
   #isReady = false;
   /** True once the application has opened a connection that's allowed to create the database. */
@@ -123,6 +127,7 @@ export class SharedNode {
    */
   async waitUntilActive(): Promise<Standby> {
     const running = await this.running;
+    if (this.#standby === undefined) this.#watchStatements(running, { usesStandby: true });
     this.#standby ??= new Standby({ ...running, print, onLockEnded: this.#events.restart });
     const { locked, fenced } = this.#standby;
     const ready = Promise.all([fenced, this.#markerWritten]);
@@ -161,13 +166,27 @@ export class SharedNode {
       setup: functions.setup,
       // `Callbacks` relies on the async context to find out which link issued a read.
       keepsContext: true,
+      allowsLongWrites: true,
+      liveness: this.#liveness,
       signal: this.#closing.signal,
       timeoutMs,
     });
     const { signal, router, engine } = database;
     signal.addEventListener("abort", () => this.#events.onFailure(signal.reason));
     const lender = new Lender({ router, engine, revocations });
-    return { database, functions, lender, locks: locks(database), timeoutMs };
+    const running = { database, functions, lender, locks: locks(database), timeoutMs };
+    this.#watchStatements(running, { usesStandby: false });
+    return running;
+  }
+
+  #watchStatements({ database, lender }: RunningNode, mode: Pick<Watched, "usesStandby">): void {
+    this.#events.watchStatements({
+      ...mode,
+      longWork: database.engine.longWork.share(),
+      localReads: lender.view.readCounter,
+      liveness: this.#liveness,
+      statementHangMs: database.router.link.statementHangMs,
+    });
   }
 
   /**
@@ -197,6 +216,11 @@ export class SharedNode {
     try {
       await database.ready({ timeoutMs: Math.max(timeoutMs, settings.timeoutMs) });
     } catch (error) {
+      // A starting node has to wait for the leader, which may be running another node's migration.
+      const { clock, link } = database.router;
+      if (clock.now() < link.busyUntilMs && !database.signal.aborted) {
+        return this.#untilReady(settings);
+      }
       const { monitor, summary } = database.engine;
       if (summary.catalog.isCreated || monitor.notCreated === undefined) throw error;
       const { code, detail, hint = "" } = monitor.notCreated;

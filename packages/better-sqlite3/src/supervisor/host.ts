@@ -26,6 +26,7 @@ import {
   removeSocket,
   writeMessage,
 } from "./socket.ts";
+import { StatementWatch, type Watched } from "./statement-watch.ts";
 
 /**
  * Without a timeout, a guest that's suspended inside a user-defined function would block the node
@@ -109,9 +110,13 @@ async function tryToLock(directory: string) {
 
 function untilEnded(thread: Worker): Promise<Disconnect> {
   let disconnect: Disconnect | undefined;
-  thread.on("message", (cause: Failure | "restart") => {
-    disconnect ??= cause === "restart" ? takeover : failedWith(cause);
+  const statements = new StatementWatch();
+  thread.on("message", (message: Failure | Watched | "restart") => {
+    if (message === "restart") disconnect ??= takeover;
+    else if ("liveness" in message) statements.start(message);
+    else disconnect ??= failedWith(message);
   });
+  thread.on("exit", () => statements.stop());
   thread.on("error", (error) => (disconnect ??= endedBy(String(error))));
   return new Promise((resolve) => {
     thread.on("exit", (code) => resolve(disconnect ?? endedBy(`exit code ${code}`)));
