@@ -7,6 +7,14 @@ import type { Database } from "@quorate/sqlite";
 import { pause } from "@quorate/sqlite/internal";
 import { rejection } from "../failures.ts";
 
+type Parts = {
+  readonly database: Database;
+  /** The fence must already name this process, with this token. */
+  readonly token: number;
+  readonly isBusy: () => boolean;
+  readonly onLost: (reason: string) => void;
+};
+
 const POLL_MS = 200;
 /** Long enough to outlast an election, but shorter than the time that standbys wait (vacancy.ts). */
 const LEADERLESS_MS = 5000;
@@ -19,18 +27,15 @@ const BLOCKED_MS = 1000;
 const TRANSFER_EVERY_MS = 60_000;
 
 export class ActiveRole {
-  readonly #database: Database;
-  readonly #token: number;
+  readonly #parts: Parts;
   #hasEnded = false;
   #leaderlessMs = 0;
   #nextTransferMs = -Infinity;
 
-  /** The fence must already name this process, with `token`. */
-  constructor(database: Database, token: number, onLost: (reason: string) => void) {
-    this.#database = database;
-    this.#token = token;
-    database.router.link.fencingToken = token;
-    void this.#watch(onLost);
+  constructor(parts: Parts) {
+    this.#parts = parts;
+    parts.database.router.link.fencingToken = parts.token;
+    void this.#watch();
   }
 
   /** Runs one of the application's calls. Rejects with `QUORATE_LOCK_LOST` if the role has ended. */
@@ -49,12 +54,12 @@ export class ActiveRole {
   }
 
   get #isReplaced(): boolean {
-    const { fence } = this.#database.engine.summary.catalog;
-    return (fence?.token ?? 0) > this.#token;
+    const { fence } = this.#parts.database.engine.summary.catalog;
+    return (fence?.token ?? 0) > this.#parts.token;
   }
 
-  async #watch(onLost: (reason: string) => void): Promise<void> {
-    const { router, signal } = this.#database;
+  async #watch(): Promise<void> {
+    const { router, signal } = this.#parts.database;
     let reason: string | undefined;
     while (reason === undefined) {
       this.#keepLeadership();
@@ -66,11 +71,11 @@ export class ActiveRole {
       reason = this.#reasonToStepDown();
     }
     this.#hasEnded = true;
-    onLost(reason);
+    this.#parts.onLost(reason);
   }
 
   #countLeaderlessTime(): void {
-    const { leaderId } = this.#database.node.raft.currentStatus();
+    const { leaderId } = this.#parts.database.node.raft.currentStatus();
     this.#leaderlessMs = leaderId === undefined ? this.#leaderlessMs + POLL_MS : 0;
   }
 
@@ -82,9 +87,11 @@ export class ActiveRole {
 
   /** On a follower, every statement in a transaction would need a round trip to the leader. */
   #keepLeadership(): void {
-    const { node, router } = this.#database;
+    const { node, router } = this.#parts.database;
     const { leaderId = node.id } = node.raft.currentStatus();
     if (leaderId === node.id || router.clock.now() < this.#nextTransferMs) return;
+    // Changing the leader would roll back a transaction, or discard a long statement's work.
+    if (this.#parts.isBusy()) return;
     this.#nextTransferMs = router.clock.now() + TRANSFER_EVERY_MS;
     // A failed transfer is harmless, because the application still works on a follower.
     node.raft.transferLeadership(node.id).catch(() => {});

@@ -33,6 +33,7 @@ export class LinkServer {
   readonly #connections = new Map<number, OpenConnection>();
   #migrationLock: MigrationLock | undefined;
   #lastCall: Promise<void> | undefined;
+  #isInCall = false;
   #isClosed = false;
   /** Set once this link has finished waiting for the node to become active. */
   #role: ActiveRole | undefined;
@@ -50,6 +51,15 @@ export class LinkServer {
       if (message?.type === undefined) this.#callbacks.end();
       else if (!this.#isClosed) this.#onRequest(message);
     });
+  }
+
+  /** True during a call or a write transaction. */
+  get isBusy(): boolean {
+    return this.#isInCall || this.#holdsWriteLock;
+  }
+
+  get #holdsWriteLock(): boolean {
+    return [...this.#connections.values()].some((each) => each.holdsWriteLock);
   }
 
   /**
@@ -70,10 +80,12 @@ export class LinkServer {
   }
 
   async #respond(request: Request): Promise<void> {
+    this.#isInCall = request.type === "call";
     const result = await this.#serve(request).then(
       (value) => ({ value }),
       (error: unknown) => ({ failure: failureOf(error) }),
     );
+    this.#isInCall = false;
     // If we're shutting down, leave the request unanswered so that it's retried on the next node.
     if (this.#isClosed && request.type !== "call") return;
     const connection = "id" in request ? this.#connections.get(request.id) : undefined;
@@ -153,10 +165,15 @@ export class LinkServer {
     return this.#role?.guard(run) ?? run();
   }
 
-  #newMigrationLock({ database: { router }, locks, lender }: RunningNode): MigrationLock {
+  #newMigrationLock({ database, locks, lender, timeoutMs }: RunningNode): MigrationLock {
+    const { router } = database;
     return new MigrationLock({
       locks,
       isInTransaction: () => [...this.#connections.values()].some((each) => each.isInTransaction),
+      holdsWriteLock: () => this.#holdsWriteLock,
+      waitForWriteLock: () => router.newLockSession().send("rollback", new Uint8Array(0), {}),
+      mayStillRespond: (silentMs) =>
+        silentMs < timeoutMs || router.clock.now() < router.link.busyUntilMs,
       msSinceLocalRead: () => (this.#isGuest ? Infinity : lender.view.idleMs),
       async schemaVersion() {
         // Ignore errors here so that they don't mask the result of the application's statement.

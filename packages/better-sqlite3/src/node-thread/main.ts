@@ -23,6 +23,8 @@ const servers = new Set<LinkServer>();
 const node = new SharedNode(workerData, {
   onFailure: (error) => stopWith(failureOf(error)),
   restart: () => stopWith("restart"),
+  isBusy: () => [...servers].some((server) => server.isBusy),
+  watchStatements: (watched) => parentPort?.postMessage(watched, []),
 });
 let isStopping = false;
 

@@ -22,6 +22,8 @@ type Parts = {
   readonly print: (line: string) => void;
   /** Called when the node has lost the role and has to restart (rule 4). */
   readonly onLost: () => void;
+  /** Returns true while the application has a call or a write transaction in progress. */
+  readonly isBusy: () => boolean;
 };
 
 const POLL_MS = 200;
@@ -63,18 +65,15 @@ export class Standby {
   }
 
   async #becomeActive(): Promise<ActiveRole> {
-    const { database, print, onLost } = this.#parts;
+    const { database, isBusy } = this.#parts;
     for (;;) {
       await this.#claimIfVacant().catch((error: unknown) => this.#onError(error));
       // Go by the fence rather than the claim's result, because a claim can lose to another one, or
       // commit after it has timed out.
       const token = this.#ownToken;
       if (token !== undefined && !this.#isClosing) {
-        this.role = new ActiveRole(database, token, (reason) => {
-          print(`quorate: this node is no longer active, because ${reason}`);
-          this.#showActive(undefined);
-          onLost();
-        });
+        const onLost = (reason: string) => this.#onLost(reason);
+        this.role = new ActiveRole({ database, token, isBusy, onLost });
         this.#showActive(database.node.id);
         return this.role;
       }
@@ -109,6 +108,12 @@ export class Standby {
     const isTemporary = isQuorateError(error) && (error.retryable || error.outcome === "unknown");
     if (!isTemporary || this.#parts.database.signal.aborted) throw error;
     this.#showActive(undefined);
+  }
+
+  #onLost(reason: string): void {
+    this.#parts.print(`quorate: this node is no longer active, because ${reason}`);
+    this.#showActive(undefined);
+    this.#parts.onLost();
   }
 
   /**

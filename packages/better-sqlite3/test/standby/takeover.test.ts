@@ -128,6 +128,20 @@ describe("the active node keeps its role", () => {
     expect(cluster.activeIds).toEqual([active.id]);
   });
 
+  test("as a follower, and doesn't interrupt a transaction to get leadership back", async () => {
+    const { cluster, active } = await startActive();
+    cluster.isBusy = true;
+    await cluster.settle(active.database.node.raft.transferLeadership(cluster.follower.node.id));
+    const open = await hold(cluster, active.database, WRITE);
+    await cluster.clock.run(1000);
+
+    await open.commit();
+    cluster.isBusy = false;
+    await cluster.clock.run(500);
+
+    expect(cluster.leader).toBe(active.database);
+  });
+
   test("through several elections that each take almost 5 seconds", async () => {
     const { cluster, active } = await startActive();
 

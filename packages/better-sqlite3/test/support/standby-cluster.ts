@@ -21,6 +21,8 @@ export const SCHEMA = ["create table t (a)"];
 
 export class StandbyCluster extends VirtualCluster {
   readonly instances: Instance[] = [];
+  /** Set this to simulate an application with a call or a transaction in progress. */
+  isBusy = false;
 
   /** Starts three nodes with a database, but no application. */
   static async startNodes(options: MemberOptions = {}): Promise<StandbyCluster> {
@@ -40,6 +42,7 @@ export class StandbyCluster extends VirtualCluster {
     const standby = new Standby({
       database,
       print: (line) => lines.push(line),
+      isBusy: () => this.isBusy,
       onLost: () => (instance.losses += 1),
     });
     standby.active.catch(() => {});

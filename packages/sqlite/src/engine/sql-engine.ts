@@ -33,7 +33,7 @@ import { failed } from "./completions.ts";
 import type { Pin, ReadView } from "./read-views.ts";
 import { decodeRequest, type SqlRequest } from "./requests.ts";
 import { Throttle } from "./throttle.ts";
-import type { Holder } from "./write-lock.ts";
+import type { Holder, Loss } from "./write-lock.ts";
 
 export type EngineSettings = ReplicaSettings &
   ApplierSettings & {
@@ -74,6 +74,7 @@ export class SqlEngine implements Engine {
    * that had already finished.
    */
   readonly canBeInterrupted = false;
+  readonly nextDueMs: number = Infinity;
   /** The generation of database files that the next `restore` will open. */
   generation = 0;
   observer: Observer | undefined;
@@ -99,9 +100,10 @@ export class SqlEngine implements Engine {
       this.#trimWal();
       this.#onCommitted();
     };
+    const onPart = (): void => settings.longWork.noteLongWrite();
     this.#settings = settings;
     this.#throttle = new Throttle(settings);
-    this.#applier = new Applier({ ...settings, replica: () => this.#open, onApplied });
+    this.#applier = new Applier({ ...settings, replica: () => this.#open, onApplied, onPart });
   }
 
   /**
@@ -235,7 +237,10 @@ export class SqlEngine implements Engine {
    */
   #runLimited({ type, payload }: SqlRequest, limitMs: number, run: () => EngineRun): EngineRun {
     const { longWork } = this.#settings;
-    if (type !== "write" && type !== "execute") return longWork.run(finishing, run);
+    if (type !== "write" && type !== "execute") {
+      // A commit can be slow too, for example if it has to flush a full-text index.
+      return longWork.run({ ...finishing, limitMs: Math.max(finishing.limitMs, limitMs) }, run);
+    }
     const write = { kind: "write", limitMs, fingerprint: crc32(payload) } as const;
     const rejection = longWork.notices.rejectionOf(write);
     if (rejection === undefined) return longWork.run(write, run);
@@ -244,19 +249,14 @@ export class SqlEngine implements Engine {
     return { completion: failed(rejection), revisions: 0, isProvisional: rejection.retryable };
   }
 
-  get nextDueMs(): number {
-    return this.#replica?.runner.lock.holder?.deadlineMs ?? Infinity;
-  }
-
-  runDue({ elapsedMs }: EngineContext): number {
-    this.#open.runner.expire(elapsedMs);
+  runDue(): number {
     return 0;
   }
 
   /** Rolls back `holder`'s transaction if it's still open. */
-  abortTransaction(holder: Holder, reason: string): void {
+  abortTransaction(holder: Holder, loss: Loss): void {
     if (this.lockHolder !== holder) return;
-    this.#open.runner.abort(reason);
+    this.#open.runner.abort(loss);
     this.#settings.onUnblocked();
   }
 
@@ -284,6 +284,7 @@ export class SqlEngine implements Engine {
 
   confirm(): void {
     this.#settings.longWork.run(finishing, () => this.#open.pages.confirm());
+    if (this.hasBacklog) this.#settings.longWork.noteLongWrite();
     this.#onCommitted();
   }
 
