@@ -28,7 +28,7 @@ export function pairTroubleOf({
 }: Pick<NodeStatus, "conditions">): PairTrouble | undefined {
   const has = (name: string) =>
     conditions.some(({ code, reason }) => code === name || reason === name);
-  if (has("partnerRanAlone")) return "waitsForPartner";
+  if (has("partnerRanAlone") || has("archiveAhead")) return "waitsForPartner";
   if (has("witnessUnusable") || has("witnessPending")) return "waitsForEither";
   if (has("QUORATE_ON_ONE_DISK")) return "onOneDisk";
   return has("QUORATE_WITNESS_UNUSABLE") ? "witnessUnusable" : undefined;

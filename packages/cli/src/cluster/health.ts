@@ -14,7 +14,7 @@ import {
   type NodeReport,
   relayedReport,
 } from "./node-reports.ts";
-import { withoutRashAdvice } from "./rash-advice.ts";
+import { isBehindArchive, withoutRashAdvice } from "./rash-advice.ts";
 
 /** The hint to show when the CLI doesn't know a member's HTTP address. */
 export const ADDRESS_HINT =
@@ -186,7 +186,9 @@ function hasMajority({ nodes }: Cluster): boolean {
   const latest = nodes.toSorted((a, b) => b.commitIndex - a.commitIndex)[0];
   const voters = latest?.members.filter(({ voter }) => voter) ?? [];
   const present = voters.filter(({ id }) => nodes.some((node) => node.id === id));
-  return present.length > voters.length / 2;
+  // A majority is no use if all of its nodes are behind the archive and refuse to lead.
+  const mayLead = ({ conditions }: NodeStatus) => !conditions.some(isBehindArchive);
+  return present.length > voters.length / 2 && nodes.some(mayLead);
 }
 
 /**

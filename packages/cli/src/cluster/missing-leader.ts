@@ -15,7 +15,7 @@ import {
   withHint,
 } from "./health.ts";
 import { mixedTransportsIn, TRANSPORT_HINT } from "./mixed-transports.ts";
-import { isSeenRunning } from "./rash-advice.ts";
+import { isBehindArchive, isSeenRunning } from "./rash-advice.ts";
 
 const RECOVER =
   "run `quorate recover`, which loses any writes that were only stored on those nodes.";
@@ -41,6 +41,7 @@ export function explainMissingLeader(health: ClusterHealth): Finding | string | 
   const running = statuses.filter(({ id }) => voters.includes(id));
   return (
     suspensionIn(running) ??
+    reportedCause(running, isBehindArchive) ??
     explainAbsentVoters(health, running) ??
     reportedCause(running, preventsVote) ??
     explainMixedTransports(running) ??

@@ -6,6 +6,7 @@ import type { NodeStatus } from "@quorate/server/http";
 import type { NodeReport } from "./node-reports.ts";
 
 const ADVISING_NEW_CLUSTER = new Set([
+  "QUORATE_NO_LEADER/archiveAhead",
   "QUORATE_NO_LEADER/disksReplaced",
   "QUORATE_NO_LEADER/partnerRanAlone",
   "QUORATE_NO_LEADER/witnessUnusable",
@@ -47,6 +48,10 @@ function safeDiagnosisOf(status: NodeStatus): Pick<NodeStatus, "diagnosis" | "di
     line.isHint && advisesNewCluster(line) ? { ...line, text: `Hint: ${REACH_HINT}.` } : line,
   );
   return { diagnosis: diagnosisLines.map(({ text }) => text).join("\n"), diagnosisLines };
+}
+
+export function isBehindArchive(condition: object): boolean {
+  return fullCodeOf(condition) === "QUORATE_NO_LEADER/archiveAhead";
 }
 
 function advisesNewCluster(conditionOrLine: object): boolean {

@@ -35,6 +35,7 @@ const CLEAR_SCREEN = "\u001b[H\u001b[J";
 const conditionNames: Readonly<Record<string, string>> = {
   QUORATE_UNREACHABLE: "unreachable",
   QUORATE_NO_LEADER: "no leader",
+  "QUORATE_NO_LEADER/archiveAhead": "behind its archive",
   "QUORATE_NO_LEADER/partnerRanAlone": "waiting for partner",
   QUORATE_NOT_BOOTSTRAPPED: "no cluster",
   QUORATE_ON_ONE_DISK: "on one disk",

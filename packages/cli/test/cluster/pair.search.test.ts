@@ -1,5 +1,6 @@
 // What the commands, the status, the metrics and the log say about two voters with a witness.
 
+import { memoryDisk, memoryLogStorage } from "@quorate/memory";
 import { expect, onTestFinished, test } from "vitest";
 import { faultyArchive, outage } from "../support/faulty-archive.ts";
 import { OperatedCluster } from "../support/operated-cluster.ts";
@@ -83,6 +84,31 @@ test("a restore is advised only when the node that ran alone is gone, and with i
     /^Cause: .*"n1", which may have been running alone.*start node "n1".*restore.*lose any writes/,
   );
   expect(await logOf("n2")).toContain("QUORATE_NO_LEADER/partnerRanAlone");
+});
+
+test("doctor names the ways out when both nodes are behind their archive", async () => {
+  const cluster = new OperatedCluster();
+  onTestFinished(() => cluster[Symbol.asyncDispose]());
+  const members = { n1: { http: "http://n1.test" }, n2: { http: "http://n2.test" } };
+  const options = { members, witness: true, archive: faultyArchive() };
+  const disks = { n1: memoryDisk(), n2: memoryDisk() };
+  const startBoth = async (given: typeof disks) => {
+    for (const id of ["n1", "n2"]) await cluster.kill(id);
+    for (const [id, disk] of Object.entries(given)) {
+      await cluster.startEmpty(id, { ...options, storage: memoryLogStorage(disk) });
+    }
+  };
+  await startBoth(disks);
+  await cluster.clock.run(1000);
+  await cluster.lead("n1");
+  const copies = structuredClone(disks);
+  await cluster.write();
+  await cluster.clock.run(2000);
+
+  await startBoth(copies);
+  await cluster.clock.run(6000);
+  const { stdout } = await cluster.cli(["doctor", "--endpoints", "n1.test"]);
+  expect(stdout).toMatch(/^Cause.*entries that this node doesn't have[^]*quorate restore.*clone/);
 });
 
 test("the log reports when writes are on two disks again", async () => {

@@ -5,7 +5,8 @@
 // that the archive has no clusters.
 //
 // A node that has data never waits for this check. It only runs it to report bad credentials early,
-// which a follower otherwise wouldn't notice until it became leader.
+// which a follower otherwise wouldn't notice until it became leader. (With the `witness` option, it
+// does wait for a different check. See witness/catch-up.ts.)
 
 import { type Archive, isQuorateError, messageOf } from "@quorate/contracts";
 import type { Loop } from "../loop/loop.ts";

@@ -7,10 +7,10 @@
 
 import { messageOf, type Random } from "@quorate/contracts";
 import { votersOf } from "@quorate/core/internal";
-import { descentsIn } from "../archive/format/descents.ts";
-import { objectsFrom } from "../archive/format/keys.ts";
+import { isReplaced } from "../archive/format/clusters.ts";
 import { pause } from "../archive/upload/pause.ts";
 import { randomId } from "../members/identity/random-id.ts";
+import { laterObjects } from "./catch-up.ts";
 import {
   type ArchiveAccess,
   bounded,
@@ -169,19 +169,14 @@ export class Claims {
   /**
    * Checks whether the archive has moved on without this node. If it has newer entries, our data is
    * outdated and winning would lose writes. If it shows a restore, this whole cluster has been
-   * replaced.
+   * replaced. The check at startup (catch-up.ts) isn't enough, because it may have failed.
    */
   async #findLaterHistory(): Promise<Obstacle | undefined> {
     const { loop } = this.#access;
     const archive = bounded(this.#access, this.#signal);
-    const next = { clusterId: loop.clusterId(), index: loop.raft.status().lastIndex + 1 };
-    for (const { parentId } of (await descentsIn(archive)).values()) {
-      if (parentId === next.clusterId) return { type: "restored" };
-    }
-    for (const folder of ["log", "snapshots"] as const) {
-      for await (const _ of objectsFrom(archive, { ...next, folder })) {
-        return { type: "archiveAhead" };
-      }
+    if (await isReplaced(archive, loop.clusterId())) return { type: "restored" };
+    for (const objects of laterObjects(archive, loop)) {
+      for await (const _ of objects) return { type: "archiveAhead" };
     }
     return undefined;
   }

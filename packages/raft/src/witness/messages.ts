@@ -6,6 +6,7 @@ import type { NodeId } from "@quorate/core";
 import type { Condition } from "../api.ts";
 import type { Tools } from "../loop/tools.ts";
 import type { Advice } from "../members/conditions/no-leader.ts";
+import type { Hold } from "./catch-up.ts";
 import { type Obstacle, START_WAIT_MS } from "./claims.ts";
 import type { Problem } from "./tickets.ts";
 
@@ -39,6 +40,25 @@ function unusableBecause(reason: string, cause: string): Condition {
   return { code: "QUORATE_WITNESS_UNUSABLE", reason, detail };
 }
 
+const ARCHIVE_AHEAD = "The archive contains entries that this node doesn't have";
+const IF_CLONED =
+  "If a copy of a node, such as a staging clone, wrote those entries, stop the copy and restart " +
+  "the real nodes with a new, empty archive";
+
+/** Explains why a node doesn't start an election even though it could win one. */
+export function adviceForHold(hold: Hold, tools: Tools): Advice {
+  if (hold === "checking") {
+    const detail = "It's still checking whether the archive has entries that it doesn't have";
+    return { reason: "witnessPending", detail, hint: "wait, or check the archive's latency" };
+  }
+  const hint =
+    "this node may have been started from an old copy of its data, so start the node that has " +
+    "the newer data, or fix the connection to it. If that data is lost, restore the archive " +
+    `(${tools.listArchive}, ${tools.restore}), which loses any writes that hadn't been archived. ` +
+    IF_CLONED;
+  return { reason: "archiveAhead", detail: ARCHIVE_AHEAD, hint };
+}
+
 export type WaitCause = Obstacle | { readonly type: "noVote" | "noTicket" };
 
 /** Explains why a node can't continue without `partner`, and what the operator can do about it. */
@@ -61,7 +81,7 @@ export function adviceFor(cause: WaitCause, partner: NodeId, tools: Tools): Advi
         `It's waiting for node "${partner}", which may have been running alone`,
       );
     case "archiveAhead":
-      return advice("partnerRanAlone", "The archive contains entries that this node doesn't have");
+      return advice("partnerRanAlone", ARCHIVE_AHEAD, `${start}. ${afterLoss}. ${IF_CLONED}`);
     case "missing":
       return advice("witnessUnusable", "Its witness ticket is missing from the archive");
     case "noTicket":
@@ -71,13 +91,13 @@ export function adviceFor(cause: WaitCause, partner: NodeId, tools: Tools): Advi
       return advice("witnessUnusable", detail, `restore access to the archive, or ${start}`);
     }
     case "restored": {
-      const hint = "move the data directory aside so that this node can join the restored cluster";
-      const loss = "The restored cluster doesn't include any writes that hadn't been archived";
-      return advice(
-        "witnessUnusable",
-        "Its cluster has been replaced by a restored one",
-        `${hint}. ${loss}`,
-      );
+      const hint =
+        "keep this node's data until you've checked which cluster is the right one " +
+        `(${tools.listArchive}). If the restore was a mistake or a drill, stop the restored ` +
+        "cluster and move the directory named after its ID out of the archive. Otherwise, move " +
+        "this node's data directory aside so that it can join the restored cluster, which " +
+        "doesn't include any writes that hadn't been archived";
+      return advice("witnessUnusable", "Its cluster has been replaced by a restored one", hint);
     }
     case "starting": {
       const detail = `It won't contact the witness until ${START_WAIT_MS / 1000} seconds after startup`;

@@ -43,15 +43,15 @@ type Parts = ArchiveAccess & {
 
 type Task = Situation & {
   readonly own: Objects;
-  readonly startedAtMs: number;
   readonly signal: AbortSignal;
+  hasOfferedTicket: boolean;
 };
 
 const CHECK_EVERY_MS = 30_000;
 const RETRY_MS = 1000;
 /**
- * How long a promotion waits for an unreachable archive. This is kept short because getting writes
- * onto a second disk is more important than being able to fail over.
+ * How long a promotion waits for a slow or unreachable archive. This is kept short because getting
+ * writes onto a second disk is more important than being able to fail over.
  */
 const PROMOTION_WAIT_MS = 2000;
 /**
@@ -80,12 +80,13 @@ export class Tickets {
 
   /**
    * Keeps the ticket usable until `signal` is aborted, which happens when the situation changes.
-   * This never rejects.
+   * `sinceMs` is when the situation began. This never rejects.
    */
-  async maintain(situation: Situation, signal: AbortSignal): Promise<void> {
+  async maintain(situation: Situation, sinceMs: number, signal: AbortSignal): Promise<void> {
     const { loop } = this.#parts;
     const own = ownObjects(this.#parts, signal);
-    const task = { ...situation, own, startedAtMs: loop.clock.now(), signal };
+    const task = { ...situation, own, signal, hasOfferedTicket: false };
+    void this.#limitPromotionWait(task, sinceMs + PROMOTION_WAIT_MS);
     let retryMs = RETRY_MS;
     while (!signal.aborted) {
       const result = await this.#round(task).catch((error) => this.#problemOf(error, task));
@@ -98,6 +99,22 @@ export class Tickets {
       const backsOff = this.problem !== undefined && this.problem.reason !== "unreachable";
       retryMs = backsOff ? Math.min(2 * retryMs, CHECK_EVERY_MS) : RETRY_MS;
     }
+  }
+
+  /** Runs alongside the rounds, because a slow archive can stretch one round to over a minute. */
+  async #limitPromotionWait(task: Task, dueMs: number): Promise<void> {
+    const { clock } = this.#parts.loop;
+    await pause(clock, dueMs - clock.now(), task.signal);
+    if (!task.signal.aborted && !task.hasOfferedTicket) this.#offer(task, undefined);
+  }
+
+  /** Lets the core promote the partner, with or without a ticket. Replaces any earlier offer. */
+  #offer(task: Task, ticket: string | undefined): void {
+    const { raft, scheduleTurn } = this.#parts.loop;
+    if (task.partnerId === undefined) return;
+    task.hasOfferedTicket = ticket !== undefined;
+    raft.offerTicket({ partner: task.partnerId, ticket });
+    scheduleTurn();
   }
 
   async #round(task: Task): Promise<Problem | undefined> {
@@ -115,22 +132,20 @@ export class Tickets {
     const problem = ownProblem ?? problemIn(await partner.list(`${ticket}/`), partnerId);
     if (problem !== undefined || signal.aborted) return problem;
     this.confirmed = { ticket, partnerRun };
-    if (ticket !== task.ticket) loop.raft.offerTicket({ partner: partnerId, ticket });
+    if (ticket !== task.ticket) this.#offer(task, ticket);
     return undefined;
   }
 
-  #onResult(problem: Problem | undefined, { ticket, partnerId, startedAtMs }: Task): void {
-    const { raft, clock, scheduleTurn } = this.#parts.loop;
+  #onResult(problem: Problem | undefined, task: Task): void {
+    const { raft, scheduleTurn } = this.#parts.loop;
     this.problem = problem;
     scheduleTurn();
-    if (problem === undefined || partnerId === undefined) return;
+    if (problem === undefined) return;
     this.confirmed = undefined;
-    const mayBeBrief = problem.reason === "unreachable";
-    if (ticket !== undefined) {
-      if (!mayBeBrief) raft.dropTicket(ticket);
-    } else if (!mayBeBrief || clock.now() - startedAtMs >= PROMOTION_WAIT_MS) {
-      raft.offerTicket({ partner: partnerId, ticket: undefined });
-    }
+    // An outage may be brief, but waiting won't fix any other problem.
+    if (problem.reason === "unreachable") return;
+    if (task.ticket === undefined) this.#offer(task, undefined);
+    else raft.dropTicket(task.ticket);
   }
 
   /**
@@ -138,8 +153,10 @@ export class Tickets {
    * stopped using. Marks are left in place, because a listing that's in progress may already have
    * seen `open`.
    */
-  async #closeOldTickets({ own, term }: Task): Promise<void> {
-    this.#parts.loop.raft.offerTicket(undefined);
+  async #closeOldTickets(task: Task): Promise<void> {
+    const { own, term } = task;
+    // A ticket that was offered in the previous round but never used is about to be closed too.
+    if (task.hasOfferedTicket) this.#offer(task, undefined);
     for (const path of await own.list("")) {
       // This leader may have been deposed without knowing it, so it must not close tickets from
       // later terms.

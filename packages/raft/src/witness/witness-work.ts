@@ -6,7 +6,8 @@
 // 2. Two processes are only given a ticket after checking that they can see each other's writes
 //    (probe.ts).
 // 3. The leader replaces any ticket that one of the nodes wouldn't be able to win (tickets.ts).
-// 4. The node's loop never waits for the archive, so reads and writes don't either (this file).
+// 4. A node doesn't become leader while its log is known to be behind the archive (catch-up.ts).
+// 5. The node's loop never waits for the archive, so reads and writes don't either (this file).
 
 import type { Random } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
@@ -14,16 +15,26 @@ import { isJoint, votersOf } from "@quorate/core/internal";
 import type { Condition, WitnessStatus } from "../api.ts";
 import type { PeerCalls } from "../loop/peer-calls.ts";
 import type { Advice } from "../members/conditions/no-leader.ts";
+import type { Members } from "../members/members.ts";
+import { CatchUp } from "./catch-up.ts";
 import { Claims } from "./claims.ts";
-import { adviceFor, noTicket, onOneDisk, unusable, type WaitCause } from "./messages.ts";
+import {
+  adviceFor,
+  adviceForHold,
+  noTicket,
+  onOneDisk,
+  unusable,
+  type WaitCause,
+} from "./messages.ts";
 import { type ArchiveAccess, ownObjects } from "./objects.ts";
 import { serveLeader } from "./partner.ts";
 import { type Situation, Tickets } from "./tickets.ts";
+import { Watched } from "./watched.ts";
 
 type Parts = ArchiveAccess & {
   readonly peerCalls: PeerCalls;
   readonly random: Random;
-  readonly members: { readonly isLeaving: boolean; runOf(id: NodeId): number | undefined };
+  readonly members: Pick<Members, "isLeaving" | "runOf" | "onHoldChanged">;
   readonly areUploadsFailing: () => boolean;
 };
 
@@ -37,14 +48,14 @@ export class WitnessWork {
   conditions: readonly Condition[] = [];
   readonly #parts: Parts;
   readonly #running = new AbortController();
+  readonly #catchUp: CatchUp;
   readonly #claims: Claims;
   readonly #tickets: Tickets;
   #maintenance = new AbortController();
-  /**
-   * The inputs that the current maintenance task was started with. It's restarted if any of them
-   * change.
-   */
-  #inputs: readonly unknown[] = [];
+  readonly #inputs = new Watched();
+  readonly #situations = new Watched();
+  readonly #doubts = new Watched();
+  #situationSinceMs = 0;
   #noTicketSinceMs: number | undefined;
 
   constructor(parts: Parts) {
@@ -53,6 +64,7 @@ export class WitnessWork {
       this.#claims.hasMetPartner = true;
     };
     this.#parts = parts;
+    this.#catchUp = new CatchUp(parts, () => parts.members.onHoldChanged());
     this.#claims = new Claims(parts, parts.random, signal);
     this.#tickets = new Tickets({ ...parts, onProbePassed });
     serveLeader(parts.peerCalls, ownObjects(parts, signal), onProbePassed);
@@ -77,13 +89,25 @@ export class WitnessWork {
     return cause && adviceFor(cause, partner, this.#parts.loop.tools);
   }
 
+  /** Explains why this node mustn't become leader yet, or is undefined if it may. */
+  get hold(): Advice | undefined {
+    const { hold } = this.#catchUp;
+    return hold && adviceForHold(hold, this.#parts.loop.tools);
+  }
+
+  start(): void {
+    void this.#catchUp.check(this.#running.signal);
+  }
+
   /** Called on every turn of the node's loop, after the core's output has been processed. */
   perform(nowMs: number): void {
     if (this.#running.signal.aborted) return;
+    this.#catchUp.followLog();
     // Don't claim a ticket while shutting down. If this node stopped after writing its mark but
     // before its first log write, neither node would be able to start alone.
     if (!this.#parts.members.isLeaving) this.#claims.claimIfDue(nowMs);
-    this.#maintainTicket();
+    if (!this.#hasChanged(nowMs)) return;
+    this.#maintainTicket(nowMs);
     this.#report(this.#pollConditions(nowMs));
   }
 
@@ -93,20 +117,43 @@ export class WitnessWork {
     this.conditions = [];
   }
 
-  #maintainTicket(): void {
+  /**
+   * Compares everything that the ticket's maintenance and the conditions depend on. A busy node
+   * runs thousands of turns a second, and almost none of them changes any of it.
+   */
+  #hasChanged(nowMs: number): boolean {
+    const { loop, members, areUploadsFailing } = this.#parts;
+    const { raft } = loop;
+    const partnerId = this.#partnerId;
+    return this.#inputs.update([
+      raft.term,
+      raft.leaderId,
+      raft.latestConfiguration,
+      this.#isCommitted,
+      partnerId,
+      partnerId && members.runOf(partnerId),
+      this.#claims.attempts,
+      areUploadsFailing(),
+      this.#tickets.problem,
+      this.#isTicketOverdue(nowMs),
+    ]);
+  }
+
+  #maintainTicket(nowMs: number): void {
     const { loop, areUploadsFailing } = this.#parts;
     if (!loop.raft.isLeader) this.#tickets.problem = undefined;
     const situation = this.#situation();
+    const isNew = this.#situations.update(Object.values(situation ?? {}));
     // Check the ticket again after a claim attempt, which may have left a mark behind, or when
     // uploads start failing, which suggests that the witness is failing too.
-    const doubts = [this.#claims.attempts, areUploadsFailing()];
-    const inputs = situation === undefined ? [undefined] : [...Object.values(situation), ...doubts];
-    if (inputs.every((input, position) => input === this.#inputs[position])) return;
-    this.#inputs = inputs;
+    const isInDoubt = this.#doubts.update([this.#claims.attempts, areUploadsFailing()]);
+    if (!isNew && !isInDoubt) return;
+    if (isNew) this.#situationSinceMs = nowMs;
     this.#maintenance.abort();
     this.#maintenance = new AbortController();
     loop.raft.offerTicket(undefined);
-    if (situation !== undefined) void this.#tickets.maintain(situation, this.#maintenance.signal);
+    if (situation === undefined) return;
+    void this.#tickets.maintain(situation, this.#situationSinceMs, this.#maintenance.signal);
   }
 
   /**
@@ -115,13 +162,34 @@ export class WitnessWork {
    */
   #situation(): Situation | undefined {
     const { loop, members } = this.#parts;
-    if (!this.#isLeading) return undefined;
-    const { term, lastCommitted, latestConfiguration, partner: partnerId } = loop.raft;
-    const { index, configuration } = latestConfiguration;
-    const isCommitted = lastCommitted.term === term && lastCommitted.index >= index;
-    if (!isCommitted || isJoint(configuration)) return undefined;
+    const { configuration } = loop.raft.latestConfiguration;
+    if (!this.#isLeading || !this.#isCommitted || isJoint(configuration)) return undefined;
+    const partnerId = this.#partnerId;
     const partnerRun = partnerId === undefined ? undefined : members.runOf(partnerId);
-    return { term, ticket: configuration.ticket, partnerId, partnerRun };
+    return { term: loop.raft.term, ticket: configuration.ticket, partnerId, partnerRun };
+  }
+
+  /** True once the latest configuration and an entry from the current term are committed. */
+  get #isCommitted(): boolean {
+    const { term, lastCommitted, latestConfiguration } = this.#parts.loop.raft;
+    return lastCommitted.term === term && lastCommitted.index >= latestConfiguration.index;
+  }
+
+  /**
+   * The leader's partner. A learner only counts while it responds. Otherwise the time that it was
+   * away would count as waiting for the archive, and it would come back without a ticket.
+   */
+  get #partnerId(): NodeId | undefined {
+    const { raft } = this.#parts.loop;
+    const partnerId = raft.isLeader ? raft.partner : undefined;
+    if (partnerId === undefined) return undefined;
+    if (raft.latestConfiguration.configuration.voters.includes(partnerId)) return partnerId;
+    const { peers, contactTimeoutMs } = raft.status();
+    return peers.find(({ id, silentMs }) => id === partnerId && silentMs < contactTimeoutMs)?.id;
+  }
+
+  #isTicketOverdue(nowMs: number): boolean {
+    return nowMs - (this.#noTicketSinceMs ?? nowMs) >= NO_TICKET_MS;
   }
 
   get #isLeading(): boolean {
@@ -140,6 +208,7 @@ export class WitnessWork {
   #waitCause(): WaitCause | undefined {
     const { latestConfiguration, options } = this.#parts.loop.raft;
     const { ticket, voters, outgoing = voters } = latestConfiguration.configuration;
+    if (this.#catchUp.hold === "archiveAhead") return { type: "archiveAhead" };
     if (!voters.includes(options.id) || !outgoing.includes(options.id)) return { type: "noVote" };
     return ticket === undefined ? { type: "noTicket" } : this.#claims.obstacleTo(ticket);
   }
@@ -149,13 +218,13 @@ export class WitnessWork {
     const { voters, ticket } = raft.latestConfiguration.configuration;
     const { problem } = this.#tickets;
     const lacksTicket = voters.length === 2 && ticket === undefined;
-    const waitsForTicket = lacksTicket && raft.status().leaderId !== undefined;
+    const waitsForTicket = lacksTicket && raft.leaderId !== undefined;
     this.#noTicketSinceMs = waitsForTicket ? (this.#noTicketSinceMs ?? nowMs) : undefined;
 
     const conditions = this.#isOnOneDisk ? [onOneDisk(raft.options.id)] : [];
     if (problem !== undefined && voters.length <= 2) {
       conditions.push(unusable(problem, this.#parts.archive.name));
-    } else if (nowMs - (this.#noTicketSinceMs ?? nowMs) >= NO_TICKET_MS) {
+    } else if (this.#isTicketOverdue(nowMs)) {
       conditions.push(noTicket);
     }
     return conditions;

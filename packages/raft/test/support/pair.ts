@@ -3,6 +3,7 @@
 import { type Archive, fullCodeOf } from "@quorate/contracts";
 import { memoryArchive } from "@quorate/memory";
 import { onTestFinished } from "vitest";
+import { keyOf } from "../../src/archive/format/keys.ts";
 import { healthOf } from "../../src/index.ts";
 import { addressOf, Fleet, type Instance, type InstanceOptions } from "./fleet.ts";
 import { startMember } from "./member.ts";
@@ -37,7 +38,10 @@ export class Pair extends Fleet {
     return super.start(number, { ...place, archive, witness: true, ...options });
   }
 
-  restart({ number, disk }: Instance, options: InstanceOptions = {}): Promise<Instance> {
+  restart(
+    { number, disk }: Pick<Instance, "number" | "disk">,
+    options: InstanceOptions = {},
+  ): Promise<Instance> {
     return this.start(number, { disk, ...options });
   }
 
@@ -61,6 +65,25 @@ export class Pair extends Fleet {
     const other = running.find((instance) => instance !== found);
     if (found === undefined || other === undefined) throw new Error("only one instance runs");
     return [found, other];
+  }
+
+  /** Makes a write, and waits until it's in the archive. */
+  async archiveHit(leader: Instance): Promise<void> {
+    await this.settle(leader.hit());
+    await this.until(() => this.archivedIndex === leader.raft.currentStatus().lastIndex);
+  }
+
+  get archivedIndex(): number {
+    const indexes = [...this.objects.keys()].map((key) => /\/log\/(\d+)/.exec(key)?.[1] ?? 0);
+    return Math.max(...indexes.map(Number));
+  }
+
+  /** Adds a segment that ends at `index`, as if another process had uploaded it. */
+  addSegment(clusterId: string, index: number): void {
+    const writer = { term: 1, inheritedIndex: 0, id: "other" };
+    const times = { firstMs: 0, lastMs: 0, elapsedMs: 0 };
+    const key = keyOf({ clusterId, folder: "log", index, firstIndex: index, writer, ...times });
+    this.objects.set(key, new Uint8Array(0));
   }
 
   set isBucketDown(isDown: boolean) {
@@ -99,6 +122,10 @@ export class Pair extends Fleet {
       },
     };
   }
+}
+
+export function hasLed({ events }: Instance): boolean {
+  return events.some(({ type }) => type === "electionWon");
 }
 
 export function ticketOf({ raft }: Instance): string | undefined {

@@ -149,6 +149,7 @@ test("a node doesn't claim the ticket if its cluster was restored elsewhere", as
   const { clusterId } = leader.raft;
   await pair.crash();
   pair.objects.set(`descents/next-${clusterId}-2-${clusterId}-2-0`, new Uint8Array(0));
+  pair.addSegment("next", 3);
   const old = await pair.restart(leader);
   await pair.run(12_000);
   expect(reported(old).at(-1)).toContain("replaced by a restored one");

@@ -34,6 +34,25 @@ export async function* clusterIdsIn(archive: Archive): AsyncIterable<string> {
   }
 }
 
+/**
+ * Returns true if the archive has a cluster that was restored from this one, directly or through
+ * other restores. A descent alone isn't enough, because it stays behind when an operator resolves a
+ * fork by removing the restored cluster.
+ */
+export async function isReplaced(archive: Archive, clusterId: string): Promise<boolean> {
+  const descents = await descentsIn(archive);
+  // Iterating over a set also visits the items that are added along the way.
+  const family = new Set([clusterId]);
+  for (const ancestorId of family) {
+    for (const [successorId, { parentId }] of descents) {
+      if (parentId !== ancestorId) continue;
+      if ((await anyObjectOf(archive, successorId)) !== undefined) return true;
+      family.add(successorId);
+    }
+  }
+  return false;
+}
+
 export async function anyObjectOf(
   archive: Archive,
   clusterId: string,

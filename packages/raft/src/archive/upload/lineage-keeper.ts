@@ -4,8 +4,8 @@
 
 import { type Archive, QuorateError } from "@quorate/contracts";
 import type { Loop } from "../../loop/loop.ts";
-import { anyObjectOf, type Cluster, clustersIn } from "../format/clusters.ts";
-import { descentKeyOf, descentsIn } from "../format/descents.ts";
+import { type Cluster, clustersIn } from "../format/clusters.ts";
+import { descentKeyOf } from "../format/descents.ts";
 import { describeForks, findCluster, forksOf, headsOf, lineageOf } from "../format/lineage.ts";
 import { putMarker } from "../format/object.ts";
 import { checkOwnership } from "./ownership.ts";
@@ -63,15 +63,6 @@ export class LineageKeeper {
     const { clusterId } = source;
     await checkOwnership(archive, { cluster, clusterId, descent: loop.descent() });
     await this.#putDescent(archive);
-  }
-
-  /** Returns true if this cluster has a successor, in which case any upload would create a fork. */
-  async isReplaced(archive: Archive): Promise<boolean> {
-    for (const [clusterId, { parentId }] of await descentsIn(archive)) {
-      if (parentId !== this.#parts.source.clusterId) continue;
-      if ((await anyObjectOf(archive, clusterId)) !== undefined) return true;
-    }
-    return false;
   }
 
   /**

@@ -11,6 +11,7 @@
 
 import { type Archive, QuorateError, reasonOf, type SnapshotReader } from "@quorate/contracts";
 import { BoundedArchive } from "../bounded-archive.ts";
+import { isReplaced } from "../format/clusters.ts";
 import type { Listed, Writer } from "../format/keys.ts";
 import { LineageKeeper } from "./lineage-keeper.ts";
 import { pause, ROUND_MS } from "./pause.ts";
@@ -229,7 +230,7 @@ export class Uploader {
   }
 
   async #isReplaced(endIndex: number): Promise<boolean> {
-    return endIndex > 0 && this.#lineage.isReplaced(this.#logArchive);
+    return endIndex > 0 && isReplaced(this.#logArchive, this.source.clusterId);
   }
 
   async #uploadSnapshotIfDue(archive: Archive): Promise<void> {

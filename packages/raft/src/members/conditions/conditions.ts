@@ -27,6 +27,7 @@ type Dependencies = {
   readonly suspension: Suspension;
   readonly changes: AutomaticChanges;
   readonly adviceOfWitness: () => Advice | undefined;
+  readonly holdOfWitness: () => Advice | undefined;
 };
 
 /**
@@ -102,7 +103,8 @@ export class Conditions {
     const replaced = voters.filter((voter) => voter !== id && this.#isReplaced(voter, nowMs));
     const { problem, usesBroker } = discovered ?? {};
     const node = { id, voters, silent, replaced, problem, usesBroker, isAlone, peers };
-    return [noLeader({ ...node, ofWitness, tools: loop.tools })];
+    const hold = this.#dependencies.holdOfWitness();
+    return [noLeader({ ...node, ofWitness, hold, tools: loop.tools })];
   }
 
   /**

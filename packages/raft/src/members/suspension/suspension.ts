@@ -8,6 +8,10 @@
 // In either state the node neither leads nor follows, so it rejects writes, its locks expire and
 // its readiness probe fails. Its data is left untouched, and it becomes `active` again once the
 // cause goes away. Lost files are the exception, as that lasts until the node stops.
+//
+// An `active` node can also be *held* while its log is behind the archive (witness/catch-up.ts).
+// That suspends the core, so the node can't become leader in any way, but it still votes and
+// follows a leader, which is how it catches up.
 
 import type { QuorateError } from "@quorate/contracts";
 import { conditionOf } from "@quorate/contracts/internal";
@@ -16,6 +20,7 @@ import type { Condition } from "../../api.ts";
 import { copyOfMember } from "../../errors.ts";
 import type { Contact, Contacts } from "../announcements/contacts.ts";
 import { cloneFound, splitBrain } from "../conditions/messages.ts";
+import type { Advice } from "../conditions/no-leader.ts";
 import type { MetadataStore } from "../identity/metadata.ts";
 import { CloneDetector, type CloneDetectorDependencies } from "./clone-detector.ts";
 import { findCompetingVoters } from "./competing-clusters.ts";
@@ -30,6 +35,7 @@ type ParticipationState = "active" | "suspended" | "quarantined";
 type Dependencies = CloneDetectorDependencies & {
   readonly contacts: Contacts;
   readonly metadataStore: MetadataStore;
+  readonly holdOfWitness: () => Advice | undefined;
 };
 
 /** The longest that a node with data waits at startup to look for clones and competing clusters. */
@@ -46,6 +52,8 @@ export class Suspension {
   #competingVoters: readonly Contact[] = [];
   #lostFiles: Condition | undefined;
   #state: ParticipationState;
+  /** The core always starts unsuspended, even if the node starts out `quarantined` or held. */
+  #coreState: "free" | "held" | "suspended" = "free";
   #mayHaveAnnounced = false;
   #startupCheckRemainingMs: number;
   #reconciledAtMs: number | undefined;
@@ -98,8 +106,6 @@ export class Suspension {
 
   /** Updates the participation state. Throws `QUORATE_DUPLICATE_ID` if this node is a clone. */
   reconcile(nowMs: number): void {
-    // The core always starts unsuspended, even if the node starts out `quarantined`.
-    const isCoreSuspended = this.#reconciledAtMs !== undefined && this.isSuspended;
     const elapsedMs = nowMs - (this.#reconciledAtMs ?? nowMs);
     this.#startupCheckRemainingMs -= Math.min(elapsedMs, MAX_RECONCILE_GAP_MS);
     this.#reconciledAtMs = nowMs;
@@ -118,7 +124,7 @@ export class Suspension {
     else this.#state = "active";
 
     if (this.#state === "active") this.#startupCheckRemainingMs = 0;
-    if (this.isSuspended !== isCoreSuspended) this.#suspendOrResumeCore(nowMs);
+    this.#suspendOrResumeCore(nowMs);
   }
 
   /**
@@ -180,8 +186,12 @@ export class Suspension {
   }
 
   #suspendOrResumeCore(nowMs: number): void {
-    const { loop, identity } = this.#dependencies;
-    if (this.isSuspended) {
+    const { loop, identity, holdOfWitness } = this.#dependencies;
+    const previous = this.#coreState;
+    if (this.isSuspended) this.#coreState = "suspended";
+    else this.#coreState = holdOfWitness() === undefined ? "free" : "held";
+    if (this.#coreState === previous) return;
+    if (this.#coreState !== "free") {
       loop.raft.suspend();
       return;
     }

@@ -1,0 +1,70 @@
+// Stops a node from becoming leader while its log is behind the archive.
+//
+// A node that's started from an old copy of its disk can't tell from the copy that it's outdated.
+// If the copy was taken while the node was running alone, it lists the node as the only voter, so
+// the node would elect itself and lose every later write. However, the archive only holds committed
+// entries, so a log that ends before the archive does must be missing some of them.
+//
+// A restore or recovery isn't affected, because the new cluster has a new ID and therefore its own
+// folder in the archive.
+
+import type { Archive } from "@quorate/contracts";
+import { objectsFrom } from "../archive/format/keys.ts";
+import type { Loop } from "../loop/loop.ts";
+import { type ArchiveAccess, bounded } from "./objects.ts";
+
+/** The reason why this node mustn't become leader yet. */
+export type Hold = "checking" | "archiveAhead";
+
+export class CatchUp {
+  readonly #access: ArchiveAccess;
+  readonly #onChange: () => void;
+  /** An empty node doesn't need the check, because it gets its whole log from a leader. */
+  #isChecking: boolean;
+  /** The highest archived index that's been seen, until the log has reached it. */
+  #neededIndex: number | undefined;
+
+  constructor(access: ArchiveAccess, onChange: () => void) {
+    this.#access = access;
+    this.#onChange = onChange;
+    this.#isChecking = access.loop.raft.status().lastIndex > 0;
+  }
+
+  get hold(): Hold | undefined {
+    if (this.#neededIndex !== undefined) return "archiveAhead";
+    return this.#isChecking ? "checking" : undefined;
+  }
+
+  /**
+   * Looks for later entries, once. Failed requests are ignored, because a node that was running
+   * alone must be able to restart without the bucket.
+   */
+  async check(signal: AbortSignal): Promise<void> {
+    if (!this.#isChecking) return;
+    const { loop } = this.#access;
+    const listings = laterObjects(bounded(this.#access, signal), loop).map(async (objects) => {
+      for await (const { index } of objects) {
+        this.#neededIndex = Math.max(index, this.#neededIndex ?? 0);
+      }
+    });
+    await Promise.allSettled(listings);
+    this.#isChecking = false;
+    this.#onChange();
+  }
+
+  /** Ends the hold if the log has caught up. Called on every turn of the node's loop. */
+  followLog(): void {
+    if (this.#neededIndex === undefined) return;
+    const { lastIndex } = this.#access.loop.raft.status();
+    if (lastIndex < this.#neededIndex) return;
+    this.#neededIndex = undefined;
+    this.#onChange();
+  }
+}
+
+/** Returns one listing of the segments and one of the snapshots that go beyond this node's log. */
+export function laterObjects(archive: Archive, loop: Loop) {
+  const next = { clusterId: loop.clusterId(), index: loop.raft.status().lastIndex + 1 };
+  const folders = ["log", "snapshots"] as const;
+  return folders.map((folder) => objectsFrom(archive, { ...next, folder }));
+}
