@@ -59,4 +59,13 @@ export const targets: Readonly<Record<string, Target>> = {
     omittedTests: [],
     omittedTitles: [],
   },
+  witness: {
+    folder: "packages/raft/src/witness",
+    tests: [
+      "packages/raft/test/witness/scripted/*.test.ts",
+      "packages/raft/test/witness/partner.test.ts",
+    ],
+    omittedTests: [],
+    omittedTitles: [],
+  },
 };

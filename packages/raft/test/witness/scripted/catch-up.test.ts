@@ -1,0 +1,87 @@
+// Tests when the check at startup holds a node back, and when it lets the node lead again.
+
+import { expect, test } from "vitest";
+import { NEVER, refuse, ScriptedPair } from "../../support/scripted-witness.ts";
+
+test("a node is held until both listings have shown that it's up to date", async () => {
+  const pair = new ScriptedPair();
+  const { a } = pair;
+  pair.upload(10);
+  pair.upload(99, "log", "other");
+  const respond = a.holdBack("after", /snapshots/);
+  a.work.start();
+  await a.run();
+  expect(a.work.hold).toEqual({
+    reason: "witnessPending",
+    detail: expect.stringContaining("checking"),
+    hint: expect.stringContaining("wait"),
+  });
+  expect(a.holdChanges).toBe(0);
+  await respond();
+  expect([a.work.hold, a.holdChanges]).toEqual([undefined, 1]);
+});
+
+test("an empty node isn't held, and doesn't list anything", async () => {
+  const { a } = new ScriptedPair({ lastIndex: 0 });
+  expect(a.work.hold).toBeUndefined();
+  a.work.start();
+  await a.run();
+  expect(a.requests).toEqual([]);
+});
+
+test.each([
+  ["log", "snapshots"],
+  ["snapshots", "log"],
+] as const)("a node needs the highest index, which is in %s", async (higher, lower) => {
+  const pair = new ScriptedPair();
+  const { a } = pair;
+  pair.upload(11, lower);
+  pair.upload(13, higher);
+  a.before = (_, key) => key.includes(lower) && pair.wait(100);
+  a.work.start();
+  await a.run(100);
+  a.core.lastIndex = 12;
+  await a.run();
+  expect([a.work.hold?.reason, a.holdChanges]).toEqual(["archiveAhead", 1]);
+  expect(a.work.hold?.hint).toMatch(/old copy.*start the node.*quorate restore.*loses.*clone/);
+  expect(a.work.advice?.detail).toContain("entries that this node doesn't have");
+  a.core.lastIndex = 13;
+  await a.run();
+  await a.run();
+  expect([a.work.hold, a.holdChanges]).toEqual([undefined, 2]);
+});
+
+test("catching up with one listing doesn't end the wait for the other", async () => {
+  const pair = new ScriptedPair();
+  const { a } = pair;
+  pair.upload(11, "snapshots");
+  pair.upload(12);
+  const respond = a.holdBack("after", /log/);
+  a.work.start();
+  await a.run();
+  a.core.lastIndex = 11;
+  await a.run();
+  expect(a.work.hold?.reason).toBe("witnessPending");
+  await respond();
+  expect(a.work.hold?.reason).toBe("archiveAhead");
+});
+
+test("a node gives up after 5 s if one listing fails and the other hangs", async () => {
+  const { a } = new ScriptedPair();
+  a.before = (_, key) => (key.includes("log") ? refuse() : NEVER);
+  a.work.start();
+  await a.run(4999);
+  expect(a.work.hold).toBeDefined();
+  await a.run(1);
+  expect(a.work.hold).toBeUndefined();
+});
+
+test("stopping a node cancels its check", async () => {
+  const { a, clock } = new ScriptedPair();
+  a.before = () => NEVER;
+  a.work.start();
+  await a.run();
+  a.work.stop();
+  await a.run();
+  expect(clock.dueTimesMs).toEqual([]);
+});
