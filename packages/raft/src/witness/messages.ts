@@ -17,9 +17,13 @@ export function onOneDisk(id: NodeId): Condition {
   return { code: "QUORATE_ON_ONE_DISK", detail };
 }
 
-export function unusable({ reason, id, cause = "" }: Problem, archive: string): Condition {
+export function unusable(problem: Problem, archive: string): Condition {
+  const { reason, id } = problem;
+  if (reason === "unreachable") {
+    const cause = `node "${id}" can't use the archive: ${printable(problem.cause)}`;
+    return unusableBecause(reason, cause);
+  }
   const causes = {
-    unreachable: `node "${id}" can't use the archive: ${printable(cause)}`,
     optionMissing: `node "${id}" doesn't have the \`witness\` option set`,
     probeFailed:
       `a listing of "${archive}" didn't include an object that ` +

@@ -33,10 +33,12 @@ const requestSchema = object<Request>({
 const responseSchema = object<Response>({ names: listOf(string), failure: optional(string) });
 
 export class PartnerError extends Error {
+  readonly id: NodeId;
   readonly reason: "silent" | "optionMissing" | "unreachable";
 
-  constructor(reason: PartnerError["reason"], message: string = reason) {
+  constructor(id: NodeId, reason: PartnerError["reason"], message: string = reason) {
     super(message);
+    this.id = id;
     this.reason = reason;
   }
 }
@@ -76,8 +78,10 @@ export class Partner implements Objects {
     const bytes = await this.#send(Uint8Array.of(CALL_TYPE, ...encodeJson(request)));
     // This cast is safe because `decodeJson` validates the value against the schema.
     const response = decodeJson(bytes, responseSchema) as Response | undefined;
-    if (response === undefined) throw new PartnerError("optionMissing");
-    if (response.failure !== undefined) throw new PartnerError("unreachable", response.failure);
+    if (response === undefined) throw new PartnerError(this.id, "optionMissing");
+    if (response.failure !== undefined) {
+      throw new PartnerError(this.id, "unreachable", response.failure);
+    }
     return response.names;
   }
 
@@ -87,7 +91,7 @@ export class Partner implements Objects {
       const bytes = await this.#peerCalls.call(this.id, call, options).catch(() => undefined);
       if (bytes !== undefined) return bytes;
     }
-    throw new PartnerError("silent");
+    throw new PartnerError(this.id, "silent");
   }
 }
 

@@ -29,11 +29,10 @@ export type Situation = {
 };
 
 /** The reason why node `id` wouldn't be able to win a ticket. */
-export type Problem = {
-  readonly reason: "unreachable" | "optionMissing" | "probeFailed" | "missing" | "marked";
-  readonly id: NodeId;
-  readonly cause?: string;
-};
+export type Problem = { readonly id: NodeId } & (
+  | { readonly reason: "unreachable"; readonly cause: string }
+  | { readonly reason: "optionMissing" | "probeFailed" | "missing" | "marked" }
+);
 
 type Parts = ArchiveAccess & {
   readonly peerCalls: PeerCalls;
@@ -44,7 +43,7 @@ type Parts = ArchiveAccess & {
 type Task = Situation & {
   readonly own: Objects;
   readonly signal: AbortSignal;
-  hasOfferedTicket: boolean;
+  hasOffered: boolean;
 };
 
 const CHECK_EVERY_MS = 30_000;
@@ -85,11 +84,11 @@ export class Tickets {
   async maintain(situation: Situation, sinceMs: number, signal: AbortSignal): Promise<void> {
     const { loop } = this.#parts;
     const own = ownObjects(this.#parts, signal);
-    const task = { ...situation, own, signal, hasOfferedTicket: false };
+    const task = { ...situation, own, signal, hasOffered: false };
     void this.#limitPromotionWait(task, sinceMs + PROMOTION_WAIT_MS);
     let retryMs = RETRY_MS;
     while (!signal.aborted) {
-      const result = await this.#round(task).catch((error) => this.#problemOf(error, task));
+      const result = await this.#round(task).catch((error) => this.#problemOf(error));
       if (signal.aborted) return;
       if (result !== "silent") this.#onResult(result, task);
       if (result === undefined && task.partnerId === undefined) return;
@@ -104,15 +103,15 @@ export class Tickets {
   /** Runs alongside the rounds, because a slow archive can stretch one round to over a minute. */
   async #limitPromotionWait(task: Task, dueMs: number): Promise<void> {
     const { clock } = this.#parts.loop;
-    await pause(clock, dueMs - clock.now(), task.signal);
-    if (!task.signal.aborted && !task.hasOfferedTicket) this.#offer(task, undefined);
+    await pause(clock, Math.max(0, dueMs - clock.now()), task.signal);
+    if (!task.signal.aborted && !task.hasOffered) this.#offer(task, undefined);
   }
 
   /** Lets the core promote the partner, with or without a ticket. Replaces any earlier offer. */
   #offer(task: Task, ticket: string | undefined): void {
     const { raft, scheduleTurn } = this.#parts.loop;
     if (task.partnerId === undefined) return;
-    task.hasOfferedTicket = ticket !== undefined;
+    task.hasOffered = true;
     raft.offerTicket({ partner: task.partnerId, ticket });
     scheduleTurn();
   }
@@ -127,8 +126,9 @@ export class Tickets {
     if (!(await this.#passesProbe(task, partner))) return { reason: "probeFailed", id: partnerId };
 
     const ticket = task.ticket ?? (await this.#createTicket(task));
-    const ownNames = wasCreatedIn(archive, ticket) ? await own.list(`${ticket}/`) : [];
-    const ownProblem = problemIn(ownNames, loop.raft.options.id);
+    const { id } = loop.raft.options;
+    if (!wasCreatedIn(archive, ticket)) return { reason: "missing", id };
+    const ownProblem = problemIn(await own.list(`${ticket}/`), id);
     const problem = ownProblem ?? problemIn(await partner.list(`${ticket}/`), partnerId);
     if (problem !== undefined || signal.aborted) return problem;
     this.confirmed = { ticket, partnerRun };
@@ -156,7 +156,7 @@ export class Tickets {
   async #closeOldTickets(task: Task): Promise<void> {
     const { own, term } = task;
     // A ticket that was offered in the previous round but never used is about to be closed too.
-    if (task.hasOfferedTicket) this.#offer(task, undefined);
+    if (task.hasOffered) this.#offer(task, undefined);
     for (const path of await own.list("")) {
       // This leader may have been deposed without knowing it, so it must not close tickets from
       // later terms.
@@ -182,8 +182,7 @@ export class Tickets {
 
   async #createTicket({ own, term, signal }: Task): Promise<string> {
     const { clock } = this.#parts.loop;
-    const waitMs = this.#nextTicketAtMs - clock.now();
-    if (waitMs > 0) await pause(clock, waitMs, signal);
+    await pause(clock, Math.max(0, this.#nextTicketAtMs - clock.now()), signal);
     const ticket = this.#newName(term);
     await own.put(`${ticket}/${OPEN}`);
     this.#nextTicketAtMs = clock.now() + TICKET_PAUSE_MS;
@@ -198,12 +197,12 @@ export class Tickets {
    * Converts an error to a `Problem`. An unresponsive partner doesn't tell us anything about the
    * witness, so that case is left for the core to handle.
    */
-  #problemOf(error: unknown, { partnerId }: Task): Problem | "silent" {
+  #problemOf(error: unknown): Problem | "silent" {
     const cause = messageOf(error);
-    if (!(error instanceof PartnerError) || partnerId === undefined) {
+    if (!(error instanceof PartnerError)) {
       return { reason: "unreachable", id: this.#parts.loop.raft.options.id, cause };
     }
-    return error.reason === "silent" ? "silent" : { reason: error.reason, id: partnerId, cause };
+    return error.reason === "silent" ? "silent" : { reason: error.reason, id: error.id, cause };
   }
 }
 

@@ -9,7 +9,7 @@
 // 4. A node doesn't become leader while its log is known to be behind the archive (catch-up.ts).
 // 5. The node's loop never waits for the archive, so reads and writes don't either (this file).
 
-import type { Random } from "@quorate/contracts";
+import { fullCodeOf, type Random } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import { isJoint, votersOf } from "@quorate/core/internal";
 import type { Condition, WitnessStatus } from "../api.ts";
@@ -234,8 +234,7 @@ export class WitnessWork {
     const previous = this.conditions;
     this.conditions = conditions;
     for (const condition of conditions) {
-      const { code, reason } = condition;
-      const isKnown = previous.some((each) => each.code === code && each.reason === reason);
+      const isKnown = previous.some((each) => fullCodeOf(each) === fullCodeOf(condition));
       if (!isKnown) this.#parts.loop.publish({ type: "condition", ...condition });
     }
   }

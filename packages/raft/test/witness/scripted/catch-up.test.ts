@@ -43,7 +43,7 @@ test.each([
   a.core.lastIndex = 12;
   await a.run();
   expect([a.work.hold?.reason, a.holdChanges]).toEqual(["archiveAhead", 1]);
-  expect(a.work.hold?.hint).toMatch(/old copy.*start the node.*quorate restore.*loses.*clone/);
+  expect(a.work.hold?.hint).toMatch(/old copy.*is lost.*quorate restore.*loses.*clone.*empty/);
   expect(a.work.advice?.detail).toContain("entries that this node doesn't have");
   a.core.lastIndex = 13;
   await a.run();

@@ -101,7 +101,26 @@ test("a node doesn't mark the ticket if its partner returns during the first lis
   expect(a.core.won).toEqual([TICKET]);
 });
 
-test("a node that stops just as it wins doesn't tell the core", async () => {
+test("a node that stops at any point after its last response doesn't win afterwards", async () => {
+  const winsAtStop = new Set<number>();
+  for (let steps = 0; steps < 60; steps += 1) {
+    const { a, clock } = await ScriptedPair.afterProbe();
+    const responded = Promise.withResolvers<void>();
+    a.after = () => a.requests.length === 3 && responded.resolve();
+    a.core.ticketToClaim = TICKET;
+    a.turn();
+    await responded.promise;
+    for (let step = 0; step < steps; step += 1) await Promise.resolve();
+    a.work.stop();
+    const wins = a.core.won.length;
+    winsAtStop.add(wins);
+    await clock.run(0);
+    expect(a.core.won).toHaveLength(wins);
+  }
+  expect(winsAtStop).toEqual(new Set([0, 1]));
+});
+
+test("a node that stops after writing its mark makes no further requests", async () => {
   const pair = await ScriptedPair.afterProbe();
   const { a } = pair;
   const respond = a.holdBack("after", /put/);

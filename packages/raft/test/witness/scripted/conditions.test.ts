@@ -15,9 +15,10 @@ import {
 const ONE_DISK = "QUORATE_ON_ONE_DISK";
 const THREE = { voters: ["a", "b", "c"], learners: [] };
 
-test("turns that only commit more entries don't recompute anything", async () => {
+test.each(["a", "b"])("a commit doesn't recompute anything while %s leads", async (leaderId) => {
   const { a } = new ScriptedPair();
-  await a.lead();
+  a.core.leaderId = leaderId;
+  await a.run();
   const configurationAt = vi.spyOn(a.core, "configurationAt");
   const status = vi.spyOn(a.core, "status");
   a.core.lastCommitted = { index: 11, term: TERM };
@@ -63,6 +64,16 @@ test("a node that has stopped reports nothing and starts nothing", async () => {
   await a.run();
   expect([a.codes, a.requests, clock.dueTimesMs]).toEqual([[], [], []]);
   expect(a.work.status).toEqual({ isReady: false, isOnOneDisk: false });
+});
+
+test("a node that stops during a turn doesn't report a condition in that turn", async () => {
+  const { b } = new ScriptedPair();
+  b.commit(NO_TICKET);
+  b.core.leaderId = "a";
+  await b.run(10_000);
+  b.work.stop();
+  await b.run();
+  expect(b.events).toEqual([]);
 });
 
 test("a problem isn't reported once there are three voters", async () => {

@@ -1,6 +1,7 @@
 // Tests how the leader creates, checks and closes tickets while its situation keeps changing.
 
 import { expect, test } from "vitest";
+import { encodeJson } from "../../../src/loop/json.ts";
 import {
   ALONE,
   FOLDER,
@@ -18,6 +19,10 @@ const OPEN = `${FOLDER}${TICKET}/open`;
 const ROUNDS = /put .*-access\//;
 const PROBES = /put (?!.*-access).*probe-1/;
 const WITHOUT_TICKET = { partner: "b", ticket: undefined };
+
+function callOf(request: object): Uint8Array {
+  return Uint8Array.of(0x86, ...encodeJson(request));
+}
 
 /** Makes the other node miss the objects that `writer` stores during a probe. */
 function hideProbes(pair: ScriptedPair, writer: ScriptedNode): void {
@@ -148,12 +153,12 @@ test("a leader that's deposed during its partner's last listing offers nothing",
 
 test("a check that's cancelled by a newer one doesn't report a problem", async () => {
   const { a } = new ScriptedPair();
-  a.holdBack("before", /put/);
+  a.before = () => NEVER;
   await a.lead();
   a.core.term += 1;
   a.core.lastCommitted = { index: 11, term: a.core.term };
   await a.run();
-  expect([a.events, a.work.status.isReady]).toEqual([[], true]);
+  expect([a.events, a.count(ROUNDS)]).toEqual([[], 2]);
 });
 
 test.each([
@@ -310,10 +315,27 @@ test("a new ticket isn't ready until it has been checked", async () => {
   expect(a.work.status.isReady).toBe(false);
 });
 
+test("a node responds to a put with no names, and says if the put failed", async () => {
+  const { b } = new ScriptedPair();
+  const put = async () => {
+    const response = await b.serve(callOf({ action: "put", path: "5-access/probe-1" }));
+    return JSON.parse(new TextDecoder().decode(response));
+  };
+  expect(await put()).toEqual({ names: [] });
+  b.before = refuse;
+  expect(await put()).toEqual({ names: [], failure: expect.stringContaining("refused") });
+});
+
+test("a response from some other handler means that the partner has no witness", async () => {
+  const { a, b } = new ScriptedPair();
+  b.serve = async (call) => call.subarray(1);
+  await a.lead();
+  expect(a.codes).toEqual(["QUORATE_WITNESS_UNUSABLE/optionMissing"]);
+});
+
 test.each([
   ["an unknown action", { action: "get", path: "" }],
   ["a path outside its folder", { action: "delete", path: "../log" }],
 ])("a node ignores a request with %s", (_, request) => {
-  const call = Uint8Array.of(0x86, ...new TextEncoder().encode(JSON.stringify(request)));
-  expect(new ScriptedPair().b.serve(call)).toBeUndefined();
+  expect(new ScriptedPair().b.serve(callOf(request))).toBeUndefined();
 });
