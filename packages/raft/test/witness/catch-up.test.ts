@@ -59,7 +59,7 @@ test("later entries count even if the other listing fails first", async () => {
 
 test("a later snapshot counts even if its entries aren't in the archive", async () => {
   const { pair, leader, disk } = await copyThatRanAlone();
-  for (const [key, bytes] of [...pair.objects]) {
+  for (const [key, bytes] of new Map(pair.objects)) {
     pair.objects.delete(key);
     pair.objects.set(key.replace("/log/", "/snapshots/"), bytes);
   }
