@@ -27,9 +27,9 @@
 //
 // Safety doesn't depend on when a server claims a ticket; the timing only affects availability.
 
-import { isJoint, votersOf, withoutStaleRecords, withRecord } from "../data/configuration.ts";
+import { isJoint, withoutStaleRecords, withRecord } from "../data/configuration.ts";
 import type { Configuration, NodeId, TicketOffer } from "../data/types.ts";
-import { isVotingStore } from "./incarnations.ts";
+import { hasLostStore } from "./incarnations.ts";
 import type { ServerView } from "./server-view.ts";
 
 /** The subset of leader state that the witness logic needs. */
@@ -232,7 +232,7 @@ function usableTicket(server: ServerView): string | undefined {
   const { id, configuration } = server;
   const { ticket, voters, outgoing = voters } = configuration;
   const isInBothHalves = voters.includes(id) && outgoing.includes(id);
-  return isInBothHalves && isVotingStore(server, configuration) ? ticket : undefined;
+  return isInBothHalves && !hasLostStore(server) ? ticket : undefined;
 }
 
 /**
@@ -245,7 +245,10 @@ function isSettled({ commitIndex, configurations }: ServerView, leader: LeaderVi
 }
 
 function otherVoter({ id, configuration }: ServerView): NodeId | undefined {
-  return votersOf(configuration).find((voter) => voter !== id);
+  // This runs on every turn, so avoid `votersOf`, which builds a set.
+  const { voters, outgoing = voters } = configuration;
+  const isOther = (voter: NodeId) => voter !== id;
+  return voters.find(isOther) ?? outgoing.find(isOther);
 }
 
 /**

@@ -34,7 +34,7 @@ import { Watched } from "./watched.ts";
 type Parts = ArchiveAccess & {
   readonly peerCalls: PeerCalls;
   readonly random: Random;
-  readonly members: Pick<Members, "isLeaving" | "runOf" | "onHoldChanged">;
+  readonly members: Pick<Members, "isLeaving" | "announcementCount" | "runOf" | "onHoldChanged">;
   readonly areUploadsFailing: () => boolean;
 };
 
@@ -124,14 +124,13 @@ export class WitnessWork {
   #hasChanged(nowMs: number): boolean {
     const { loop, members, areUploadsFailing } = this.#parts;
     const { raft } = loop;
-    const partnerId = this.#partnerId;
     return this.#inputs.update([
       raft.term,
       raft.leaderId,
       raft.latestConfiguration,
       this.#isCommitted,
-      partnerId,
-      partnerId && members.runOf(partnerId),
+      this.#partnerId,
+      members.announcementCount,
       this.#claims.attempts,
       areUploadsFailing(),
       this.#tickets.problem,

@@ -83,13 +83,18 @@ export class ScriptedNode {
   after: Hook = () => {};
   /** Serves the other node's calls. Replace it to simulate a node that's silent or outdated. */
   serve: Handler = () => undefined;
-  isLeaving = false;
   areUploadsFailing = false;
-  partnerRun = 1;
+  #partnerRun = 1;
   holdChanges = 0;
   /** The core's offer as of the last turn, which is when the real core would act on it. */
   offer: TicketOffer | undefined;
   readonly #pair: ScriptedPair;
+  readonly #members = {
+    isLeaving: false,
+    announcementCount: 0,
+    runOf: (peer: NodeId) => (peer === this.core.partner ? this.#partnerRun : refuse()),
+    onHoldChanged: () => (this.holdChanges += 1),
+  };
 
   constructor(pair: ScriptedPair, id: NodeId, lastIndex: number) {
     this.#pair = pair;
@@ -106,20 +111,24 @@ export class ScriptedNode {
       call: (to: NodeId, data: Uint8Array, options: CallOptions) => pair.call(to, data, options),
       handle: (_: number, handler: Handler) => (this.serve = handler),
     };
-    const members = {
-      isLeaving: false,
-      runOf: (peer: NodeId) => (peer === this.core.partner ? this.partnerRun : refuse()),
-      onHoldChanged: () => (this.holdChanges += 1),
-    };
     // The casts are safe because the witness doesn't use any other part of these objects.
     this.work = new WitnessWork({
       loop: loop as unknown as Loop,
       peerCalls: peerCalls as unknown as PeerCalls,
-      members: Object.defineProperty(members, "isLeaving", { get: () => this.isLeaving }),
+      members: this.#members,
       archive: this.#archive(),
       random: pair.random,
       areUploadsFailing: () => this.areUploadsFailing,
     });
+  }
+
+  leave(): void {
+    this.#members.isLeaving = true;
+  }
+
+  onPartnerRestarted(): void {
+    this.#partnerRun += 1;
+    this.#members.announcementCount += 1;
   }
 
   turn(): void {

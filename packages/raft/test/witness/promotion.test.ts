@@ -1,8 +1,9 @@
 // Tests how long a returning node's vote waits for a new ticket.
 
+import { memoryArchive } from "@quorate/memory";
 import { expect, test } from "vitest";
 import { addressOf, voterIdsOf } from "../support/fleet.ts";
-import { Pair, ticketOf } from "../support/pair.ts";
+import { codesOf, Pair, ticketOf } from "../support/pair.ts";
 
 const members = { n1: addressOf(1), n2: addressOf(2) };
 const placements = {
@@ -41,6 +42,17 @@ test("a pair gets its ticket from a slow bucket after the promotion", async () =
   await restart();
   await pair.whole();
   expect(ticketOf(leader)).toBeDefined();
+});
+
+test("the leader probes again when its partner restarts too quickly to be demoted", async () => {
+  const pair = new Pair();
+  const [leader, follower] = await pair.form();
+  const ticket = ticketOf(leader);
+  pair.before = ({ key }) => (key.includes(`${ticket}`) ? new Promise(() => {}) : undefined);
+  await pair.crash([follower]);
+  await pair.restart(follower, { archive: memoryArchive() });
+  await pair.run(2000);
+  expect(codesOf(leader)).toEqual(["QUORATE_WITNESS_UNUSABLE/probeFailed"]);
 });
 
 test("uploads that start to fail don't restart the wait", async () => {

@@ -20,7 +20,7 @@ test("a node that has met its partner wins with three requests, and keeps its ma
 test("a node doesn't claim while its partner is fine, or while it's leaving", async () => {
   const { a, b } = await ScriptedPair.afterProbe();
   await a.run();
-  b.isLeaving = true;
+  b.leave();
   await b.claim();
   expect([...a.requests, ...b.requests]).toEqual([]);
 });

@@ -44,7 +44,7 @@ test("a leader checks its ticket every 30 s, but only probes each partner once",
   expect(a.requests[0]).toBe(`put ${FOLDER}${TERM}-access/probe-2`);
   expect(b.requests[0]).toBe(`put ${FOLDER}${TERM}-access/probe-1`);
 
-  a.partnerRun = 2;
+  a.onPartnerRestarted();
   a.turn();
   expect(a.work.status.isReady).toBe(false);
   await a.run();
@@ -130,7 +130,7 @@ test("an offer is withdrawn when the partner restarts, and the next one waits 1 
   await a.lead(NO_TICKET);
   const first = a.offer?.ticket;
   await a.run(400);
-  a.partnerRun = 2;
+  a.onPartnerRestarted();
   await a.run(599);
   expect(a.core.offer).toBeUndefined();
   await a.run(1);
@@ -252,7 +252,7 @@ test("ten probes must pass after a failure, and one is enough after that", async
   a.after = () => {};
   await a.run(1000);
   expect(b.count(PROBES)).toBe(1 + 10);
-  a.partnerRun = 2;
+  a.onPartnerRestarted();
   await a.run();
   expect(b.count(PROBES)).toBe(1 + 10 + 1);
 });
