@@ -12,9 +12,10 @@ export type TrackedFileSystem = FileSystem & {
 export function trackingFiles(inner: FileSystem): TrackedFileSystem {
   if (inner.stat === undefined) return { ...inner, findLostFile: () => undefined };
   const files = new StoreFiles(inner.stat);
+  let lostBeforeRemoval: string | undefined;
   return {
     ...inner,
-    findLostFile: () => files.findLost(),
+    findLostFile: () => lostBeforeRemoval ?? files.findLost(),
     async lock(directory, name) {
       const lock = await inner.lock(directory, name);
       // Track the lock file too, since deleting it would let a second process write to the
@@ -32,9 +33,10 @@ export function trackingFiles(inner: FileSystem): TrackedFileSystem {
       files.add(step.to);
     },
     remove(path) {
-      // If a file has gone missing, removing it will fail. Keep tracking it so that the node can
+      // If a file has gone missing, removing it will fail. Remember the loss so that the node can
       // still report the underlying cause.
-      if (files.findLost() === undefined) files.forget(path);
+      lostBeforeRemoval ??= files.findLost();
+      files.forget(path);
       return inner.remove(path);
     },
   };
