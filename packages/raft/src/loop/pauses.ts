@@ -41,7 +41,7 @@ export class Pauses {
   readonly #byNode = new Map<NodeId, Pause>();
   readonly #rounds = new Set<Round>();
   /** See `RaftNode.expectPause`. */
-  #standing = { ms: 0, term: 0 };
+  #standing: { readonly ms: number; readonly term: number } | undefined;
   #isStopped = false;
 
   constructor(loop: Loop, peerCalls: PeerCalls) {
@@ -111,8 +111,11 @@ export class Pauses {
     if (this.#isStopped) return;
     const { id, leaderId } = this.#loop.raft.status();
     this.#record(id, ms);
-    if (leaderId === id && ms !== ENDED) await this.#nextRound();
-    if (leaderId === id || leaderId === undefined) return;
+    if (leaderId === undefined) return;
+    if (leaderId === id) {
+      if (ms !== ENDED) await this.#nextRound();
+      return;
+    }
     const call = Uint8Array.of(CALL_TYPE, ...encodeJson(ms));
     // Ignore failures. The leader may be paused too, in which case it will see the request when it
     // resumes.
@@ -156,25 +159,24 @@ export class Pauses {
 
   #passToCore(): void {
     const { raft, clock } = this.#loop;
-    const isStanding = raft.isLeader && this.#standing.term === raft.term;
-    const ids = this.#needsPausingPeers() ? [...this.#byNode.keys()] : [raft.options.id];
+    const standingMs = raft.isLeader && this.#standing?.term === raft.term ? this.#standing.ms : 0;
+    const ids = [raft.options.id, ...this.#neededVoters()];
     const pausesMs = ids.map((id) => this.#byNode.get(id)?.ms ?? 0);
-    raft.expectPause(Math.max(isStanding ? this.#standing.ms : 0, ...pausesMs), clock.now());
+    raft.expectPause(Math.max(standingMs, ...pausesMs), clock.now());
   }
 
   /**
-   * Returns true if this node is the leader and doesn't have enough responsive peers for a majority
-   * without the paused ones.
+   * Returns the voters whose pauses this node has to wait out, because it's the leader and doesn't
+   * have a responsive majority without the paused ones. A learner's pause never counts.
    */
-  #needsPausingPeers(): boolean {
+  #neededVoters(): readonly NodeId[] {
     const { peers, configuration } = this.#loop.raft.status();
-    const silent = peers.filter(({ silentMs }) => silentMs > this.#maxWaitMs / 2);
-    const pausing = peers.filter(({ id }) => this.#byNode.has(id));
-    const absent = new Set([...silent, ...pausing].map(({ id }) => id));
-    const { voters, outgoing = [] } = configuration;
-    return [voters, outgoing].some((ids) => {
-      const lacksMajority = 2 * ids.filter((id) => absent.has(id)).length >= ids.length;
-      return lacksMajority && pausing.some(({ id }) => ids.includes(id));
-    });
+    const absent = peers.filter(
+      ({ id, silentMs }) => this.#byNode.has(id) || silentMs > this.#maxWaitMs / 2,
+    );
+    const hasNoMajority = (ids: readonly NodeId[]): boolean =>
+      2 * absent.filter(({ id }) => ids.includes(id)).length >= ids.length;
+    const { voters, outgoing = voters } = configuration;
+    return [voters, outgoing].filter(hasNoMajority).flat();
   }
 }
