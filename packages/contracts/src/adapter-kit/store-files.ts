@@ -9,7 +9,7 @@ import * as schema from "./schema.ts";
 /** The subset of `fs.statSync` needed to get a file's inode number. */
 export type StatFile = (path: string, options: { bigint: true }) => { readonly ino: bigint };
 
-const absenceCodes = ["ENOENT", "ENOTDIR", "ESTALE"];
+const absenceCodes = new Set<string | undefined>(["ENOENT", "ENOTDIR", "ESTALE"]);
 
 /** Tracks the files that a store will need the next time it's opened. */
 export class StoreFiles {
@@ -49,7 +49,7 @@ export class StoreFiles {
         if (this.#inodeOf(path) !== inode) return path;
       } catch (error) {
         // Ignore other errors, since they may be transient and don't prove that the file is gone.
-        if (absenceCodes.includes(codeOf(error) ?? "")) return path;
+        if (absenceCodes.has(codeOf(error))) return path;
       }
     }
     return undefined;

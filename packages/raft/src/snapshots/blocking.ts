@@ -38,10 +38,12 @@ type Task = "persist" | "install";
 /** How much of the log has been applied. Bytes are counted from when the node started. */
 type Progress = { index: number; totalBytes: number };
 type Measurement = Readonly<Progress> & { readonly ms: number };
+type Host = Pick<Loop, "publish"> & { readonly raft: Pick<Loop["raft"], "options"> };
+type Announcer = Pick<Pauses, "announce" | "end">;
 
 export class Blocking {
-  readonly #loop: Loop;
-  readonly #pauses: Pauses;
+  readonly #loop: Host;
+  readonly #pauses: Announcer;
   readonly #applied: Progress = { index: 1, totalBytes: 0 };
   /** How long it last took to snapshot the state. Installs aren't measured. */
   #last: Measurement | undefined;
@@ -53,7 +55,7 @@ export class Blocking {
   /**
    * `initialMs` is how long it took to snapshot the initial state, if that was done during startup.
    */
-  constructor(loop: Loop, pauses: Pauses, initialMs: number | undefined) {
+  constructor(loop: Host, pauses: Announcer, initialMs: number | undefined) {
     this.#loop = loop;
     this.#pauses = pauses;
     if (initialMs !== undefined) this.#last = { ...this.#applied, ms: initialMs };

@@ -58,4 +58,33 @@ describe("a running node", () => {
       await expectEqualFiles(cluster);
     },
   );
+
+  it("notices a lost file while it's idle", async () => {
+    const cluster = await VirtualCluster.start(steps);
+    const { follower } = cluster;
+    await cluster.clock.run(1500);
+    rmSync(pathOf(follower, "database-0.checksums"));
+
+    await cluster.clock.run(1000);
+
+    expect(cluster.problems.splice(0)).toMatchObject([lossOf(follower, "database-0.checksums")]);
+  });
+
+  it("reports the loss if a file disappears in the middle of a checkpoint", async () => {
+    const cluster = await VirtualCluster.start(steps);
+    const { follower } = cluster;
+    const { engine, node } = follower;
+    const beginCheckpoint = engine.beginCheckpoint.bind(engine);
+    engine.beginCheckpoint = () => {
+      const checkpoint = beginCheckpoint();
+      rmSync(engine.directory, { recursive: true });
+      return checkpoint;
+    };
+
+    const taken = cluster.settle(node.raft.takeSnapshot());
+    await expect(taken).rejects.toMatchObject({ code: "QUORATE_STORAGE_LOST" });
+
+    expect(cluster.problems.splice(0)).toMatchObject([{ code: "QUORATE_STORAGE_LOST" }]);
+    expect(node.raft.currentStatus().state).toBe("running");
+  });
 });

@@ -59,4 +59,27 @@ export const targets: Readonly<Record<string, Target>> = {
     omittedTests: [],
     omittedTitles: [],
   },
+  pauses: {
+    folder: "packages/raft/src",
+    files: "{loop/pauses,snapshots/blocking}.ts",
+    tests: [
+      "packages/raft/test/driver/pauses.test.ts",
+      "packages/raft/test/snapshots/pause-estimates.test.ts",
+    ],
+    omittedTests: [],
+    omittedTitles: [],
+  },
+  "lost-files": {
+    folder: "packages",
+    files:
+      "{raft/src/loop/{lost-files,log-work},contracts/src/adapter-kit/store-files," +
+      "storage-file/src/disk/tracked-files}.ts",
+    tests: [
+      "packages/raft/test/driver/{lost-files,log-work,space,writes-in-flight}.test.ts",
+      "packages/contracts/test/adapter-kit/store-files.test.ts",
+      "packages/storage-file/test/lost-files.test.ts",
+    ],
+    omittedTests: [],
+    omittedTitles: [],
+  },
 };
