@@ -177,6 +177,17 @@ test("a follower that has just lost its files doesn't help to replace a failed l
   expect(roles).not.toContain("leader");
 });
 
+test("a sole voter's learner that loses its files stops following it", async () => {
+  const { cluster, disks, followerId, leader } = await startCluster(2);
+  await cluster.clock.settle(leader.changeMembership([{ type: "demote", id: followerId }]));
+  await cluster.clock.run(100);
+  disks.lost.add(followerId);
+  await cluster.clock.run(3500);
+
+  const rejection = rejectionOf(cluster.node(followerId).propose(word("late")));
+  expect(await cluster.clock.settle(rejection)).toMatchObject({ code: "QUORATE_NO_LEADER" });
+});
+
 test("a write that fails while the files are in place stops the node", async () => {
   const { cluster, disks, leader } = await startCluster(1);
   disks.isFailing = true;

@@ -4,6 +4,7 @@ import { copyFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import type { Database } from "../../src/database.ts";
+import { checkpointBeforeStop } from "../../src/start/last-checkpoint.ts";
 import { expectEqualFiles } from "../support/equal-files.ts";
 import { VirtualCluster } from "../support/virtual-cluster.ts";
 
@@ -86,5 +87,28 @@ describe("a running node", () => {
 
     expect(cluster.problems.splice(0)).toMatchObject([{ code: "QUORATE_STORAGE_LOST" }]);
     expect(node.raft.currentStatus().state).toBe("running");
+  });
+
+  it("keeps running if an automatic checkpoint is the first to notice a lost file", async () => {
+    const cluster = await VirtualCluster.start(steps, { limits: { checkpointFrames: 20 } });
+    const { leader, follower } = cluster;
+    rmSync(pathOf(follower, "database-0.checksums"));
+
+    await cluster.settle(leader.sql`insert into orders values (zeroblob(200000))`);
+    await cluster.clock.run(100);
+
+    expect(cluster.problems.splice(0)).toMatchObject([lossOf(follower, "database-0.checksums")]);
+    expect(follower.node.raft.currentStatus().state).toBe("running");
+  });
+
+  it("only reports the loss if its shutdown checkpoint finds a file missing", async () => {
+    const cluster = await VirtualCluster.start(steps);
+    const { follower } = cluster;
+    await cluster.clock.run(100);
+    rmSync(pathOf(follower, "database-0.checksums"));
+
+    await cluster.settle(checkpointBeforeStop(follower.node, follower.engine));
+
+    expect(cluster.problems.splice(0)).toMatchObject([lossOf(follower, "database-0.checksums")]);
   });
 });
