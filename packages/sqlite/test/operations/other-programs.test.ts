@@ -4,6 +4,7 @@ import { copyFileSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import type { Database } from "../../src/database.ts";
+import { checkpointBeforeStop } from "../../src/start/last-checkpoint.ts";
 import { expectEqualFiles } from "../support/equal-files.ts";
 import { VirtualCluster } from "../support/virtual-cluster.ts";
 
@@ -58,4 +59,56 @@ describe("a running node", () => {
       await expectEqualFiles(cluster);
     },
   );
+
+  it("notices a lost file while it's idle", async () => {
+    const cluster = await VirtualCluster.start(steps);
+    const { follower } = cluster;
+    await cluster.clock.run(1500);
+    rmSync(pathOf(follower, "database-0.checksums"));
+
+    await cluster.clock.run(1000);
+
+    expect(cluster.problems.splice(0)).toMatchObject([lossOf(follower, "database-0.checksums")]);
+  });
+
+  it("reports the loss if a file disappears in the middle of a checkpoint", async () => {
+    const cluster = await VirtualCluster.start(steps);
+    const { follower } = cluster;
+    const { engine, node } = follower;
+    const beginCheckpoint = engine.beginCheckpoint.bind(engine);
+    engine.beginCheckpoint = () => {
+      const checkpoint = beginCheckpoint();
+      rmSync(engine.directory, { recursive: true });
+      return checkpoint;
+    };
+
+    const taken = cluster.settle(node.raft.takeSnapshot());
+    await expect(taken).rejects.toMatchObject({ code: "QUORATE_STORAGE_LOST" });
+
+    expect(cluster.problems.splice(0)).toMatchObject([{ code: "QUORATE_STORAGE_LOST" }]);
+    expect(node.raft.currentStatus().state).toBe("running");
+  });
+
+  it("keeps running if an automatic checkpoint is the first to notice a lost file", async () => {
+    const cluster = await VirtualCluster.start(steps, { limits: { checkpointFrames: 20 } });
+    const { leader, follower } = cluster;
+    rmSync(pathOf(follower, "database-0.checksums"));
+
+    await cluster.settle(leader.sql`insert into orders values (zeroblob(200000))`);
+    await cluster.clock.run(100);
+
+    expect(cluster.problems.splice(0)).toMatchObject([lossOf(follower, "database-0.checksums")]);
+    expect(follower.node.raft.currentStatus().state).toBe("running");
+  });
+
+  it("only reports the loss if its shutdown checkpoint finds a file missing", async () => {
+    const cluster = await VirtualCluster.start(steps);
+    const { follower } = cluster;
+    await cluster.clock.run(100);
+    rmSync(pathOf(follower, "database-0.checksums"));
+
+    await cluster.settle(checkpointBeforeStop(follower.node, follower.engine));
+
+    expect(cluster.problems.splice(0)).toMatchObject([lossOf(follower, "database-0.checksums")]);
+  });
 });
