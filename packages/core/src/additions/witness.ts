@@ -247,8 +247,7 @@ function isSettled({ commitIndex, configurations }: ServerView, leader: LeaderVi
 function otherVoter({ id, configuration }: ServerView): NodeId | undefined {
   // This runs on every turn, so avoid `votersOf`, which builds a set.
   const { voters, outgoing = voters } = configuration;
-  const isOther = (voter: NodeId) => voter !== id;
-  return voters.find(isOther) ?? outgoing.find(isOther);
+  return [...voters, ...outgoing].find((voter) => voter !== id);
 }
 
 /**
