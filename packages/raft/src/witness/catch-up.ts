@@ -9,7 +9,7 @@
 // folder in the archive.
 
 import type { Archive } from "@quorate/contracts";
-import { objectsFrom } from "../archive/format/keys.ts";
+import { type Listed, objectsFrom } from "../archive/format/keys.ts";
 import type { Loop } from "../loop/loop.ts";
 import { type ArchiveAccess, bounded } from "./objects.ts";
 
@@ -63,7 +63,7 @@ export class CatchUp {
 }
 
 /** Returns one listing of the segments and one of the snapshots that go beyond this node's log. */
-export function laterObjects(archive: Archive, loop: Loop) {
+export function laterObjects(archive: Archive, loop: Loop): AsyncIterable<Listed>[] {
   const next = { clusterId: loop.clusterId(), index: loop.raft.status().lastIndex + 1 };
   const folders = ["log", "snapshots"] as const;
   return folders.map((folder) => objectsFrom(archive, { ...next, folder }));
