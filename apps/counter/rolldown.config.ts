@@ -33,10 +33,10 @@ const licences = (fileName: string): Plugin => ({
 const relocatable = /(counter.src.(bin|definition)\.ts|storage-sqlite.dist.worker-link\.js)$/;
 
 /**
- * Modules whose `import.meta` code never runs here, because the service runs Raft on the main
- * thread and supplies its own version.
+ * Modules whose `import.meta` code never runs here, because the service runs Raft and its HTTP
+ * listener on the main thread, and supplies its own version.
  */
-const unused = /(node.dist.worker.(thread|options)|quorate.dist.label)\.js$/;
+const unused = /(node.dist.worker.(thread|options)|quorate.dist.label|threaded-listener)\.js$/;
 
 const files: Plugin = {
   name: "files",
