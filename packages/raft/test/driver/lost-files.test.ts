@@ -184,7 +184,10 @@ test("a sole voter's learner that loses its files stops following it", async () 
   disks.lost.add(followerId);
   await cluster.clock.run(3500);
 
-  const rejection = rejectionOf(cluster.node(followerId).propose(word("late")));
+  const learner = cluster.node(followerId);
+  const configuration = { learners: [followerId] };
+  expect(learner.currentStatus()).toMatchObject({ configuration, leaderId: undefined });
+  const rejection = rejectionOf(learner.propose(word("late")));
   expect(await cluster.clock.settle(rejection)).toMatchObject({ code: "QUORATE_NO_LEADER" });
 });
 
