@@ -166,7 +166,7 @@ test("a write isn't acknowledged if both followers lose their files at once", as
   expect(rejection).toMatchObject({ outcome: "unknown" });
 });
 
-test("a follower that has just lost its files doesn't help to replace a failed leader", async () => {
+test("a follower that has just lost its files won't help replace a failed leader", async () => {
   const { cluster, disks, leaderId, followerId } = await startCluster(3);
   await cluster.clock.run(100);
   disks.lost.add(followerId);
