@@ -166,7 +166,7 @@ test("a write isn't acknowledged if both followers lose their files at once", as
   expect(rejection).toMatchObject({ outcome: "unknown" });
 });
 
-test("a follower that has just lost its files doesn't help to replace a failed leader", async () => {
+test("a follower that has just lost its files won't help replace a failed leader", async () => {
   const { cluster, disks, leaderId, followerId } = await startCluster(3);
   await cluster.clock.run(100);
   disks.lost.add(followerId);
@@ -184,7 +184,10 @@ test("a sole voter's learner that loses its files stops following it", async () 
   disks.lost.add(followerId);
   await cluster.clock.run(3500);
 
-  const rejection = rejectionOf(cluster.node(followerId).propose(word("late")));
+  const learner = cluster.node(followerId);
+  const configuration = { learners: [followerId] };
+  expect(learner.currentStatus()).toMatchObject({ configuration, leaderId: undefined });
+  const rejection = rejectionOf(learner.propose(word("late")));
   expect(await cluster.clock.settle(rejection)).toMatchObject({ code: "QUORATE_NO_LEADER" });
 });
 
