@@ -28,13 +28,7 @@ x-node: &node
     interval: 10s
     start_period: 5m
 
-x-client: &client
-  <<: *container
-  volumes: ["./config/ca.pem:/etc/quorate/ca.pem:ro", "./backups:/backups"]
-  environment:
-    QUORATE_ENDPOINTS: https://n1:8101,https://n2:8101,https://n3:8101
-    QUORATE_CA_FILE: ca.pem
-    QUORATE_TOKEN_FILE: /run/secrets/token
+x-endpoints: &endpoints https://n1:8101,https://n2:8101,https://n3:8101
 
 services:
   n1:
@@ -63,11 +57,16 @@ services:
       QUORATE_ADVERTISE_CLIENT: n3:8201
 
   backup:
-    <<: *client
+    <<: *container
     # If a backup fails, the container exits and Docker restarts it to try again.
     restart: unless-stopped
     depends_on: { n1: { condition: service_healthy } }
-    secrets: [{ source: backup, target: token }]
+    volumes: ["./config/ca.pem:/etc/quorate/ca.pem:ro", "./backups:/backups"]
+    secrets: [backup]
+    environment:
+      QUORATE_ENDPOINTS: *endpoints
+      QUORATE_CA_FILE: ca.pem
+      QUORATE_TOKEN_FILE: /run/secrets/backup
     entrypoint: [sh, -ec]
     command:
       - |
@@ -76,12 +75,23 @@ services:
           sleep 3600
         done
 
+  # Runs any `quorate` command, including the ones you need while the nodes are down.
   cli:
-    <<: *client
+    <<: *container
     profiles: [tools]
-    secrets: [{ source: operator, target: token }]
+    # Work in this directory, so that relative paths mean the same thing as they do on the host and
+    # the files that a command writes outlive its container.
+    volumes: [".:/compose"]
+    working_dir: /compose
+    env_file: [{ path: archive.env, required: false }]
+    environment:
+      QUORATE_ENDPOINTS: *endpoints
+      QUORATE_CA_FILE: config/ca.pem
+      QUORATE_TOKEN_FILE: operator.token
+      QUORATE_CONFIG: config/cluster.json
+      # The data directory that `recover` reads and `restore` creates.
+      QUORATE_DATA: ${QUORATE_DATA:-data/n1}
     command: [status]
 
 secrets:
-  operator: { file: operator.token }
   backup: { file: backup.token }
