@@ -3,6 +3,7 @@
 import { randomUUID } from "node:crypto";
 import { createInterface } from "node:readline";
 import { onTestFinished } from "vitest";
+import type { Kind } from "./projects.ts";
 import type { Shell } from "./shell.ts";
 
 /**
@@ -20,6 +21,20 @@ export function isolateCompose(parent: Shell): Shell {
       docker images --format '{{.Repository}}' "$COMPOSE_PROJECT_NAME-*" | xargs -r docker rmi`);
   });
   return shell;
+}
+
+/**
+ * Builds the first node's image, and returns a name for it that outlives the project. That keeps
+ * its layers cached, so that every service in every test doesn't install the packages again.
+ * `buildImage` wouldn't help, because Compose doesn't always reuse the layers from `docker build`.
+ */
+export async function buildWithCompose(shell: Shell, kind: Kind): Promise<string> {
+  const node = kind === "service" ? "n1" : "a";
+  const image = `quorate-test-compose-${kind}:0.1.0`;
+  await shell.run(`
+    docker compose build ${node}
+    docker tag "$COMPOSE_PROJECT_NAME"-${node} ${image}`);
+  return image;
 }
 
 /** Returns a command that runs Node.js in a container on the project's network. */
