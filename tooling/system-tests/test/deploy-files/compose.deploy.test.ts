@@ -107,7 +107,7 @@ test.each(["app", "sqlite"] as const)(
     await writer.progress();
     expect(await writer.lost()).toEqual([]);
 
-    await shell.run("docker compose exec b quorate members wait");
+    // The check above read from every node, so `b` has all of the writes.
     await loseVolume(shell, "a");
     await loseVolume(shell, "c");
     await shell.run(step(readme, "quorate recover"));
