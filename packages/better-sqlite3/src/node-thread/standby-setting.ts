@@ -11,7 +11,7 @@ export function checkStandbyIsUnused({ engine }: Database): void {
     "QUORATE_OPTIONS_INVALID",
     "this cluster uses standby mode, but the QUORATE_STANDBY environment variable isn't set " +
       "here, so two instances of the application could write at the same time",
-    "set QUORATE_STANDBY=true, as on the other nodes. To run a one-off command, or to stop " +
-      "using standby mode, set QUORATE_STANDBY=false",
+    "set QUORATE_STANDBY=true, as on the other nodes. Only set QUORATE_STANDBY=false if this " +
+      "process can safely run alongside the active instance, as a one-off command usually can",
   );
 }

@@ -95,8 +95,8 @@ export class Block {
 const hints = {
   read: "add an index or read fewer rows, because a node can't serve other requests during a read",
   write:
-    "split up the write, which blocks all other writes while it runs, or call it with a long " +
-    "enough `timeoutMs` (with the better-sqlite3 driver, set the `statementHangMs` option)",
+    "split up the write, which blocks all other writes while it runs. It can only commit if it " +
+    "finishes within its `timeoutMs` (or `statementHangMs`, with the better-sqlite3 driver)",
   command: "check the command for an infinite loop, or split its work across several calls",
   other: "break up the work that's blocking the event loop, or increase the `worker.hangMs` option",
 };
