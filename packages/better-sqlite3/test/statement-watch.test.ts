@@ -7,14 +7,18 @@ import { StatementWatch } from "../src/supervisor/statement-watch.ts";
 
 const LIMIT_MS = 10_000;
 
-async function startWatch({ usesStandby = true } = {}) {
+async function startWatch({
+  usesStandby = true,
+  ticks = undefined as Int32Array | undefined,
+} = {}) {
   const { longWork } = (await VirtualCluster.start()).leader.engine;
   vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
   onTestFinished(() => void vi.useRealTimers());
   const kills: string[] = [];
   const shared = { longWork: longWork.share(), localReads: newCounter(), liveness: newCounter() };
   const watch = new StatementWatch((message) => kills.push(message));
-  watch.start({ ...shared, statementHangMs: LIMIT_MS, usesStandby });
+  const pulse = ticks && { pulse: { ticks, limitMs: 2000 } };
+  watch.start({ ...shared, ...pulse, statementHangMs: LIMIT_MS, usesStandby });
   return { ...shared, longWork, kills };
 }
 
@@ -80,4 +84,20 @@ test("without standby mode, an endless statement only fails the liveness probe",
   await wait(2 * LIMIT_MS);
 
   expect([liveness[0], kills]).toEqual([503, []]);
+});
+
+test("an active node that's stuck outside SQL is killed, but a busy one isn't", async () => {
+  const ticks = newCounter();
+  const { longWork, kills } = await startWatch({ ticks });
+  longWork.begin({ kind: "read" });
+  await wait(LIMIT_MS / 2);
+  longWork.end();
+  await wait(1800);
+  ticks[0] = 1;
+  await wait(2200);
+  expect(kills).toEqual([]);
+
+  await wait(1000);
+
+  expect(kills).toEqual([expect.stringMatching(/outside SQL .* 2000 ms.*_HANG_MS.*disk/)]);
 });

@@ -18,6 +18,14 @@ type Parts = {
 const POLL_MS = 200;
 /** Long enough to outlast an election, but shorter than the time that standbys wait (vacancy.ts). */
 const LEADERLESS_MS = 5000;
+/**
+ * A node with a full or stalled disk still answers heartbeats, so it has to notice by itself that it
+ * can't serve the application.
+ */
+export const BEHIND_MS = 10_000;
+export const IS_BEHIND: string =
+  `it hasn't been able to catch up with the leader for ${BEHIND_MS} ms. Hint: check whether its ` +
+  "disk is full or has stopped responding";
 /** A poll that takes this long means that a statement has been blocking the thread. */
 const BLOCKED_MS = 1000;
 /**
@@ -30,6 +38,9 @@ export class ActiveRole {
   readonly #parts: Parts;
   #hasEnded = false;
   #leaderlessMs = 0;
+  /** How long it's been since this node last caught up with the leader. */
+  #behindMs = 0;
+  #isCatchingUp = false;
   #nextTransferMs = -Infinity;
 
   constructor(parts: Parts) {
@@ -63,26 +74,44 @@ export class ActiveRole {
     let reason: string | undefined;
     while (reason === undefined) {
       this.#keepLeadership();
+      void this.#catchUp();
       const startMs = router.clock.now();
       await pause(router.clock, POLL_MS);
       if (this.#hasEnded || signal.aborted) return;
       // After a long statement, the Raft status is out of date and doesn't show a leader.
-      if (router.clock.now() - startMs < BLOCKED_MS) this.#countLeaderlessTime();
+      if (router.clock.now() - startMs < BLOCKED_MS) this.#countTime();
       reason = this.#reasonToStepDown();
     }
     this.#hasEnded = true;
     this.#parts.onLost(reason);
   }
 
-  #countLeaderlessTime(): void {
-    const { leaderId } = this.#parts.database.node.raft.currentStatus();
+  async #catchUp(): Promise<void> {
+    if (this.#isCatchingUp) return;
+    this.#isCatchingUp = true;
+    try {
+      await this.#parts.database.node.catchUp({});
+      this.#behindMs = 0;
+    } catch {
+      // `#behindMs` keeps growing.
+    }
+    this.#isCatchingUp = false;
+  }
+
+  #countTime(): void {
+    const { node, router } = this.#parts.database;
+    const { leaderId } = node.raft.currentStatus();
     this.#leaderlessMs = leaderId === undefined ? this.#leaderlessMs + POLL_MS : 0;
+    // It's normal to fall behind while applying a large transaction.
+    if (router.clock.now() >= router.link.busyUntilMs) this.#behindMs += POLL_MS;
   }
 
   #reasonToStepDown(): string | undefined {
     if (this.#isReplaced) return "another node has taken over";
-    if (this.#leaderlessMs <= LEADERLESS_MS) return undefined;
-    return `it hasn't been able to reach a leader for ${LEADERLESS_MS} ms`;
+    if (this.#leaderlessMs > LEADERLESS_MS) {
+      return `it hasn't been able to reach a leader for ${LEADERLESS_MS} ms`;
+    }
+    return this.#behindMs > BEHIND_MS ? IS_BEHIND : undefined;
   }
 
   /** On a follower, every statement in a transaction would need a round trip to the leader. */

@@ -17,6 +17,7 @@ import { print } from "../print.ts";
 import type { ConnectionSettings } from "../protocol.ts";
 import type { Watched } from "../supervisor/statement-watch.ts";
 import type { NodeData } from "../threads.ts";
+import { hangLimitMs } from "../variables.ts";
 import type { ActiveRole } from "./active-role.ts";
 import { FunctionProxies } from "./function-proxies.ts";
 import { loadOptions } from "./options-file.ts";
@@ -49,6 +50,8 @@ const MIN_TIMEOUT_MS = 30_000;
  * its application from starting.
  */
 const LEADER_WAIT_MS = 5000;
+/** Shorter than the lowest hang limit. */
+const TICK_MS = 250;
 
 export class SharedNode {
   /**
@@ -130,10 +133,7 @@ export class SharedNode {
    */
   async waitUntilActive(): Promise<ActiveRole> {
     const running = await this.running;
-    if (this.#standby === undefined) this.#watchStatements(running, { usesStandby: true });
-    const { restart: onLost, isBusy } = this.#events;
-    this.#standby ??= new Standby({ database: running.database, print, onLost, isBusy });
-    this.#standby.active.catch(this.#events.onFailure);
+    this.#standby ??= this.#startStandby(running);
     const role = await this.#standby.active;
     await Promise.race([this.#markerWritten, this.#noDatabase.promise]);
     return role;
@@ -181,7 +181,22 @@ export class SharedNode {
     return running;
   }
 
-  #watchStatements({ database, lender }: RunningNode, mode: Pick<Watched, "usesStandby">): void {
+  #startStandby(running: RunningNode): Standby {
+    const { restart: onLost, isBusy, onFailure } = this.#events;
+    const pulse = { ticks: newCounter(), limitMs: hangLimitMs() };
+    const standby = new Standby({ database: running.database, print, onLost, isBusy });
+    this.#watchStatements(running, { usesStandby: true });
+    standby.active.then(() => {
+      setInterval(() => Atomics.add(pulse.ticks, 0, 1), TICK_MS);
+      this.#watchStatements(running, { usesStandby: true, pulse });
+    }, onFailure);
+    return standby;
+  }
+
+  #watchStatements(
+    { database, lender }: RunningNode,
+    mode: Pick<Watched, "usesStandby" | "pulse">,
+  ): void {
     this.#events.watchStatements({
       ...mode,
       longWork: database.engine.longWork.share(),

@@ -7,14 +7,14 @@
 //    chance, because writes are fastest there. We don't use leadership itself as the role, since
 //    every election would then terminate the application.
 // 3. The active node doesn't renew anything, so a long statement can't cost it the role. It steps
-//    down when it sees a newer fence or can't find a leader (active-role.ts).
+//    down when it sees a newer fence, can't find a leader or can't keep up (active-role.ts).
 // 4. A node only holds the role once, and then restarts. Otherwise a pending write from the old
 //    instance could pick up the next token. The application then exits (see ../activation.ts).
 
 import { isQuorateError } from "@quorate/contracts";
 import type { Database } from "@quorate/sqlite";
 import { pause } from "@quorate/sqlite/internal";
-import { ActiveRole } from "./active-role.ts";
+import { ActiveRole, BEHIND_MS, IS_BEHIND } from "./active-role.ts";
 import { VacancyCheck } from "./vacancy.ts";
 
 type Parts = {
@@ -47,6 +47,8 @@ export class Standby {
   readonly #vacancy: VacancyCheck;
   #vacantSinceMs: number | undefined;
   #lastClaim: Promise<void> | undefined;
+  /** When this node made a claim, until it has caught up and seen the result. */
+  #claimedAtMs: number | undefined;
   #isClosing = false;
   #printedId: string | undefined;
 
@@ -84,6 +86,7 @@ export class Standby {
   async #claimIfVacant(): Promise<void> {
     const { node, engine, router } = this.#parts.database;
     await node.catchUp(briefly);
+    this.#claimedAtMs = undefined;
     if (this.#ownToken !== undefined) return;
     const { token = 0, holder = null } = engine.summary.catalog.fence ?? {};
     const isVacant = holder === null || (await this.#vacancy.isGone(holder));
@@ -91,6 +94,7 @@ export class Standby {
     this.#vacantSinceMs = isVacant ? (this.#vacantSinceMs ?? router.clock.now()) : undefined;
     if (!this.#mayClaim()) return;
     const claim = { token: token + 1, holder: { nodeId: node.id, runId: engine.runId } };
+    this.#claimedAtMs = router.clock.now();
     this.#lastClaim = router.link.raiseFence(claim, briefly);
     await this.#lastClaim;
   }
@@ -108,6 +112,12 @@ export class Standby {
     const isTemporary = isQuorateError(error) && (error.retryable || error.outcome === "unknown");
     if (!isTemporary || this.#parts.database.signal.aborted) throw error;
     this.#showActive(undefined);
+    // If the claim has committed but this node can't apply it, the others will wait for this
+    // process forever, unless it restarts.
+    const unseenMs = this.#parts.database.router.clock.now() - (this.#claimedAtMs ?? Infinity);
+    if (unseenMs < BEHIND_MS) return;
+    this.#claimedAtMs = undefined;
+    this.#onLost(IS_BEHIND);
   }
 
   #onLost(reason: string): void {

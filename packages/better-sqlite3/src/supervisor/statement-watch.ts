@@ -4,12 +4,14 @@
 // - While the node thread runs a statement, the watch tells the admin port how to answer `/livez`.
 // - In standby mode, it kills the process once a statement exceeds the limit. The node would
 //   otherwise keep answering heartbeats, so no standby would ever take over.
+// - For the same reason, it kills an active process whose node thread is stuck outside SQL, for
+//   example on a volume that has stopped responding.
 
 import type { SharedLongWork } from "@quorate/sqlite/internal";
 import { killProcess } from "../hangs/kill-process.ts";
 import { print } from "../print.ts";
 
-/** Sent by the node thread once its node has started, and again when it enters standby mode. */
+/** Sent by the node thread once its node has started, and again whenever its mode changes. */
 export type Watched = {
   /** Shows what the node thread is running. */
   readonly longWork: SharedLongWork;
@@ -19,6 +21,8 @@ export type Watched = {
   readonly liveness: Int32Array;
   readonly statementHangMs: number;
   readonly usesStandby: boolean;
+  /** Only set on the active node, whose thread increments `ticks` whenever its timers run. */
+  readonly pulse?: { readonly ticks: Int32Array; readonly limitMs: number };
 };
 
 const CHECK_EVERY_MS = 200;
@@ -40,6 +44,7 @@ export class StatementWatch {
     const { longWork, localReads, liveness, statementHangMs, usesStandby } = watched;
     const timeInNode = stopwatch(longWork.counter);
     const timeInLocalRead = stopwatch(localReads);
+    const isStuck = stuckCheck(watched);
     this.stop();
     this.#timer = setInterval(() => {
       const nodeMs = timeInNode();
@@ -48,7 +53,8 @@ export class StatementWatch {
       const previous = Atomics.exchange(liveness, 0, status);
       if (status === 503 && previous !== 503 && !usesStandby) print(overdueWarning(watched));
       if (!usesStandby) return;
-      if (localMs > statementHangMs) this.#giveUp("a read", watched);
+      if (isStuck()) this.#kill(stuckReason(watched));
+      else if (localMs > statementHangMs) this.#giveUp("a read", watched);
       else if (nodeMs > statementHangMs + HANDOVER_MS) void this.#checkWork(nodeMs, watched);
     }, CHECK_EVERY_MS);
   }
@@ -74,13 +80,17 @@ export class StatementWatch {
   }
 
   #giveUp(statement: string, { statementHangMs }: Watched): void {
-    if (this.#timer === undefined) return;
-    this.stop();
-    this.#onOverdue(
+    this.#kill(
       `quorate: killing this process because ${statement} has been running for more than ` +
         `${statementHangMs} ms and can't be interrupted. If it needs more time, increase the ` +
         "`statementHangMs` option in QUORATE_OPTIONS_FILE",
     );
+  }
+
+  #kill(reason: string): void {
+    if (this.#timer === undefined) return;
+    this.stop();
+    this.#onOverdue(reason);
   }
 }
 
@@ -99,6 +109,32 @@ function stopwatch(counter: Int32Array): () => number {
     if (count % 2 !== 0) ranMs += CHECK_EVERY_MS;
     return ranMs;
   };
+}
+
+/**
+ * Returns a function to call at each check. It returns true once the node thread has gone too long
+ * without running a timer or a statement.
+ */
+function stuckCheck({ pulse, longWork }: Watched): () => boolean {
+  if (pulse === undefined) return () => false;
+  let lastActivity = 0;
+  let stuckMs = 0;
+  return () => {
+    const statements = Atomics.load(longWork.counter, 0);
+    const activity = statements + Atomics.load(pulse.ticks, 0);
+    const isWorking = activity !== lastActivity || statements % 2 !== 0;
+    lastActivity = activity;
+    stuckMs = isWorking ? 0 : stuckMs + CHECK_EVERY_MS;
+    return stuckMs > pulse.limitMs;
+  };
+}
+
+function stuckReason({ pulse }: Watched): string {
+  return (
+    "quorate: killing this process so that it can be replaced, because its node has been blocked " +
+    `outside SQL for more than ${pulse?.limitMs} ms (QUORATE_STANDBY_HANG_MS). Hint: check ` +
+    "whether its disk has stopped responding"
+  );
 }
 
 function statusAfter(ranMs: number, limitMs: number): number {

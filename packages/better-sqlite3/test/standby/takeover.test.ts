@@ -18,6 +18,10 @@ const notActive = {
 const shownAt = ({ database }: Instance) => database.engine.status().activeNodeId;
 const lastIndexOf = ({ leader }: StandbyCluster) => leader.node.raft.currentStatus().lastIndex;
 
+function stopReplicationTo(cluster: StandbyCluster, id: string): void {
+  cluster.isLost = ({ type, to }) => type === "appendRequest" && to === id;
+}
+
 async function startActive(options: { readonly hasWorker?: boolean } = {}) {
   const cluster = await StandbyCluster.startNodes(options);
   const active = await cluster.startApplications();
@@ -142,6 +146,26 @@ describe("the active node keeps its role", () => {
     expect(cluster.leader).toBe(active.database);
   });
 
+  test("while it's behind because of a large transaction, and after a short outage", async () => {
+    const { cluster, active } = await startActive();
+    cluster.isBusy = true;
+    await cluster.settle(active.database.node.raft.transferLeadership(cluster.follower.node.id));
+    const fallBehindFor = async (ms: number) => {
+      stopReplicationTo(cluster, active.id);
+      await cluster.settle(cluster.leader.execute(WRITE));
+      await cluster.clock.run(ms);
+      cluster.isLost = () => false;
+      await cluster.clock.run(2000);
+    };
+
+    await fallBehindFor(7000);
+    await fallBehindFor(7000);
+    active.database.engine.longWork.noteLongWrite();
+    await fallBehindFor(15_000);
+
+    expect(cluster.activeIds).toEqual([active.id]);
+  });
+
   test("through several elections that each take almost 5 seconds", async () => {
     const { cluster, active } = await startActive();
 
@@ -253,9 +277,8 @@ describe("a standby takes over", () => {
 
     const restarted = cluster.startApplication(await cluster.settle(cluster.start(id)));
 
-    await cluster.clock.run(1000);
-    expect(shownAt(restarted)).not.toBe(id);
-    expect(await cluster.msOf(() => cluster.untilActive())).toBeLessThan(3000);
+    expect(await cluster.msOf(() => cluster.untilActive())).toBeLessThan(3500);
+    expect(restarted.lines).toEqual([expect.stringContaining("the application runs here")]);
   });
 
   test("8 seconds after an election, once the partitioned instance has stopped", async () => {
@@ -289,6 +312,35 @@ describe("a standby takes over", () => {
 
     expect(cluster.activeIds).toEqual([next.id]);
     expect(active.lines.at(-1)).toContain("another node has taken over");
+  });
+
+  test("from a node that answers heartbeats but can't store entries", async () => {
+    const { cluster, active } = await startActive();
+    cluster.isBusy = true;
+    await cluster.settle(active.database.node.raft.transferLeadership(cluster.follower.node.id));
+    stopReplicationTo(cluster, active.id);
+    await cluster.settle(cluster.leader.execute(WRITE));
+
+    const stoppedMs = await cluster.msOf(() => runUntil(cluster, () => active.losses > 0));
+
+    expect(stoppedMs).toBeGreaterThan(9500);
+    expect(stoppedMs).toBeLessThan(11_000);
+    expect(active.lines.at(-1)).toMatch(/catch up .* 10000 ms.*disk is full/);
+  });
+
+  test("from a node that can't apply its own claim", async () => {
+    const cluster = await StandbyCluster.startNodes();
+    const { follower, leader } = cluster;
+    await cluster.clock.run(100);
+    const instance = cluster.startApplication(follower);
+    stopReplicationTo(cluster, instance.id);
+
+    await cluster.clock.run(12_000);
+    expect(leader.engine.summary.catalog.fence?.holder?.nodeId).toBe(instance.id);
+    expect(instance.losses).toBe(0);
+    await cluster.clock.run(20_000);
+
+    expect(instance.losses).toBe(1);
   });
 
   test("only once a majority is back", async () => {

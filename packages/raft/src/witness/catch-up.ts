@@ -6,15 +6,18 @@
 // entries, so a log that ends before the archive does must be missing some of them.
 //
 // A restore or recovery isn't affected, because the new cluster has a new ID and therefore its own
-// folder in the archive.
+// folder in the archive. However, a node that was running alone is also held if such a cluster has
+// replaced its own. Its host may have been down during the restore, and both would accept writes.
 
 import type { Archive } from "@quorate/contracts";
+import { isReplaced } from "../archive/format/clusters.ts";
 import { type Listed, objectsFrom } from "../archive/format/keys.ts";
+import { pause, ROUND_MS } from "../archive/upload/pause.ts";
 import type { Loop } from "../loop/loop.ts";
 import { type ArchiveAccess, bounded } from "./objects.ts";
 
 /** The reason why this node mustn't become leader yet. */
-export type Hold = "checking" | "archiveAhead";
+export type Hold = "checking" | "archiveAhead" | "restored";
 
 export class CatchUp {
   readonly #access: ArchiveAccess;
@@ -23,6 +26,7 @@ export class CatchUp {
   #isChecking: boolean;
   /** The highest archived index that's been seen, until the log has reached it. */
   #neededIndex: number | undefined;
+  #isReplaced = false;
 
   constructor(access: ArchiveAccess, onChange: () => void) {
     this.#access = access;
@@ -31,6 +35,7 @@ export class CatchUp {
   }
 
   get hold(): Hold | undefined {
+    if (this.#isReplaced) return "restored";
     if (this.#neededIndex !== undefined) return "archiveAhead";
     return this.#isChecking ? "checking" : undefined;
   }
@@ -47,9 +52,25 @@ export class CatchUp {
         this.#neededIndex = Math.max(index, this.#neededIndex ?? 0);
       }
     });
-    await Promise.allSettled(listings);
+    await Promise.allSettled([...listings, this.#checkForSuccessor(signal)]);
     this.#isChecking = false;
     this.#onChange();
+    // Keep looking, so that the node carries on if the operator removes the restored cluster.
+    while (this.#isReplaced && !signal.aborted) {
+      await pause(loop.clock, ROUND_MS, signal);
+      await this.#checkForSuccessor(signal).catch(() => {});
+      this.#onChange();
+    }
+  }
+
+  /**
+   * Skips nodes that need a partner's vote, so that a restore drill that wrote to this archive by
+   * mistake can't stop a healthy pair. Claiming a ticket involves the same check (claims.ts).
+   */
+  async #checkForSuccessor(signal: AbortSignal): Promise<void> {
+    const { loop } = this.#access;
+    if (loop.raft.latestConfiguration.configuration.voters.length > 1) return;
+    this.#isReplaced = await isReplaced(bounded(this.#access, signal), loop.clusterId());
   }
 
   /** Ends the hold if the log has caught up. Called on every turn of the node's loop. */

@@ -55,12 +55,24 @@ export function adviceForHold(hold: Hold, tools: Tools): Advice {
     const detail = "It's still checking whether the archive has entries that it doesn't have";
     return { reason: "witnessPending", detail, hint: "wait, or check the archive's latency" };
   }
+  if (hold === "restored") return adviceIfRestored(tools);
   const hint =
     "this node may have been started from an old copy of its data, so start the node that has " +
     "the newer data, or fix the connection to it. If that data is lost, restore the archive " +
     `(${tools.listArchive}, ${tools.restore}), which loses any writes that hadn't been archived. ` +
     IF_CLONED;
   return { reason: "archiveAhead", detail: ARCHIVE_AHEAD, hint };
+}
+
+function adviceIfRestored(tools: Tools): Advice {
+  const hint =
+    "keep this node's data until you've checked which cluster is the right one " +
+    `(${tools.listArchive}). If the restore was a mistake or a drill, stop the restored ` +
+    "cluster and move the directory named after its ID out of the archive. Otherwise, move " +
+    "this node's data directory aside so that it can join the restored cluster, which " +
+    "doesn't include any writes that hadn't been archived";
+  const detail = "Its cluster has been replaced by a restored one";
+  return { reason: "witnessUnusable", detail, hint };
 }
 
 export type WaitCause = Obstacle | { readonly type: "noVote" | "noTicket" };
@@ -94,15 +106,8 @@ export function adviceFor(cause: WaitCause, partner: NodeId, tools: Tools): Advi
       const detail = `It can't use the witness: ${printable(cause.cause)}`;
       return advice("witnessUnusable", detail, `restore access to the archive, or ${start}`);
     }
-    case "restored": {
-      const hint =
-        "keep this node's data until you've checked which cluster is the right one " +
-        `(${tools.listArchive}). If the restore was a mistake or a drill, stop the restored ` +
-        "cluster and move the directory named after its ID out of the archive. Otherwise, move " +
-        "this node's data directory aside so that it can join the restored cluster, which " +
-        "doesn't include any writes that hadn't been archived";
-      return advice("witnessUnusable", "Its cluster has been replaced by a restored one", hint);
-    }
+    case "restored":
+      return adviceIfRestored(tools);
     case "starting": {
       const detail = `It won't contact the witness until ${START_WAIT_MS / 1000} seconds after startup`;
       return advice("witnessPending", detail, `wait, or ${start}`);

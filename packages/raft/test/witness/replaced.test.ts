@@ -32,3 +32,20 @@ test.each(["first", "second"])("a node waits until the %s successor is removed",
   await pair.clock.run(2000);
   expect(hasLed(node)).toBe(true);
 });
+
+test("a node that ran alone doesn't lead the old cluster after a restore", async () => {
+  const pair = new Pair();
+  const [leader, follower] = await pair.form();
+  const { clusterId } = leader.raft;
+  await pair.crash([follower]);
+  await pair.settle(leader.hit());
+  await pair.crash();
+  pair.objects.set(`descents/first-${clusterId}-2-${clusterId}-2-0`, new Uint8Array(0));
+  pair.addSegment("first", 3);
+
+  const node = await pair.restart(leader);
+  await pair.clock.run(12_000);
+
+  expect(hasLed(node)).toBe(false);
+  expect(reported(node).at(-1)).toMatch(/replaced by a restored one.*keep this node's data/);
+});

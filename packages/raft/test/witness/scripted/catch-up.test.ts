@@ -1,7 +1,7 @@
 // Tests when the check at startup holds a node back, and when it lets the node lead again.
 
 import { expect, test } from "vitest";
-import { NEVER, refuse, ScriptedPair } from "../../support/scripted-witness.ts";
+import { ALONE, NEVER, PAIR, refuse, ScriptedPair } from "../../support/scripted-witness.ts";
 
 test("a node is held until both listings have shown that it's up to date", async () => {
   const pair = new ScriptedPair();
@@ -84,4 +84,47 @@ test("stopping a node cancels its check", async () => {
   a.work.stop();
   await a.run();
   expect(clock.dueTimesMs).toEqual([]);
+});
+
+/** Starts a node whose cluster has been restored elsewhere under the ID "restored". */
+async function startAfterRestore(configuration = ALONE) {
+  const pair = new ScriptedPair();
+  const { a } = pair;
+  a.core.latestConfiguration = { index: 1, configuration };
+  pair.objects.set("descents/restored-cluster-2-cluster-2-0", new Uint8Array(0));
+  pair.upload(3, "log", "restored");
+  a.work.start();
+  await a.run();
+  return { pair, a };
+}
+
+test("a node that ran alone is held until the cluster that replaced it is removed", async () => {
+  const { pair, a } = await startAfterRestore();
+  expect(a.work.hold).toEqual({
+    reason: "witnessUnusable",
+    detail: expect.stringContaining("replaced by a restored one"),
+    hint: expect.stringContaining("keep this node's data"),
+  });
+  a.before = refuse;
+  await a.run(3000);
+  expect(a.work.hold).toBeDefined();
+
+  a.before = () => {};
+  for (const key of pair.objects.keys()) if (key.startsWith("restored")) pair.objects.delete(key);
+  const changes = a.holdChanges;
+  await a.run(5000);
+
+  expect([a.work.hold, a.holdChanges]).toEqual([undefined, changes + 1]);
+});
+
+test("a restore doesn't hold a node that still needs its partner's vote", async () => {
+  const { a } = await startAfterRestore(PAIR);
+  expect(a.work.hold).toBeUndefined();
+});
+
+test("a replaced node stops checking when it stops", async () => {
+  const { pair, a } = await startAfterRestore();
+  a.work.stop();
+  await a.run();
+  expect(pair.clock.dueTimesMs).toEqual([]);
 });
