@@ -29,8 +29,8 @@ export const IS_BEHIND: string =
 /** A poll that takes this long means that a statement has been blocking the thread. */
 const BLOCKED_MS = 1000;
 /**
- * Limits how often we take leadership back. A leader with a full or slow disk hands leadership
- * away, so retrying immediately would make it flap.
+ * Limits how often we take leadership back. A leader with a slow disk hands leadership away, so
+ * retrying immediately would make it flap.
  */
 const TRANSFER_EVERY_MS = 60_000;
 
@@ -117,8 +117,10 @@ export class ActiveRole {
   /** On a follower, every statement in a transaction would need a round trip to the leader. */
   #keepLeadership(): void {
     const { node, router } = this.#parts.database;
-    const { leaderId = node.id } = node.raft.currentStatus();
+    const { leaderId = node.id, isDiskLow } = node.raft.currentStatus();
     if (leaderId === node.id || router.clock.now() < this.#nextTransferMs) return;
+    // A leader with a full disk would block writes for the whole cluster.
+    if (isDiskLow) return;
     // Changing the leader would roll back a transaction, or discard a long statement's work.
     if (this.#parts.isBusy()) return;
     this.#nextTransferMs = router.clock.now() + TRANSFER_EVERY_MS;

@@ -102,7 +102,8 @@ export class Standby {
   #mayClaim(): boolean {
     if (this.#vacantSinceMs === undefined || this.#isClosing) return false;
     const { node, router } = this.#parts.database;
-    const { role, configuration } = node.raft.currentStatus();
+    const { role, configuration, isDiskLow } = node.raft.currentStatus();
+    if (isDiskLow) return false;
     const isOverdue = router.clock.now() - this.#vacantSinceMs >= LEADER_FIRST_MS;
     return role === "leader" || (isOverdue && configuration.voters.includes(node.id));
   }

@@ -61,6 +61,16 @@ describe("the first active node", () => {
     expect(tokens.toSorted()).toEqual([1, undefined]);
   });
 
+  test("isn't a node whose disk is full", async () => {
+    const cluster = await StandbyCluster.startNodes();
+    cluster.follower.node.raft.reportSpace({ isDiskLow: true });
+    cluster.startApplication(cluster.follower);
+
+    await cluster.clock.run(5000);
+
+    expect(cluster.activeIds).toEqual([]);
+  });
+
   test("is never a learner", async () => {
     const cluster = await StandbyCluster.startNodes();
     const { leader, follower } = cluster;
@@ -144,6 +154,18 @@ describe("the active node keeps its role", () => {
     await cluster.clock.run(500);
 
     expect(cluster.leader).toBe(active.database);
+  });
+
+  test("but not leadership while its disk is full, as long as it can still read", async () => {
+    const { cluster, active } = await startActive();
+    const transfer = vi.spyOn(active.database.node.raft, "transferLeadership");
+
+    active.database.node.raft.reportSpace({ isDiskLow: true });
+    await cluster.clock.run(12_000);
+
+    expect(cluster.leader).not.toBe(active.database);
+    expect(transfer).not.toHaveBeenCalled();
+    expect(cluster.activeIds).toEqual([active.id]);
   });
 
   test("while it's behind because of a large transaction, and after a short outage", async () => {

@@ -99,6 +99,7 @@ const table: Readonly<Record<string, Arrows>> = {
   },
   "packages/better-sqlite3": {
     mayImport: ["archive-s3", "contracts", "locks", "sqlite", "storage-file"],
+    testsMayImport: ["memory"],
   },
   // `create-quorate` writes its version ranges for these packages into new projects. All except
   // `contracts` are optional peers, so that it gets a new release whenever a range changes.
