@@ -8,7 +8,7 @@ export { RecordedSetup } from "./killable/recorded-setup.ts";
 export { Borrower } from "./lending/borrower.ts";
 export { Lender, type LentVersion, type Loan } from "./lending/lender.ts";
 export { parametersOf } from "./parameter-check.ts";
-export type { Fence, NodeProcess } from "./replication/summary.ts";
+export type { NodeProcess } from "./replication/summary.ts";
 export { controlOf, traitsOfPragma } from "./sessions/control.ts";
 export { splitScript } from "./sessions/script.ts";
 export { type SavedSession, Session } from "./sessions/session.ts";

@@ -58,7 +58,7 @@ describe("the first active node", () => {
     expect(cluster.activeIds).toHaveLength(1);
     // The loser claimed the same token, and must not be able to write as if it had won.
     const tokens = followers.map(({ router }) => router.link.fencingToken);
-    expect(tokens.toSorted()).toEqual([1, undefined]);
+    expect(new Set(tokens)).toEqual(new Set([1, undefined]));
   });
 
   test("isn't a node whose disk is full", async () => {
