@@ -186,10 +186,11 @@ export class SharedNode {
     const pulse = { ticks: newCounter(), limitMs: hangLimitMs() };
     const standby = new Standby({ database: running.database, print, onLost, isBusy });
     this.#watchStatements(running, { usesStandby: true });
-    standby.active.then(() => {
+    const startPulse = (): void => {
       setInterval(() => Atomics.add(pulse.ticks, 0, 1), TICK_MS);
       this.#watchStatements(running, { usesStandby: true, pulse });
-    }, onFailure);
+    };
+    standby.active.then(startPulse, onFailure);
     return standby;
   }
 
