@@ -16,11 +16,11 @@ type Parts = {
 };
 
 const POLL_MS = 200;
-/** Long enough to outlast an election, but shorter than the time that standbys wait (vacancy.ts). */
+/** Long enough to outlast an election, but shorter than the standbys wait (see vacancy.ts). */
 const LEADERLESS_MS = 5000;
 /**
- * A node with a full or stalled disk still answers heartbeats, so it has to notice by itself that it
- * can't serve the application.
+ * A node with a full or stalled disk still answers heartbeats, so it has to notice by itself that
+ * it can't serve the application.
  */
 export const BEHIND_MS = 10_000;
 export const IS_BEHIND: string =
@@ -49,7 +49,7 @@ export class ActiveRole {
     void this.#watch();
   }
 
-  /** Runs one of the application's calls. Rejects with `QUORATE_LOCK_LOST` if the role has ended. */
+  /** Runs an application call, or rejects with `QUORATE_LOCK_LOST` if the role has ended. */
   async guard<Result>(call: () => Promise<Result>): Promise<Result> {
     if (this.#hasEnded || this.#isReplaced) throw notActive();
     const result = await call();
