@@ -70,6 +70,7 @@ import { ownSteps } from "./migrations/releases.ts";
 import { LeaderReports, type LeaderView } from "./state/leader-report.ts";
 import { type CloseHook, type CloseOptions, Closing } from "./state/closing.ts";
 import { DivergenceCheck } from "./state/divergence.ts";
+import { MemberReports } from "./state/member-reports.ts";
 import type { NodeParts } from "./state/node-parts.ts";
 import type { ReplicatedState } from "./state/replicated-state.ts";
 import { rescueSnapshot } from "./state/rescue-snapshot.ts";
@@ -179,6 +180,12 @@ export class StateNode<S extends State> implements AsyncDisposable {
    * @internal
    */
   readonly peerHandlers: CallHandlers;
+  /**
+   * Exchanges status reports with the other members on behalf of this node's HTTP server.
+   *
+   * @internal
+   */
+  readonly memberReports: MemberReports;
   readonly #reports: LeaderReports;
   readonly #leaderChanges = new LeaderChanges();
   readonly #writeObservers: WriteObserver[] = [];
@@ -196,6 +203,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
     this.#retrySlicer = new TimeSlicer(parts.clock);
     this.#closing = new Closing(parts);
     this.#reports = new LeaderReports(parts);
+    this.memberReports = new MemberReports(parts.peers);
     this.#calls = new NodeCalls({
       ...parts,
       layer: parts.machine.layer,
@@ -263,6 +271,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
       [callTypes.forwarded]: (data) => this.#calls.onForwarded(data),
       [callTypes.keepAlive]: (data) => this.#calls.onKeepAlive(data),
       [callTypes.leaderReport]: () => this.#reports.respond(),
+      [callTypes.memberReport]: (data) => this.memberReports.respond(data),
       [callTypes.migrationSteps]: () => encodeJson(ownSteps(parts)),
       [callTypes.stateHash]: (data) => encodeJson(divergence.respond(data)),
       [callTypes.hangNotice]: (data) => parts.machine.longWork.notices.receive(data, parts.publish),

@@ -1,7 +1,7 @@
 // Collects the findings that `doctor` lists. A single fault usually raises conditions on several
 // nodes, so findings are sorted with the likely root cause first and its symptoms after it.
 
-import { fullCodeOf, reasonOf } from "@quorate/contracts";
+import { fullCodeOf, type QuorateError, reasonOf } from "@quorate/contracts";
 import type { Condition } from "@quorate/raft";
 import { describeCode } from "../program/exit-codes.ts";
 import { countText } from "../program/table.ts";
@@ -11,9 +11,9 @@ import {
   diagnosisOf,
   foreignClusterOf,
   conditionsOf,
-  stateOf,
 } from "./health.ts";
 import { wrongPortHintOf } from "./http.ts";
+import { livenessOf, reachesAdvertisedAddresses } from "./liveness.ts";
 import type { NodeReport } from "./node-reports.ts";
 
 /**
@@ -71,6 +71,19 @@ const kindOfCode: Readonly<Record<string, Kind>> = {
   QUORATE_PLAIN_TEXT: "accepted",
 };
 
+/** Describes a member that's taking part in Raft but didn't answer the CLI or any other node. */
+export const NOT_REPORTING = {
+  detail: "the node is up, but didn't report its status",
+  hint:
+    "It may be busy, for example with a long SQL statement, so check its log and the other " +
+    "nodes' logs before you restart it.",
+} as const;
+
+const NOT_RESPONDING = {
+  detail: "the node isn't responding to the leader",
+  hint: "Check that this node is running and can reach the other nodes.",
+} as const;
+
 export type Finding = {
   readonly kind: Kind;
   readonly node: string;
@@ -127,16 +140,35 @@ function* archiveFindingsOf({ statuses }: ClusterHealth): Iterable<Finding> {
  * bound to loopback, so the missing address is only a problem if the leader can't report on the
  * member either.
  */
-function unlocatedFindingsOf(node: string, { leader }: ClusterHealth): readonly Finding[] {
-  if (leader === undefined) {
-    return [
-      { kind: "minor", node, detail: "the node's HTTP address is unknown", hint: ADDRESS_HINT },
-    ];
+function unlocatedFindingsOf(node: string, health: ClusterHealth): readonly Finding[] {
+  const { leader } = health;
+  switch (livenessOf(health, node)) {
+    case "unknown":
+      return [
+        { kind: "minor", node, detail: "the node's HTTP address is unknown", hint: ADDRESS_HINT },
+      ];
+    case "down":
+      return [{ kind: "down", node, ...NOT_RESPONDING }];
+    case "up":
+      if (leader === undefined) return [{ kind: "symptom", node, ...NOT_REPORTING }];
+      return node === leader.id ? leader.conditions.map((each) => findingOf(node, each)) : [];
   }
-  if (node === leader.id) return leader.conditions.map((condition) => findingOf(node, condition));
-  if (stateOf(leader, node) !== "silent") return [];
-  const hint = "Check that this node is running and can reach the other nodes.";
-  return [{ kind: "down", node, detail: "the node isn't responding to the leader", hint }];
+}
+
+/** Returns the finding for a node whose status couldn't be fetched, either directly or by relay. */
+function findingOfError(report: NodeReport, error: QuorateError, health: ClusterHealth): Finding {
+  const node = report.id ?? report.endpoint;
+  if (error.code === "QUORATE_UNREACHABLE") {
+    const liveness = livenessOf(health, report.id);
+    if (liveness === "up") return { kind: "symptom", node, ...NOT_REPORTING };
+    // The CLI's own error explains nothing if it can't reach the healthy nodes' addresses either.
+    if (liveness === "down" && !reachesAdvertisedAddresses(health)) {
+      return { kind: "down", node, ...NOT_RESPONDING };
+    }
+  }
+  const portHint = wrongPortHintOf(report.endpoint, error.cause);
+  if (portHint !== undefined) return { kind: "down", node, detail: error.message, hint: portHint };
+  return findingOf(node, { code: error.code, reason: reasonOf(error), detail: error.message });
 }
 
 /**
@@ -164,17 +196,10 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
       "directory.";
     return [{ kind: "data", node, detail: foreign.detail, hint }];
   }
-  const portHint = wrongPortHintOf(endpoint, error?.cause);
-  if (error !== undefined && portHint !== undefined) {
-    return [{ kind: "down", node, detail: error.message, hint: portHint }];
-  }
-  const own = status === undefined ? [] : conditionsOf(status, health);
-  const conditions =
-    error === undefined
-      ? own
-      : [{ code: error.code, reason: reasonOf(error), detail: error.message }];
-  const findings = conditions.map((condition) => findingOf(node, condition));
-  if (status === undefined || view === undefined) return findings;
+  if (error !== undefined) return [findingOfError(report, error, health)];
+  if (status === undefined) return [];
+  const findings = conditionsOf(status, health).map((condition) => findingOf(node, condition));
+  if (view === undefined) return findings;
   if (status.diagnosis === undefined && !confirmsLeader) {
     findings.push({
       kind: "symptom",

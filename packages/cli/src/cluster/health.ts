@@ -7,13 +7,9 @@ import type { NodeStatus } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
 import { exitCodes } from "../program/exit-codes.ts";
 import { bytesText, countText, durationText, membersText } from "../program/table.ts";
+import { fetchLeaderReport, type LeaderReport, type Liveness, livenessOf, stateOf } from "./liveness.ts";
 import { withTransportsAsCause } from "./mixed-transports.ts";
-import {
-  collectReports,
-  type LeaderReport,
-  type NodeReport,
-  relayedReport,
-} from "./node-reports.ts";
+import { collectReports, type NodeReport } from "./node-reports.ts";
 import { isBehindArchive, withoutRashAdvice } from "./rash-advice.ts";
 
 /** The hint to show when the CLI doesn't know a member's HTTP address. */
@@ -34,15 +30,15 @@ export type ClusterHealth = {
   /** The status of every node that responded, excluding nodes from other clusters. */
   readonly statuses: readonly NodeStatus[];
   /**
-   * Members that don't advertise an HTTP address and didn't respond at any endpoint. They may still
-   * be running.
+   * Members that don't advertise an HTTP address and didn't report their status. They may still be
+   * running.
    */
   readonly unlocated: readonly string[];
   /** The ID of the leader, if a majority has just confirmed it. */
   readonly leaderId: string | undefined;
   /** The leader's status if available, or else the status with the highest commit index. */
   readonly view: NodeStatus | undefined;
-  /** The confirmed leader's report, relayed by a follower if the leader's address is unknown. */
+  /** The confirmed leader's report, or undefined if the leader didn't send one. */
   readonly leader: LeaderReport | undefined;
   readonly voters: readonly string[];
   readonly quorum: number;
@@ -86,9 +82,11 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
   const healthy = (leaderId === undefined ? statuses : confirming).filter(isHealthy);
   const connected = largestGroup(healthy).map(({ id }) => id);
   const unlocated = unlocatedOf(view, own);
-  const needsRelay = unlocated.some((id) => id === leaderId);
-  const source = needsRelay ? await relayedReport(cli, own) : view;
-  const leader = source?.id === leaderId ? source : undefined;
+  // Ask the leader again about members that didn't report. Its status dates from before we waited
+  // for them, so it could still vouch for one that had only just frozen.
+  const isComplete = view?.members.every(({ id }) => statuses.some((status) => status.id === id));
+  const latest = isComplete ? undefined : await fetchLeaderReport(cli, own);
+  const leader = [latest, view].find((report) => report?.id === leaderId);
   const details = {
     clusterId,
     dispute,
@@ -109,19 +107,22 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
       exitCode: view === undefined ? exitCodes.unreachable : exitCodes.noLeader,
     };
   }
-  // The CLI can't query voters without an HTTP address, so rely on the leader's view of their
-  // health.
-  const vouched = details.unlocated.filter(
-    (id) => voters.includes(id) && stateOf(leader, id) === "ok",
-  );
-  const needed = hasReadyWitness(details) ? 1 : quorum;
+  return { ...details, tolerates: toleranceOf(details), exitCode: hasRival ? exitCodes.failure : exitCodes.ok };
+}
+
+/** Returns how many more voter failures a cluster with a confirmed leader can survive. */
+function toleranceOf(health: Omit<ClusterHealth, "tolerates" | "exitCode">): number {
+  const { statuses, voters, quorum, connected, leaderId, leader } = health;
+  // Rely on the leader for voters that didn't report their own status.
+  const absent = voters.filter((id) => !statuses.some((status) => status.id === id));
+  const vouched = absent.filter((id) => id === leaderId || stateOf(leader, id) === "ok");
+  const needed = hasReadyWitness(health) ? 1 : quorum;
   // Cap the result at the leader's own figure, which accounts for both majorities in a joint
   // configuration.
-  const tolerates = Math.max(
+  return Math.max(
     0,
     Math.min(connected.length + vouched.length - needed, leader?.tolerates ?? Infinity),
   );
-  return { ...details, tolerates, exitCode: hasRival ? exitCodes.failure : exitCodes.ok };
 }
 
 /**
@@ -256,17 +257,16 @@ export function summaryOf(health: ClusterHealth): string {
   }
   const members = membersText({ voters: voters.length, all: view.members.length });
   const absent = voters.filter((id) => !statuses.some((status) => status.id === id));
-  const unknown = absent.filter(
-    (id) => health.unlocated.includes(id) && stateOf(health.leader ?? view, id) !== "silent",
-  ).length;
-  const down = absent.length - unknown;
-  const impaired = voters.length - absent.length - connected.length;
-  const missing: string[] = [];
-  if (down > 0) missing.push(`${down} down`);
-  if (impaired > 0) missing.push(`${impaired} impaired`);
-  const source = health.leader ? "reported by the leader" : "with no HTTP address";
-  if (unknown > 0) missing.push(`${unknown} ${source}`);
-  const bound = unknown > 0 && health.leader === undefined ? "at least " : "";
+  const count = (liveness: Liveness): number =>
+    absent.filter((id) => livenessOf(health, id) === liveness).length;
+  const counts = {
+    down: count("down"),
+    impaired: voters.length - absent.length - connected.length,
+    "up but not reporting": count("up"),
+    unknown: count("unknown"),
+  };
+  const missing = Object.entries(counts).flatMap(([label, n]) => (n > 0 ? `${n} ${label}` : []));
+  const bound = counts.unknown > 0 ? "at least " : "";
   const verdict =
     tolerates === undefined
       ? "NO LEADER"
@@ -289,6 +289,21 @@ function quorumTextOf(health: ClusterHealth): string {
   return isPair ? `${text}  witness not ready` : text;
 }
 
+/** Returns a line that names the nodes whose status was relayed, or an empty list if none was. */
+export function relayLinesOf({ reports }: ClusterHealth): readonly string[] {
+  // Leave out nodes that don't advertise an address, since nobody expects to reach them directly.
+  const relayed = reports.filter((report) => report.isRelayed && addressOf(report) !== undefined);
+  if (relayed.length === 0) return [];
+  const ids = relayed.map(({ id }) => id).join(", ");
+  return [`${ids}: up, but not directly reachable from here (status relayed by another node)`];
+}
+
+/** Returns the address at which a node was reached, or its advertised address if it wasn't. */
+export function addressOf({ id, endpoint, status, isRelayed }: NodeReport): string | undefined {
+  if (!isRelayed) return endpoint;
+  return status?.members.find((member) => member.id === id)?.http ?? undefined;
+}
+
 /** Returns a one-line summary of the database, or an empty list if the cluster doesn't have one. */
 export function databaseLinesOf({ view }: ClusterHealth): readonly string[] {
   if (view?.database === undefined) return [];
@@ -305,21 +320,16 @@ export function databaseLinesOf({ view }: ClusterHealth): readonly string[] {
 }
 
 /** Builds the object that's printed for `-o json`. */
-export function jsonOf({
-  view,
-  clusterId,
-  leaderId,
-  leader,
-  tolerates,
-  reports,
-}: ClusterHealth): object {
+export function jsonOf(health: ClusterHealth): object {
+  const { view, clusterId, leaderId, leader, tolerates, reports } = health;
   const members = (view?.members ?? []).map(({ id, name, version = null, voter, state }) => {
-    return { id, name, version, voter, state: stateOf(leader, id) ?? state };
+    const liveness = livenessOf(health, id);
+    return { id, name, version, voter, state: stateOf(leader, id) ?? state, liveness };
   });
-  const nodes = reports.map(({ endpoint, id = null, status = null, error }) => ({
+  const nodes = reports.map(({ endpoint, id = null, status = null, error, isRelayed }) => ({
     id,
     endpoint,
-    reachable: status !== null,
+    reachable: status !== null && !isRelayed,
     status,
     error:
       error === undefined
@@ -333,14 +343,6 @@ export function jsonOf({
     tolerates: tolerates ?? null,
   };
   return { schemaVersion: 1, ...details, members, nodes };
-}
-
-/** Returns the state of the connection to member `id`, as seen by `observer`. */
-export function stateOf(
-  observer: LeaderReport | undefined,
-  id: string | undefined,
-): string | undefined {
-  return observer?.members.find((member) => member.id === id)?.state;
 }
 
 /**

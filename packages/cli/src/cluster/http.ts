@@ -26,14 +26,10 @@ const OTHER_PORT_HINT =
   "The endpoint may be a node's peer or client port; use its HTTP address instead.";
 
 /**
- * Sends a request, following up to `maxRedirects` redirects to the leader. Rejects with the node's
- * own error, `QUORATE_UNREACHABLE` or `QUORATE_RESPONSE_INVALID`.
+ * Sends a request. Rejects with the node's own error, `QUORATE_UNREACHABLE` or
+ * `QUORATE_RESPONSE_INVALID`.
  */
-export async function sendJson(
-  fetch: FetchFunction,
-  attempt: Attempt,
-  maxRedirects: number,
-): Promise<JsonResponse> {
+export async function sendJson(fetch: FetchFunction, attempt: Attempt): Promise<JsonResponse> {
   const { method = "GET", endpoint, path } = attempt;
   let response: Response;
   let text: string;
@@ -44,11 +40,6 @@ export async function sendJson(
     throw networkError(endpoint, cause, { hasEffect: method !== "GET" });
   }
   const { status, headers } = response;
-  const leader = redirectTargetOf(response, attempt);
-  if (leader !== undefined) {
-    checkRedirect({ from: endpoint, to: leader }, maxRedirects);
-    return sendJson(fetch, { ...attempt, endpoint: leader }, maxRedirects - 1);
-  }
   const body = parseBody(text);
   // An unrelated service might answer every request with 200, so check for the Raft term, which
   // Quorate nodes always include.
@@ -135,39 +126,6 @@ function initOf({ method = "GET", headers = {}, body, signal }: Attempt): Reques
   if (body === undefined) return init;
   const withType = { "content-type": "application/json", ...headers };
   return { ...init, headers: withType, body: JSON.stringify(body) };
-}
-
-/**
- * Returns the endpoint that a redirect points to, by stripping the request path from the end of its
- * `Location` header.
- */
-function redirectTargetOf(response: Response, { endpoint, path }: Attempt): string | undefined {
-  const location = response.status === 307 ? response.headers.get("location") : null;
-  const url = location === null ? null : URL.parse(location, endpoint);
-  if (url === null) return undefined;
-  const routeSegments = new URL(path, url).pathname.split("/").length - 1;
-  return url.origin + url.pathname.split("/").slice(0, -routeSegments).join("/");
-}
-
-function checkRedirect({ from, to }: { from: string; to: string }, redirectsLeft: number): void {
-  if (from.startsWith("https:") && !to.startsWith("https:")) {
-    throw new QuorateError({
-      code: "QUORATE_TLS_FAILED",
-      reason: "required",
-      message:
-        `${from} redirected to the leader at ${to}, but following the redirect would send the ` +
-        "request unencrypted.",
-      hint: "Use an https:// address for every node in `--endpoints`.",
-    });
-  }
-  if (redirectsLeft === 0) {
-    throw new QuorateError({
-      code: "QUORATE_NO_LEADER",
-      message: `the nodes keep redirecting to each other; the last redirect was to ${to}`,
-      hint: "Try again in a moment.",
-      retryable: true,
-    });
-  }
 }
 
 function withoutJson(endpoint: string, status: number): ErrorFields {

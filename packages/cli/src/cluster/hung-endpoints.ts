@@ -7,6 +7,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 import type { Cli } from "../program/cli.ts";
+import { firstToFinish, repeatForBalancer } from "./hedge.ts";
 
 const MAX_WAIT_MS = 10_000;
 /**
@@ -44,7 +45,11 @@ async function findHungEndpoints(cli: Cli, endpoints: readonly string[]): Promis
   const requests = new AbortController();
   const pending = new Set(endpoints);
   const probes = endpoints.map(async (endpoint) => {
-    const hasStatus = await requestStatus(cli, endpoint, requests.signal);
+    // Behind a load balancer, the request that follows reuses the connection that answered.
+    const attempts = repeatForBalancer(cli, (signal) =>
+      requestStatus(cli, endpoint, AbortSignal.any([signal, requests.signal])),
+    );
+    const hasStatus = await firstToFinish(attempts);
     if (hasStatus) timers.push(setTimeout(timeout.resolve, lagMs));
     pending.delete(endpoint);
   });

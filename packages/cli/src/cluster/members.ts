@@ -50,18 +50,6 @@ export async function askMembers(
   });
 }
 
-/**
- * Fetches the member list, preferably from the leader, since it includes each member's replication
- * progress. With only one endpoint, the request is forwarded first, because a redirect would fail
- * if the leader's admin port is bound to loopback on another host.
- */
-export async function listMembers(cli: Cli): Promise<MemberList> {
-  if (cli.endpoints().length > 1) return askMembers(cli);
-  const list = await askMembers(cli, { path: `${MEMBERS_PATH}?forward=true` });
-  const hasProgress = list.members.some(({ matchIndex }) => matchIndex !== undefined);
-  return hasProgress || list["leader"] === null ? list : askMembers(cli);
-}
-
 /** Resolves a display name to a member ID. IDs and unknown names are returned unchanged. */
 export function idIn({ members }: MemberList, name: string): string {
   return members.find((member) => member.name === name)?.id ?? name;

@@ -14,6 +14,7 @@ import {
   suspensionIn,
   withHint,
 } from "./health.ts";
+import { livenessOf } from "./liveness.ts";
 import { mixedTransportsIn, TRANSPORT_HINT } from "./mixed-transports.ts";
 import { isBehindArchive, isSeenRunning } from "./rash-advice.ts";
 
@@ -89,6 +90,13 @@ function explainAbsentVoters(
   if (running.length >= quorum) return undefined;
   const unlocated = down.filter((id) => health.unlocated.includes(id));
   if (unlocated.length > 0) return explainUnlocatedVoters(health, unlocated);
+  if (down.some((id) => livenessOf(health, id) === "unknown")) {
+    return (
+      `${quorumText(health)}, but neither this command nor the nodes that responded can reach ` +
+      `${down.join(", ")}. They may be down, or they may have a leader on the other side of a ` +
+      `network partition, so check whether they're running. ${LAST_RESORT}`
+    );
+  }
   const cause =
     `${quorumText(health)}, but ${down.join(", ")} can't be reached. Start at least ` +
     `${quorum - running.length} of them.`;

@@ -1,18 +1,22 @@
 // Fetches the status of every node in a cluster, starting with the given endpoints and moving on to
-// any other members they list. `health.ts` interprets the results.
+// any other members they list. If a member can't be reached at its advertised address, an endpoint
+// is asked to relay its status. `health.ts` interprets the results.
 
-import { codeOf, fullCodeOf, QuorateError } from "@quorate/contracts";
-import type { Health } from "@quorate/raft";
-import type { NodeStatus } from "@quorate/server/http";
+import { fullCodeOf, QuorateError } from "@quorate/contracts";
+import type { MemberStatus, NodeStatus } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
-import { askNode, openResponse } from "./requests.ts";
+import { type Attempt, hedge, repeatForBalancer } from "./hedge.ts";
+import { askNode } from "./requests.ts";
 
 /** A node's status, or the error that prevented us from fetching it. */
 export type NodeReport = {
+  /** The address that was asked. If `isRelayed` is set, this isn't the node's own address. */
   readonly endpoint: string;
   readonly id: string | undefined;
   readonly status?: NodeStatus;
   readonly error?: QuorateError;
+  /** True if another node fetched the status, because the CLI couldn't reach this one directly. */
+  readonly isRelayed?: boolean;
   /**
    * Whether the node completed a linearizable read, which proves that its leader currently has a
    * majority. Only checked if `confirm` is set.
@@ -20,10 +24,11 @@ export type NodeReport = {
   readonly confirmsLeader?: boolean;
 };
 
-type Target = { readonly endpoint: string; readonly id?: string };
+type Survey = { readonly cli: Cli; readonly confirm: boolean };
+type Answered = NodeReport & { readonly status: NodeStatus };
+/** A member that no endpoint answered for, along with the report that lists it. */
+type Target = { readonly member: MemberStatus; readonly source: Answered };
 
-const CONFIRM_PATH = "/v1/cluster/members?forward=true&max_wait_ms=1000";
-const RELAY_TIMEOUT_MS = 2000;
 const credentialCodes = /UNAUTHENTICATED|FORBIDDEN$|TLS|OPTIONS/;
 
 /**
@@ -35,14 +40,12 @@ export async function collectReports(
   endpoints: readonly string[],
   { confirm }: { readonly confirm: boolean },
 ): Promise<readonly NodeReport[]> {
-  const askAll = (targets: readonly Target[]) =>
-    Promise.all(targets.map((target) => ask(cli, target, confirm)));
-  const ofEndpoints = await askAll(endpoints.map((endpoint) => ({ endpoint })));
+  const survey = { cli, confirm };
+  const answers = await Promise.all(endpoints.map((endpoint) => askEndpoint(survey, endpoint)));
+  const ofEndpoints = answers.flat();
   const rejected = ofEndpoints.find(({ error }) => credentialCodes.test(fullCodeOf(error)));
-  if (rejected !== undefined && ofEndpoints.every(({ status }) => status === undefined)) {
-    throw rejected.error;
-  }
-  const ofOthers = await askAll(otherMembersOf(ofEndpoints));
+  if (rejected !== undefined && !ofEndpoints.some(isAnswered)) throw rejected.error;
+  const ofOthers = await askOtherMembers(survey, ofEndpoints);
   const reports = withoutDuplicates([...withIds(ofEndpoints), ...ofOthers]);
   const statuses = reports.flatMap(({ status }) => status ?? []);
   // Process the most up-to-date node last, so that its display names override any stale ones.
@@ -52,69 +55,125 @@ export async function collectReports(
   return reports.toSorted((a, b) => (cli.nameOf(nameOf(a)) < cli.nameOf(nameOf(b)) ? -1 : 1));
 }
 
-export type LeaderReport = Health & { readonly id: string };
-
-/** Fetches the leader's report by way of a follower. Returns undefined on failure. */
-export async function relayedReport(
-  cli: Cli,
-  reports: readonly NodeReport[],
-): Promise<LeaderReport | undefined> {
-  const { endpoint } = reports.find(({ confirmsLeader }) => confirmsLeader) ?? {};
-  if (endpoint === undefined) return undefined;
-  try {
-    const response = await openResponse(cli, {
-      endpoint,
-      path: "/v1/status/leader",
-      timeoutMs: RELAY_TIMEOUT_MS,
-    });
-    // The cast is safe because this endpoint has just answered as a Quorate node.
-    const { leader } = (await response.json()) as { leader: LeaderReport | null };
-    return leader ?? undefined;
-  } catch {
-    return undefined;
-  }
-}
-
-async function ask(cli: Cli, { endpoint, id }: Target, confirm: boolean): Promise<NodeReport> {
-  try {
-    const confirmsLeader = confirm && (await confirmLeader(cli, endpoint));
-    // The cast is safe because every node returns a `NodeStatus` from this route.
-    const status = (await askNode(cli, { endpoint, path: "/v1/status" })) as NodeStatus;
-    return { endpoint, id: status.id, status, confirmsLeader };
-  } catch (error) {
-    // Anything other than a `QuorateError`, such as a malformed address, is the user's mistake
-    // rather than a problem with the node.
-    if (error instanceof QuorateError) return { endpoint, id, error };
-    throw error;
-  }
-}
-
-async function confirmLeader(cli: Cli, endpoint: string): Promise<boolean> {
-  try {
-    await askNode(cli, { endpoint, path: CONFIRM_PATH });
-    return true;
-  } catch (error) {
-    // These errors mean the node never attempted the read, so they say nothing about its leader.
-    const code = codeOf(error);
-    if (code === "QUORATE_UNREACHABLE" || code === "QUORATE_RATE_LIMITED") throw error;
-    return false;
-  }
+/** Returns the path at which any node serves the status of member `id`. */
+export function memberStatusPath(id: string): string {
+  return `/v1/status/members/${encodeURIComponent(id)}`;
 }
 
 /**
- * Returns the members that are listed in the reports but haven't been queried yet. A report only
- * counts if it's from the same cluster.
+ * Returns the status of each node that answered at the endpoint, or else the first error. It asks
+ * again if the node doesn't have a leader, because a load balancer may lead to others that do.
+ */
+async function askEndpoint(survey: Survey, endpoint: string): Promise<readonly NodeReport[]> {
+  const isEnough = ({ status, confirmsLeader, error }: NodeReport): boolean => {
+    if (error !== undefined) return !error.retryable;
+    return survey.confirm ? confirmsLeader === true : status?.leaderId !== undefined;
+  };
+  const attempts = repeatForBalancer(survey.cli, statusRequest(survey, endpoint));
+  const reports = await hedge(attempts, isEnough);
+  return reports.some(isAnswered) ? reports.filter(isAnswered) : reports.slice(0, 1);
+}
+
+/**
+ * Fetches a report for each member that the endpoints list but didn't answer for.
+ *
+ * From the operator's host, an advertised address such as localhost:8080 can lead to an unrelated
+ * cluster, which mustn't be mistaken for this one. A node that answers in a member's place is
+ * therefore left out, unless it's empty or the cluster has run into a foreign node too.
+ */
+async function askOtherMembers(
+  survey: Survey,
+  ofEndpoints: readonly NodeReport[],
+): Promise<readonly NodeReport[]> {
+  const targets = otherMembersOf(ofEndpoints);
+  const results = await Promise.all(targets.map((each) => askMember(survey, each, ofEndpoints)));
+  const reports = results.flatMap(({ report }) => report ?? []);
+  const statuses = [...ofEndpoints, ...reports].flatMap(({ status }) => status ?? []);
+  const seesMismatch = statuses.some(({ conditions }) =>
+    conditions.some(({ code }) => code === "QUORATE_CLUSTER_MISMATCH"),
+  );
+  const strangers = results.flatMap(({ stranger }) => stranger ?? []);
+  return [...reports, ...strangers.filter(({ status }) => seesMismatch || !status.clusterId)];
+}
+
+/** `stranger` is set if the member wasn't found and a different node answered at its address. */
+async function askMember(
+  survey: Survey,
+  target: Target,
+  ofEndpoints: readonly NodeReport[],
+): Promise<{ readonly report?: NodeReport; readonly stranger?: Answered }> {
+  const { id, http } = target.member;
+  const hasFailed = ofEndpoints.some(({ endpoint, error }) => endpoint === http && error);
+  const direct = http === null || hasFailed ? [] : [statusRequest(survey, http)];
+  const relayed = repeatForBalancer(survey.cli, statusRequest(survey, target.source.endpoint, id));
+  const reports = await hedge([...direct, ...relayed], (report) => isFrom(target, report));
+  const report = reports.find((each) => isFrom(target, each));
+  if (report !== undefined) return { report };
+  const atAddress = reports.find(({ isRelayed }) => !isRelayed);
+  if (atAddress === undefined) return {};
+  if (!isAnswered(atAddress)) return { report: { ...atAddress, id } };
+  const error = wrongNode(atAddress, id);
+  return { report: { endpoint: atAddress.endpoint, id, error }, stranger: atAddress };
+}
+
+function isFrom({ member, source }: Target, { status }: NodeReport): boolean {
+  if (status?.id !== member.id) return false;
+  // An empty node doesn't have a cluster ID to compare.
+  const { clusterId } = source.status;
+  return clusterId === null || status.clusterId === clusterId;
+}
+
+function wrongNode({ endpoint, status }: Answered, expectedId: string): QuorateError {
+  const cluster = status.clusterId === null ? "without any data" : `in cluster ${status.clusterId}`;
+  return new QuorateError({
+    code: "QUORATE_UNREACHABLE",
+    message:
+      `From this host, ${endpoint} leads to node "${status.id}" ${cluster} ` +
+      `instead of to member "${expectedId}".`,
+    hint: "Check that the member is running and that its advertised address is correct.",
+  });
+}
+
+/** Requests the status of the node at `endpoint`, or has it relay the status of `memberId`. */
+function statusRequest(survey: Survey, endpoint: string, memberId?: string): Attempt<NodeReport> {
+  const isRelayed = memberId !== undefined;
+  const route = isRelayed ? memberStatusPath(memberId) : "/v1/status";
+  const path = survey.confirm ? `${route}?confirm=true` : route;
+  return async (signal) => {
+    try {
+      // The cast is safe because every node returns a `NodeStatus` from these routes.
+      const status = (await askNode(survey.cli, { endpoint, path, signal })) as NodeStatus;
+      const confirmsLeader = status.confirmsLeader === true;
+      return { endpoint, id: status.id, status, isRelayed, confirmsLeader };
+    } catch (error) {
+      // Anything other than a `QuorateError`, such as a malformed address, is the user's mistake
+      // rather than a problem with the node.
+      if (error instanceof QuorateError) return { endpoint, id: undefined, error, isRelayed };
+      throw error;
+    }
+  };
+}
+
+/**
+ * Returns the members that are listed in the reports but haven't answered yet. A report only counts
+ * if it's from the same cluster, or from the member's own address.
  */
 function otherMembersOf(reports: readonly NodeReport[]): readonly Target[] {
+  const answered = reports.filter(isAnswered);
   const others = new Map<string, Target>();
-  for (const { status: source } of reports) {
-    for (const { id, http } of source?.members ?? []) {
-      const hasReport = reports.some(({ endpoint, status }) => {
-        const isSameNode = status?.id === id && status.clusterId === source?.clusterId;
-        return isSameNode || endpoint === http;
+  // An empty node can't tell its own cluster from another one, so only go by its list if no node
+  // has a leader.
+  const hasLeader = answered.some(({ confirmsLeader }) => confirmsLeader);
+  const sources = answered.filter(({ status }) => !hasLeader || status.clusterId !== null);
+  // Process the nodes that have a leader last, since they're the likeliest to reach the others.
+  const rank = ({ confirmsLeader }: NodeReport): number => Number(confirmsLeader);
+  for (const source of sources.toSorted((a, b) => rank(a) - rank(b))) {
+    const { clusterId, members } = source.status;
+    for (const member of members) {
+      const hasReport = answered.some(({ endpoint, id, status }) => {
+        return id === member.id && (status.clusterId === clusterId || endpoint === member.http);
       });
-      if (http === null || hasReport) continue;
-      others.set(`${id} ${source?.clusterId}`, { id, endpoint: http });
+      if (!hasReport) others.set(`${member.id} ${clusterId}`, { member, source });
     }
   }
   return [...others.values()];
@@ -142,6 +201,10 @@ function withoutDuplicates(reports: readonly NodeReport[]): readonly NodeReport[
     byNode.set(`${nameOf(report)} ${report.status?.clusterId}`, report);
   }
   return [...byNode.values()];
+}
+
+function isAnswered(report: NodeReport): report is Answered {
+  return report.status !== undefined;
 }
 
 function nameOf({ id, endpoint }: NodeReport): string {

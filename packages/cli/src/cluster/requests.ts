@@ -1,5 +1,5 @@
-// Sends requests to the admin routes that every node serves, either to the leader or to a specific
-// node. Leader discovery is shared with @quorate/client.
+// Sends requests to the admin routes that every node serves, either to whichever node responds or
+// to a specific one. The retry logic is shared with @quorate/client.
 
 import { searchLeader } from "@quorate/client/internal";
 import { clusterIdHeader } from "@quorate/client/protocol";
@@ -15,6 +15,7 @@ import {
   problemOf,
   sendJson,
 } from "./http.ts";
+import { firstToFinish, repeatForBalancer } from "./hedge.ts";
 import { skipHungEndpoints } from "./hung-endpoints.ts";
 import { pause } from "./pause.ts";
 
@@ -23,9 +24,8 @@ export type ClusterRequest = JsonRequest & {
   readonly unknownOutcomeHint?: string;
 };
 
-type NodeRequest = { readonly endpoint: string; readonly path: string };
+type NodeRequest = { readonly endpoint: string; readonly path: string; readonly signal?: AbortSignal };
 
-const MAX_REDIRECTS = 4;
 /** How long to wait before retrying a request that a node has temporarily rejected. */
 const PAUSE_MS = 150;
 /**
@@ -60,8 +60,11 @@ export async function askCluster(
     endpoints,
     hasEffect,
     graceMs: hasEffect ? Math.min(withinMs, LAST_ATTEMPT_MS) : 0,
-    attempt: (endpoint: string, signal: AbortSignal) =>
-      sendJson(fetch, { ...request, headers, endpoint, signal }, MAX_REDIRECTS),
+    attempt: (endpoint: string, signal: AbortSignal) => {
+      const send = (hedged: AbortSignal) =>
+        sendJson(fetch, { ...request, headers, endpoint, signal: AbortSignal.any([signal, hedged]) });
+      return hasEffect ? send(signal) : firstToFinish(repeatForBalancer(cli, send));
+    },
   };
   for (;;) {
     try {
@@ -82,10 +85,12 @@ export async function askCluster(
 }
 
 /** Fetches JSON from a single node. Rejects with the node's own error or `QUORATE_UNREACHABLE`. */
-export function askNode(cli: Cli, { endpoint, path }: NodeRequest): Promise<Body> {
+export function askNode(cli: Cli, { endpoint, path, signal }: NodeRequest): Promise<Body> {
+  // Don't reuse the connection, or a load balancer would send every retry to the same node.
+  const request = { endpoint: baseOf(endpoint), path, headers: { connection: "close" } };
   return retryWhileLimited(async () => {
-    const signal = AbortSignal.timeout(STATUS_TIMEOUT_MS);
-    const response = await sendJson(cli.fetch, { endpoint: baseOf(endpoint), path, signal }, 0);
+    const deadline = withTimeout(signal, STATUS_TIMEOUT_MS);
+    const response = await sendJson(cli.fetch, { ...request, signal: deadline });
     return response.body;
   });
 }
@@ -100,10 +105,10 @@ export function openResponse(
   request: NodeRequest & { readonly method?: "POST"; readonly timeoutMs: number },
   requiredHeader?: string,
 ): Promise<Response> {
-  const { method = "GET", endpoint, path, timeoutMs } = request;
+  const { method = "GET", endpoint, path, timeoutMs, signal } = request;
   const url = baseOf(endpoint) + path;
   return retryWhileLimited(async () => {
-    const init = { method, signal: AbortSignal.timeout(timeoutMs) };
+    const init = { method, signal: withTimeout(signal, timeoutMs) };
     const response = await cli.fetch(url, init).catch((cause: unknown) => {
       throw networkError(endpoint, cause, { hasEffect: false });
     });
@@ -114,6 +119,15 @@ export function openResponse(
     const hint = problem.hint || "Check that the endpoint is the HTTP address of a Quorate node.";
     throw new QuorateError({ ...problem, hint, outcome: "none" });
   });
+}
+
+function withTimeout(signal: AbortSignal | undefined, timeoutMs: number): AbortSignal {
+  const timeout = AbortSignal.timeout(timeoutMs);
+  if (signal === undefined) return timeout;
+  // Node.js 22 can garbage collect a timeout that's only referenced by `AbortSignal.any`, so that
+  // it never fires. A listener keeps it alive.
+  timeout.addEventListener("abort", () => {});
+  return AbortSignal.any([signal, timeout]);
 }
 
 /**

@@ -1,7 +1,7 @@
-// Implements `doctor`, which identifies the problem to fix first and then lists every reachable
-// node's conditions with their hints.
+// Implements `doctor`, which identifies the problem to fix first and then lists every node's
+// conditions with their hints.
 
-import type { ServiceEvent } from "@quorate/server/http";
+import type { MemberDiagnostics, ServiceEvent } from "@quorate/server/http";
 import { exitCodes } from "../program/exit-codes.ts";
 import { writeOutputFile } from "../files/output-file.ts";
 import type { Cli } from "../program/cli.ts";
@@ -11,6 +11,7 @@ import {
   type ClusterHealth,
   databaseLinesOf,
   jsonOf,
+  relayLinesOf,
   summaryOf,
 } from "../cluster/health.ts";
 import {
@@ -20,12 +21,12 @@ import {
   listFindings,
   needsAttention,
 } from "../cluster/findings.ts";
+import { hedge, repeatForBalancer } from "../cluster/hedge.ts";
 import { explainMissingLeader } from "../cluster/missing-leader.ts";
-import type { NodeReport } from "../cluster/node-reports.ts";
+import { memberStatusPath, type NodeReport } from "../cluster/node-reports.ts";
 import { addClusterOptions } from "../program/options.ts";
-import { openResponse } from "../cluster/requests.ts";
+import { askNode } from "../cluster/requests.ts";
 
-const TIMEOUT_MS = 5000;
 const RECENT_MS = 600_000;
 const MAX_RECENT_EVENTS = 10;
 /** Events that aren't warnings in themselves, but help to explain a failure. */
@@ -45,10 +46,10 @@ export function addDoctorCommand(cli: Cli): void {
     )
     .action(async ({ bundle }: { readonly bundle?: string }) => {
       const health = await checkHealth(cli);
-      const metrics = await download(cli, health, "/metrics");
+      const diagnostics = await downloadDiagnostics(cli, health);
+      const metrics = Object.fromEntries(diagnostics.map((each) => [each.id, each.metrics]));
       const findings = listFindings(health, metrics);
-      const streams = Object.values(await download(cli, health, "/v1/events?follow=false"));
-      const events = streams.flatMap(eventsIn).toSorted((a, b) => a.timeMs - b.timeMs);
+      const events = diagnostics.flatMap((each) => each.events).sort((a, b) => a.timeMs - b.timeMs);
       const result = { ...jsonOf(health), cause: jsonOfCause(causeOf(health, findings)), findings };
       cli.print(result, cli.forPeople(textOf(health, findings, events)));
       const hasOnlyFindings = health.exitCode === exitCodes.ok && findings.some(needsAttention);
@@ -88,6 +89,7 @@ function textOf(
   const label = cause?.node === undefined ? "Cause" : `Cause (on ${cause.node})`;
   const lines = cause === undefined ? [] : [`${label}: ${cause.text}`, ""];
   lines.push(summaryOf(health), ...databaseLinesOf(health), ...archiveLinesOf(health));
+  lines.push(...relayLinesOf(health));
   const recent = recentEventsOf(health, events);
   if (recent.length > 0) lines.push("", "Recent events (UTC)");
   lines.push(...recent.flatMap(linesOf));
@@ -132,29 +134,25 @@ function recentEventsOf(
 }
 
 /**
- * Fetches `path` from every node in the cluster, and returns the response bodies keyed by node ID.
+ * Fetches every node's events and metrics. Each request names its node, because a load balancer
+ * might not send it to the one that answered before.
  */
-async function download(
-  cli: Cli,
-  { reports, statuses }: ClusterHealth,
-  path: string,
-): Promise<Record<string, string>> {
-  const read = async ({ endpoint, status }: NodeReport): Promise<[string, string][]> => {
+async function downloadDiagnostics(cli: Cli, { reports, statuses }: ClusterHealth) {
+  const download = async ({ endpoint, status }: NodeReport) => {
     // Skip nodes from other clusters, since they could have the same ID as one of our members.
     if (status === undefined || !statuses.includes(status)) return [];
-    try {
-      const response = await openResponse(cli, { endpoint, path, timeoutMs: TIMEOUT_MS });
-      return [[status.id, await response.text()]];
-    } catch (error) {
-      cli.io.stderr(`${status.id}: failed to fetch ${path}: ${String(error)}\n`);
-      return [];
-    }
+    const path = `${memberStatusPath(status.id)}/diagnostics`;
+    const attempts = repeatForBalancer(cli, (signal) =>
+      askNode(cli, { endpoint, path, signal }).catch(String),
+    );
+    const results = await hedge(attempts, (result) => typeof result !== "string");
+    const body = results.find((result) => typeof result !== "string");
+    // The cast is safe because every node returns `MemberDiagnostics` from this route.
+    if (body !== undefined) return [{ id: status.id, ...(body as MemberDiagnostics) }];
+    const failure = results.find((result) => typeof result === "string");
+    cli.io.stderr(`${status.id}: failed to fetch its events and metrics: ${failure}\n`);
+    return [];
   };
-  return Object.fromEntries((await Promise.all(reports.map(read))).flat());
-}
-
-function eventsIn(stream: string): readonly ServiceEvent[] {
-  const lines = stream.split("\n").filter((line) => line.startsWith("data: "));
-  // Nodes send each event as a single line of JSON.
-  return lines.map((line) => JSON.parse(line.slice("data: ".length)) as ServiceEvent);
+  const downloads = await Promise.all(reports.map(download));
+  return downloads.flat();
 }

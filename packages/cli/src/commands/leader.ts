@@ -60,11 +60,11 @@ export function addLeaderCommands(cli: Cli): void {
  * over a follower's.
  */
 function latestClaimOf(reports: readonly NodeReport[]) {
-  const claims = reports.flatMap(({ endpoint, status }) => {
+  const claims = reports.flatMap(({ endpoint, status, isRelayed }) => {
     const id = status?.leaderId;
     if (status === undefined || id === undefined) return [];
     const confirmed = status.role === "leader";
-    const leader = status.leader ?? { id, http: confirmed ? endpoint : null };
+    const leader = status.leader ?? { id, http: confirmed && !isRelayed ? endpoint : null };
     return [{ leader, term: status.term, endpoint, confirmed }];
   });
   claims.sort((a, b) => b.term - a.term || Number(b.confirmed) - Number(a.confirmed));

@@ -18,7 +18,6 @@ import {
 import {
   askMembers,
   idIn,
-  listMembers,
   MEMBERS_PATH,
   type MemberList,
   requireMembers,
@@ -47,8 +46,8 @@ export function addMemberCommands(cli: Cli): void {
     .description("list every member with its role and replication lag")
     .option("--stale", "allow a stale read from any node; works without a leader")
     .action(async ({ stale }: { readonly stale?: true }) => {
-      const path = `${MEMBERS_PATH}?consistency=stale`;
-      print(cli, await (stale ? askMembers(cli, { path }) : listMembers(cli)));
+      const path = stale ? `${MEMBERS_PATH}?consistency=stale` : MEMBERS_PATH;
+      print(cli, await askMembers(cli, { path }));
     });
 
   addRoleCommands(cli, members);

@@ -5,8 +5,10 @@ import { fullCodeOf } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
 import { archiveLinesOf } from "../cluster/archive.ts";
+import { NOT_REPORTING } from "../cluster/findings.ts";
 import {
   ADDRESS_HINT,
+  addressOf,
   checkHealth,
   type ClusterHealth,
   conditionsOf,
@@ -14,11 +16,12 @@ import {
   diagnosisOf,
   foreignClusterOf,
   jsonOf,
-  stateOf,
+  relayLinesOf,
   summaryOf,
   withHint,
 } from "../cluster/health.ts";
 import { wrongPortHintOf } from "../cluster/http.ts";
+import { livenessOf, stateOf } from "../cluster/liveness.ts";
 import type { NodeReport } from "../cluster/node-reports.ts";
 import { addClusterOptions, milliseconds, wholeNumber } from "../program/options.ts";
 import { durationText, tableText } from "../program/table.ts";
@@ -70,18 +73,20 @@ export function addStatusCommand(cli: Cli): void {
 async function watchStatus(cli: Cli, { intervalMs, count = Infinity }: Flags): Promise<void> {
   const redraws = cli.io.isTerminal && !cli.isJson;
   let previous: ClusterHealth | undefined;
+  let discovered: readonly string[] = [];
   for (let round = 0; round < count; round += 1) {
     if (round > 0) await pause(intervalMs);
     if (cli.io.readerLeft?.aborted === true) return;
     // Also query the members found in the previous round, so that they stay visible if the original
     // endpoints go down.
-    const endpoints = new Set([...memberEndpointsOf(previous), ...cli.endpoints()]);
+    const endpoints = new Set([...discovered, ...cli.endpoints()]);
     const health = await checkHealth(cli, [...endpoints]);
     cli.exitCode = health.exitCode;
     if (redraws || previous === undefined || conditionOf(previous) !== conditionOf(health)) {
       printStatus(cli, health, `${redraws ? CLEAR_SCREEN : ""}${new Date().toISOString()}\n`);
     }
     previous = health;
+    discovered = memberEndpointsOf(health, discovered);
   }
 }
 
@@ -92,10 +97,16 @@ function printStatus(cli: Cli, health: ClusterHealth, title: string): void {
   for (const line of detailsOf(health)) cli.io.stderr(`${line}\n`);
 }
 
-function memberEndpointsOf(health: ClusterHealth | undefined): readonly string[] {
-  const { view, reports = [] } = health ?? {};
+/**
+ * Returns the addresses at which members have answered, either in this round or an earlier one. An
+ * address that has never worked may be unreachable from here, or lead to a different cluster.
+ */
+function memberEndpointsOf(health: ClusterHealth, earlier: readonly string[]): readonly string[] {
+  const { view, reports } = health;
   const members = reports.filter(({ id }) => view === undefined || stateOf(view, id) !== undefined);
-  return members.map(({ endpoint }) => endpoint);
+  return members.flatMap(({ endpoint, status }) =>
+    status !== undefined || earlier.includes(endpoint) ? endpoint : [],
+  );
 }
 
 /**
@@ -130,20 +141,20 @@ function textOf(cli: Cli, health: ClusterHealth): string {
   ];
   const leaderCell = io.isTerminal && !io.env["NO_COLOR"] ? { bold: "LEADER" } : "LEADER";
   const rows = health.reports.map((report) => {
-    const { endpoint, id, status } = report;
+    const { id, status } = report;
     const isOwn = foreignClusterOf(report, health.clusterId) === undefined;
-    const leads = isOwn && id === health.leaderId && status?.role === "leader";
+    const leads = isOwn && id !== undefined && id === health.leaderId && (status === undefined || status.role === "leader");
     const leader =
       isOwn && health.view?.role === "leader" && health.view.id !== id ? health.view : undefined;
     return [
       cli.nameOf(id ?? "?"),
-      endpoint.replace(/^https?:\/\//, ""),
+      addressOf(report)?.replace(/^https?:\/\//, ""),
       leads ? leaderCell : status && roleOf(status),
       status?.term,
       status?.commitIndex,
       status?.lastApplied,
       leader && status && Math.max(0, leader.commitIndex - status.lastApplied),
-      durationText(leader?.members.find((member) => member.id === id)?.lastContactMs),
+      durationText(leader && (health.leader ?? leader).members.find((member) => member.id === id)?.lastContactMs),
       status?.version ?? memberOf(health, id)?.version,
       status?.transport,
       cli.forPeople(errorsOf(report, health)),
@@ -189,7 +200,8 @@ function roleOf({ id, role, members }: NodeStatus): string {
   return self.voter ? role.replace("leader", "unconfirmed") : "learner";
 }
 
-function errorsOf(report: NodeReport, { view, clusterId }: ClusterHealth): string {
+function errorsOf(report: NodeReport, health: ClusterHealth): string {
+  const { view, leader, clusterId } = health;
   if (foreignClusterOf(report, clusterId) !== undefined) return "other cluster";
   const { id, status, error } = report;
   const ownConditions = status?.conditions.filter(({ peer }) => peer === undefined) ?? [];
@@ -198,7 +210,8 @@ function errorsOf(report: NodeReport, { view, clusterId }: ClusterHealth): strin
     const fullCode = fullCodeOf(condition);
     return conditionNames[fullCode] ?? conditionNames[condition.code] ?? fullCode;
   });
-  const stateAtLeader = view?.role === "leader" ? stateOf(view, id) : undefined;
+  if (error !== undefined && livenessOf(health, id) === "up") errors.unshift("up");
+  const stateAtLeader = stateOf(leader ?? (view?.role === "leader" ? view : undefined), id);
   if (stateAtLeader !== undefined && stateAtLeader !== "ok") errors.push(stateAtLeader);
   for (const { id: peer, lastError } of status?.members ?? []) {
     if (lastError?.current) errors.push(`${peer}: ${inWords(fullCodeOf(lastError))}`);
@@ -220,11 +233,12 @@ function inWords(code: string): string {
 
 function detailsOf(health: ClusterHealth): readonly string[] {
   const details = health.reports.flatMap((report) => nodeDetailsOf(report, health));
+  details.push(...relayLinesOf(health));
   const { leader } = health;
   for (const id of health.unlocated) {
-    if (leader === undefined) {
+    if (livenessOf(health, id) === "unknown") {
       details.push(`${id}: HTTP address unknown. Hint: ${ADDRESS_HINT}`);
-    } else if (id === leader.id) {
+    } else if (id === leader?.id) {
       details.push(...leader.conditions.map((each) => `${id}: ${each.code}: ${withHint(each)}`));
     }
   }
@@ -236,6 +250,9 @@ function nodeDetailsOf(report: NodeReport, health: ClusterHealth): readonly stri
   const { endpoint, error, status } = report;
   if (status === undefined) {
     const failure = `${endpoint}: ${fullCodeOf(error)}: ${error?.message}`;
+    if (error?.code === "QUORATE_UNREACHABLE" && livenessOf(health, report.id) === "up") {
+      return [failure, `${report.id}: ${NOT_REPORTING.detail}. Hint: ${NOT_REPORTING.hint}`];
+    }
     const hint = wrongPortHintOf(endpoint, error?.cause);
     return hint === undefined ? [failure] : [failure, `  ${hint}`];
   }

@@ -5,7 +5,6 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { setTimeout as pause } from "node:timers/promises";
 import { QuorateError } from "@quorate/contracts";
-import type { ListedMember, NodeStatus } from "@quorate/server/http";
 import { parseHttpAddress } from "@quorate/server/internal";
 import { type Command, Option } from "commander";
 import { loadRaw } from "../config/load.ts";
@@ -15,7 +14,7 @@ import type { RotationStep } from "../tls/rotate.ts";
 import { type Cli, UsageError } from "../program/cli.ts";
 import { askMembers } from "../cluster/members.ts";
 import { addClusterOptions, addOutputOption, wholeNumber } from "../program/options.ts";
-import { askNode } from "../cluster/requests.ts";
+import { collectReports, type NodeReport } from "../cluster/node-reports.ts";
 
 type InitFlags = Readonly<{
   directory: string;
@@ -182,8 +181,9 @@ async function waitUntilLoaded(cli: Cli, step: RotationStep): Promise<void> {
   let printed = "";
   for (;;) {
     const { members } = await askMembers(cli);
-    const reasons = await Promise.all(members.map((member) => obstaclesOf(cli, member, step)));
-    const obstacles = reasons.flat().join(" ");
+    const reports = await collectReports(cli, cli.endpoints(), { confirm: false });
+    const own = reports.filter(({ status }) => !status || status.clusterId === cli.clusterId);
+    const obstacles = members.flatMap(({ id }) => obstaclesOf(id, own, step)).join(" ");
     if (obstacles === "") return;
     if (performance.now() >= deadlineMs) {
       throw new QuorateError({
@@ -206,19 +206,9 @@ async function waitUntilLoaded(cli: Cli, step: RotationStep): Promise<void> {
  * Explains why a member hasn't loaded the files for a rotation step. Returns an empty list if it
  * has.
  */
-async function obstaclesOf(
-  cli: Cli,
-  { id, http }: ListedMember,
-  step: RotationStep,
-): Promise<readonly string[]> {
-  try {
-    const status = await askNode(cli, { endpoint: http ?? "", path: "/v1/status" });
-    const { certificates = {} } = status as NodeStatus;
-    return step.isLoadedBy(Object.values(certificates))
-      ? []
-      : [`Node "${id}" hasn't loaded the files yet.`];
-  } catch (error) {
-    if (error instanceof QuorateError) return [`${id}: ${error.message}`];
-    throw error;
-  }
+function obstaclesOf(id: string, reports: readonly NodeReport[], step: RotationStep): readonly string[] {
+  const { status, error } = reports.find((report) => report.id === id) ?? {};
+  if (status === undefined) return [`${id}: ${error?.message ?? "The node didn't respond."}`];
+  const isLoaded = step.isLoadedBy(Object.values(status.certificates ?? {}));
+  return isLoaded ? [] : [`Node "${id}" hasn't loaded the files yet.`];
 }

@@ -78,7 +78,7 @@ test("--watch prints only changes, and continues when its one endpoint fails", a
     "json",
   ];
   const { stdout } = await cluster.cli(argv, async (url) => {
-    if (!url.includes("n1.test/v1/cluster") || (rounds += 1) !== 3) return;
+    if (!url.includes("n1.test/v1/status?") || (rounds += 1) !== 3) return;
     await cluster.kill("n1");
     await cluster.clock.run(2000);
   });

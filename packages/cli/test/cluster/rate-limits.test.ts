@@ -6,9 +6,8 @@ import { expect, test } from "vitest";
 import { run } from "../support/run.ts";
 
 test.each([
-  ["status", "/v1/cluster/members"],
   ["status", "/v1/status"],
-  ["doctor", "/v1/events"],
+  ["doctor", "/v1/status/members/n1/diagnostics"],
   ["snapshot take", "/v1/cluster/snapshot"],
 ])("%s retries a rate-limited request for %s", async (command, path) => {
   await using cluster = new VirtualCluster();

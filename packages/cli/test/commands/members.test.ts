@@ -56,39 +56,12 @@ test("list -o json prints the response with a version", async () => {
   });
 });
 
-test("list goes to the leader, and with --stale to any node", async () => {
+test("list works without a leader if --stale is set, but doesn't show any progress", async () => {
   const follower = new FakeService({ id: "n2" });
   follower.failure = notLeader;
-  follower.status = { role: "follower", leaderId: "n3", peers: [] };
-  const nodes = { "127.0.0.1:8102": follower, "127.0.0.1:8103": new FakeService({ id: "n3" }) };
-  const argv = ["members", "list", "--endpoints", "127.0.0.1:8102"];
-  expect((await run(argv, nodes)).stdout).toContain("480 ms");
-  const stale = await run([...argv, "--stale"], { "127.0.0.1:8102": follower });
+  follower.status = { role: "follower", leaderId: undefined, peers: [] };
+  const stale = await run(["members", "list", "--stale"], { "127.0.0.1:8102": follower });
   expect(stale).toMatchObject({ exitCode: 0, stdout: expect.not.stringContaining("480 ms") });
-});
-
-test("a change is not sent to an http:// address by a node with an https:// address", async () => {
-  const follower = new FakeService({ id: "n2" });
-  follower.failure = notLeader;
-  follower.status = { role: "follower", leaderId: "n3", peers: [] };
-  const leader = new FakeService({ id: "n3" });
-  const argv = [
-    "members",
-    "remove",
-    "n1",
-    "--endpoints",
-    "https://127.0.0.1:8102",
-    "--timeout-ms",
-    "1",
-  ];
-  const { exitCode, stderr } = await run(argv, {
-    "127.0.0.1:8102": follower,
-    "127.0.0.1:8103": leader,
-  });
-  expect({ exitCode, changes: leader.changes }).toEqual({ exitCode: 2, changes: [] });
-  expect(stderr).toMatch(
-    /QUORATE_TLS_FAILED\/required: https:\/\/127\.0\.0\.1:8102 redirected to the leader at http:/,
-  );
 });
 
 test.each([

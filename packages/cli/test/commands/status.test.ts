@@ -14,10 +14,11 @@ test("the table shows the status of reachable nodes, and marks unreachable nodes
         "TRANSPORT  ERRORS",
       "n1    127.0.0.1:8101  LEADER  2     1       1        -    -             1.2.3    -",
       "n2    127.0.0.1:8102  -       -     -       -        -    12 ms         " +
-        "-        -          unreachable",
+        "-        -          up, unreachable",
       "n3    127.0.0.1:8103  -       -     -       -        -    480 ms        " +
         "-        -          unreachable, silent",
-      "cluster demo  3 voters  quorum 2  tolerates 0 more failures (2 down)  id 5f0c2a9e41d7b386",
+      "cluster demo  3 voters  quorum 2  tolerates 0 more failures " +
+        "(1 down, 1 up but not reporting)  id 5f0c2a9e41d7b386",
       "",
     ].join("\n"),
   );
@@ -118,7 +119,7 @@ test("a condition that the diagnosis repeats is printed once", async () => {
   service.status = { role: "follower", leaderId: undefined, peers: [], conditions: [condition] };
   const fetch = async (url: string, init: RequestInit): Promise<Response> => {
     const response = await service.handle(new Request(url, init));
-    if (!url.endsWith("/v1/status")) return response;
+    if (!url.includes("/v1/status?")) return response;
     const diagnosisLines = [
       { text: "The detail, in other words.", code: condition.code },
       { text: "The hint, in other words.", code: condition.code, isHint: true },

@@ -51,28 +51,17 @@ test.each([
   expect(warnings).toContainEqual(expect.stringMatching(/http port doesn't use TLS.* tokens/));
 });
 
-test.each([
-  ["https://follower", "https://leader", [], ["Bearer secret"]],
-  ["https://follower", "http://leader", ["--insecure"], []],
-  ["http://127.0.0.1", "http://leader", [], []],
-  ["http://127.0.0.1", "http://leader", ["--insecure"], ["Bearer secret"]],
-])(
-  "after a redirect from %s to %s with %j, the leader receives %j",
-  async (follower, leader, flags, expected) => {
-    const received: unknown[] = [];
-    const fetch = (url: string, { headers }: RequestInit): Promise<Response> => {
-      if (url.startsWith(follower)) return Promise.resolve(Response.redirect(leader, 307));
-      received.push(new Headers(headers).get("authorization"));
-      return Promise.resolve(Response.json({ value: 1 }));
-    };
-    await run(
-      ["members", "list", ...flags],
-      {},
-      { fetch, env: { QUORATE_ENDPOINTS: follower, QUORATE_TOKEN: "secret" } },
-    );
-    expect(received).toEqual(expected);
-  },
-);
+test("a redirect isn't followed, so the token only goes to the endpoints", async () => {
+  const hosts = new Set<string>();
+  const fetch = (url: string): Promise<Response> => {
+    hosts.add(new URL(url).host);
+    return Promise.resolve(Response.redirect("https://elsewhere", 307));
+  };
+  const env = { QUORATE_ENDPOINTS: "https://node", QUORATE_TOKEN: "secret" };
+  const { stderr } = await run(["members", "list"], {}, { fetch, env });
+  expect(stderr).toContain("QUORATE_RESPONSE_INVALID");
+  expect([...hosts]).toEqual(["node"]);
+});
 
 const auditLine = new RegExp(
   [

@@ -84,8 +84,9 @@ async function readPast(status: NodeStatus): Promise<void> {
   // The cached leader view dates from before the gap, so it's stale.
   leader.view = undefined;
   const response = await request("v1/status/minute");
-  const { samples }: { samples: readonly Sample[] } = await response.json();
-  addPast(status, samples, history);
+  const { id, samples }: { id: string; samples: readonly Sample[] } = await response.json();
+  // Behind a load balancer, the samples may come from a different node than the status did.
+  addPast({ ...status, id }, samples, history);
 }
 
 /**

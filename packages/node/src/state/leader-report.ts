@@ -2,7 +2,7 @@
 // active conditions and the status of each member.
 
 import { schema } from "@quorate/contracts/adapter-kit";
-import { type ElectionCompleted, healthOf, type MemberHealth, type Condition } from "@quorate/raft";
+import { type Condition, type ElectionCompleted, healthOf, type MemberHealth, type NodeMonitor, type NodeStatus } from "@quorate/raft";
 import { electionReasons, encodeJson } from "@quorate/raft/internal";
 import { ask, callTypes } from "../peer-calls.ts";
 import type { NodeParts } from "./node-parts.ts";
@@ -20,6 +20,24 @@ export type LeaderView = {
   readonly contactTimeoutMs: number;
   readonly members: readonly Omit<MemberHealth, "lastError">[];
   readonly conditions: readonly Condition[];
+  readonly replication: Replication;
+};
+
+/** The part of the leader's status that's needed to list and readmit members. */
+export type Replication = {
+  readonly members: readonly MemberProgress[];
+  /** The conditions in the leader's Raft status, which explain why a promotion is on hold. */
+  readonly conditions: readonly Condition[];
+};
+
+type MemberProgress = {
+  readonly id: string;
+  readonly matchIndex: number;
+  readonly lagEntries: number;
+  readonly behind: boolean;
+  readonly lastContactMs: number;
+  /** Set if the member has a new data directory and is waiting to be readmitted. */
+  readonly mismatchedIncarnation?: string | undefined;
 };
 
 type Report = {
@@ -78,6 +96,14 @@ const conditionSchema = object<Condition>({
   lacksInitialVoters: optional(flag),
   competingVoters: optional(listOf(text)),
 });
+const progressSchema = object<MemberProgress>({
+  id: text,
+  matchIndex: count,
+  lagEntries: count,
+  behind: flag,
+  lastContactMs: number,
+  mismatchedIncarnation: optional(text),
+});
 const viewSchema = object<LeaderView>({
   id: text,
   term: count,
@@ -86,6 +112,10 @@ const viewSchema = object<LeaderView>({
   contactTimeoutMs: number,
   members: listOf(memberSchema),
   conditions: listOf(conditionSchema),
+  replication: object<Replication>({
+    members: listOf(progressSchema),
+    conditions: listOf(conditionSchema),
+  }),
 });
 const reportSchema = object<Report>({
   election: optional(electionSchema),
@@ -149,10 +179,12 @@ export class LeaderReports {
 
   #ownReport(): Report {
     const { raft, monitor } = this.#parts;
-    const { id, term, commitIndex, contactTimeoutMs } = raft.currentStatus();
+    const status = raft.currentStatus();
+    const { id, term, commitIndex, contactTimeoutMs } = status;
     const { conditions, tolerates, ...health } = healthOf(this.#parts);
     const members = health.members.map(({ lastError: _lastError, ...member }) => member);
-    const view = { id, term, commitIndex, contactTimeoutMs, members, conditions };
+    const replication = replicationOf(status, monitor);
+    const view = { id, term, commitIndex, contactTimeoutMs, members, conditions, replication };
     return {
       election: monitor.lastElection,
       view: tolerates === undefined ? undefined : { ...view, tolerates },
@@ -169,6 +201,28 @@ export class LeaderReports {
       void this.request().then(() => this.#requestElection(2 * delayMs));
     });
   }
+}
+
+/** Summarizes every member's progress. `status` must be the leader's. */
+export function replicationOf(status: NodeStatus, monitor: NodeMonitor): Replication {
+  // A leader that has just started doesn't have a settled index yet. Fall back to the commit index,
+  // or every member would appear to be up to date.
+  const settledIndex = monitor.settledIndex || status.commitIndex;
+  const self = {
+    id: status.id,
+    matchIndex: status.durableIndex,
+    lastContactMs: 0,
+    mismatchedIncarnation: undefined,
+  };
+  const members = [self, ...status.peers].map((member) => ({
+    id: member.id,
+    matchIndex: member.matchIndex,
+    lagEntries: Math.max(0, status.lastIndex - member.matchIndex),
+    behind: member.matchIndex < settledIndex,
+    lastContactMs: Math.round(member.lastContactMs),
+    mismatchedIncarnation: member.mismatchedIncarnation,
+  }));
+  return { members, conditions: status.conditions };
 }
 
 /**

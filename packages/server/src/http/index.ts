@@ -34,6 +34,7 @@ export { isRequestError, rejectionFields, requestError } from "./responses/probl
 export { responseSchema, changeFields } from "./responses/schemas.ts";
 
 export type { ListedMember } from "./routes/member-list.ts";
+export type { MemberDiagnostics } from "./routes/member-reports.ts";
 export type { TakenSnapshot } from "./routes/snapshot.ts";
 export type { MemberStatus, NodeStatus } from "./routes/status.ts";
 export type { ServiceEvent } from "./streams/event-feed.ts";

@@ -14,7 +14,8 @@ import { originReporter } from "./middleware/cors.ts";
 import { clientRoutes } from "./routes/client.ts";
 import { dataRoutes } from "./routes/data.ts";
 import { eventRoutes } from "./routes/events.ts";
-import { metricsRoutes } from "./routes/metrics.ts";
+import { memberReportRoutes, ownReport } from "./routes/member-reports.ts";
+import { metricsRoutes, scrapeMetrics } from "./routes/metrics.ts";
 import { migrationRoutes } from "./routes/migrations.ts";
 import { usageRoutes } from "./routes/usage.ts";
 import { statusPartRoutes } from "./routes/status-parts.ts";
@@ -74,12 +75,16 @@ export function startHttpService<S extends State>(
     ],
     ...options.metrics,
   };
+  const diagnostics = () => ({ events: feed.recent(), metrics: scrapeMetrics(node, metrics) });
+  const reporting = { service, reports: node.memberReports, diagnostics };
+  const stopReporting = node.memberReports.serve((topic) => ownReport(reporting, topic));
   const app = createHttpApp(service, {
     ...options,
     nodeRoutes: [
       clientRoutes(clients, clock),
       dataRoutes(node),
       eventRoutes(feed),
+      memberReportRoutes(reporting),
       metricsRoutes(node, metrics),
       migrationRoutes(node),
       usageRoutes(service),
@@ -98,6 +103,7 @@ export function startHttpService<S extends State>(
     ...app,
     drain: () => (draining ??= drain()),
     close() {
+      stopReporting();
       for (const part of [membership, minute, feed, events, clients.watches]) part.close();
     },
   };

@@ -7,7 +7,7 @@ import type { State } from "@quorate/state";
 type Node = StateNode<State>;
 
 export type ServiceNode = Pick<Node, "id" | "cluster" | "addresses" | "machine" | "monitor"> &
-  Pick<Node, "dataDirectory" | "addWriteObserver"> &
+  Pick<Node, "dataDirectory" | "addWriteObserver" | "leaderView"> &
   Pick<Node, "runRequest" | "takeSnapshot" | "openSnapshot" | "writeRejections"> & {
     readonly raft: Pick<
       Node["raft"],

@@ -26,6 +26,8 @@ test.each<Exchange>([
   ["get", "/v1/data", 200],
   ["get", "/v1/status/leader", 200],
   ["get", "/v1/status/minute", 200],
+  ["get", "/v1/status/members/{id}", 200],
+  ["get", "/v1/status/members/{id}/diagnostics", 200],
   ["get", "/livez", 200],
 ])("%s %s responds with %i, as the document describes", (...exchange) =>
   expectAsDescribed(...exchange),

@@ -153,6 +153,7 @@ export class FakeService {
       dataDirectory: undefined,
       addWriteObserver() {},
       writeRejections: () => Promise.resolve([]),
+      leaderView: () => Promise.resolve(undefined),
       takeSnapshot: () => Promise.resolve(this.snapshot?.snapshot),
       openSnapshot: () => Promise.resolve(this.snapshot),
     };

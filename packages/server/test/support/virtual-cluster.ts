@@ -132,7 +132,7 @@ export class VirtualCluster implements AsyncDisposable {
     const response = Promise.resolve(
       this.service(new URL(url).hostname.slice(0, 2)).handle(request),
     );
-    return /readyz|members/.test(url) ? this.settle(response) : response;
+    return /readyz|members|confirm|leader/.test(url) ? this.settle(response) : response;
   }
 
   async status(id: string): Promise<NodeStatus> {

@@ -58,6 +58,7 @@ const entries: Readonly<Record<string, Entry>> = {
   QUORATE_STORAGE_FULL: known(503),
   QUORATE_STORAGE_LOST: known(503),
   QUORATE_CLOSED: known(503),
+  QUORATE_PEER_UNREACHABLE: known(503),
   QUORATE_CLUSTER_MISMATCH: known(503),
   QUORATE_STORE_OUTDATED: known(503),
   QUORATE_WRITES_LOST: known(503),

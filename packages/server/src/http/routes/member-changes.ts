@@ -25,7 +25,7 @@ import { memberListEtag, memberListResponse } from "./member-list.ts";
 export async function commitChanges(
   c: Context,
   { force }: { readonly force: boolean | undefined },
-  planChanges: () => readonly MembershipChange[],
+  planChanges: () => readonly MembershipChange[] | Promise<readonly MembershipChange[]>,
 ): Promise<Response> {
   const { service, writes } = scopeOf(c);
   const { raft } = service.node;
@@ -40,14 +40,14 @@ export async function commitChanges(
     // Make a follower catch up first, so that the result is the same whichever node handles the
     // request.
     if (raft.currentStatus().role !== "leader") await catchUp(raft, { forward: true });
-    const changes = planChanges();
+    const changes = await planChanges();
     const expected = checkConditions(service, conditions);
     if (changes.length > 0) {
       const options = force === true ? { ...expected, force } : expected;
       const { index } = await writes.track(() => raft.changeMembership(changes, options));
       await untilApplied(service, index);
     }
-    return memberListResponse(c, service, "linearizable");
+    return await memberListResponse(c, service, "linearizable");
   } catch (error) {
     const response = changeProblem(c, service, error);
     if (response === undefined) throw error;

@@ -1,9 +1,11 @@
-// Builds the member list as this node sees it, with each member's role and addresses. The leader
-// also reports replication lag.
+// Builds the member list, with each member's role and addresses as this node sees them, and its
+// replication progress as reported by the leader.
 
 import { keyWindowHeader } from "@quorate/client/protocol";
+import type { Replication } from "@quorate/node/internal";
 import type { Consistency, NodeStatus } from "@quorate/raft";
 import type { Context } from "hono";
+import { leaderReplication, localReplication } from "../../node/replication.ts";
 import { formatClusterIndex } from "../requests/cluster-index.ts";
 import { jsonResponse } from "../responses/success.ts";
 import type { Service } from "../service.ts";
@@ -26,15 +28,16 @@ export type ListedMember = {
   readonly leaving: boolean;
   /**
    * `replaced` if the member came back with a new data directory, in which case it doesn't count
-   * towards a quorum until it's readmitted. Only the leader can detect this, so other nodes report
-   * `unknown`.
+   * towards a quorum until it's readmitted. Only the leader can detect this, so it's `unknown` if
+   * the leader didn't respond, or if a follower served a stale read.
    */
   readonly store: "current" | "replaced" | "unknown";
   readonly peer: string | null;
   readonly http: string | null;
   readonly client: string | null;
   /**
-   * The index of the last entry known to be persisted on the member. Only reported by the leader.
+   * The index of the last entry known to be persisted on the member. This and the following fields
+   * are omitted if `store` is `unknown`.
    */
   readonly matchIndex?: number;
   /** How many entries the leader's log has beyond `matchIndex`. */
@@ -45,19 +48,23 @@ export type ListedMember = {
 };
 
 /** Builds the success response that all the membership routes share. */
-export function memberListResponse(
+export async function memberListResponse(
   c: Context,
   service: Service,
   consistency: Consistency,
-): Response {
-  const { raft, machine } = service.node;
+): Promise<Response> {
+  const { node } = service;
+  const { raft, machine } = node;
+  // A stale read must not wait for a leader.
+  const isStale = consistency === "stale";
+  const replication = isStale ? localReplication(node) : await leaderReplication(node);
   const { clusterId, lastApplied: index, term } = raft.currentStatus();
   const details = { clusterId, position: { index, term }, consistency };
   const headers = {
     etag: memberListEtag(service),
     [keyWindowHeader]: String(machine.limits.keyWindowMs),
   };
-  return jsonResponse(c, memberList(service), { details, headers });
+  return jsonResponse(c, memberList(service, replication), { details, headers });
 }
 
 /**
@@ -69,7 +76,7 @@ export function memberListEtag({ node }: Service): string {
   return `"${formatClusterIndex({ index, clusterId })}"`;
 }
 
-function memberList(service: Service): object {
+function memberList(service: Service, replication: Replication | undefined): object {
   const status = service.node.raft.currentStatus();
   const { configurationIndex, commitIndex, term, leaderId } = status;
   return {
@@ -82,12 +89,12 @@ function memberList(service: Service): object {
     configurationIndex,
     committed: configurationIndex <= commitIndex && status.configuration.outgoing === undefined,
     desiredVoters: status.desiredVoters,
-    members: membersOf(service, status),
-    conditions: status.conditions,
+    members: membersOf(service, status, replication),
+    conditions: replication?.conditions ?? status.conditions,
   };
 }
 
-function membersOf(service: Service, status: NodeStatus): readonly ListedMember[] {
+function membersOf(service: Service, status: NodeStatus, replication: Replication | undefined): readonly ListedMember[] {
   const { voters, learners, outgoing = [], records = [] } = status.configuration;
   const ids = [...new Set([...voters, ...outgoing, ...learners])].toSorted();
   return ids.map((id) => {
@@ -104,22 +111,15 @@ function membersOf(service: Service, status: NodeStatus): readonly ListedMember[
       peer,
       http,
       client,
-      ...(status.role === "leader" ? progressOf(service, status, id) : { store: "unknown" }),
+      ...progressOf(replication, id),
     };
   });
 }
 
-/** Returns the replication progress fields, which only the leader knows. */
-function progressOf(service: Service, status: NodeStatus, id: string) {
-  const peer = status.peers.find((each) => each.id === id);
-  const isSelf = id === status.id;
-  const store = !isSelf && peer?.mismatchedIncarnation !== undefined ? "replaced" : "current";
-  if (peer === undefined && !isSelf) return { store } as const;
-  const matchIndex = peer?.matchIndex ?? status.durableIndex;
-  const lagEntries = Math.max(0, status.lastIndex - matchIndex);
-  // A leader that has just started doesn't have a settled index yet. Fall back to the commit index,
-  // or every member would appear to be up to date.
-  const behind = matchIndex < (service.node.monitor.settledIndex || status.commitIndex);
-  const lastContactMs = Math.round(peer?.lastContactMs ?? 0);
+function progressOf(replication: Replication | undefined, id: string) {
+  const progress = replication?.members.find((each) => each.id === id);
+  if (progress === undefined) return { store: "unknown" } as const;
+  const { matchIndex, lagEntries, behind, lastContactMs, mismatchedIncarnation } = progress;
+  const store = mismatchedIncarnation === undefined ? "current" : "replaced";
   return { store, matchIndex, lagEntries, behind, lastContactMs } as const;
 }

@@ -1,10 +1,12 @@
 // Routes for listing, adding, updating and removing members (thesis chapter 4). They translate each
 // request into membership changes, which `member-changes.ts` commits.
 
+import { QuorateError } from "@quorate/contracts";
 import { isWildcard } from "@quorate/contracts/internal";
 import { encodeAddress, type MembershipChange } from "@quorate/raft";
 import { type Context, Hono, type MiddlewareHandler } from "hono";
 import { catchUp } from "../../node/catch-up.ts";
+import { leaderReplication } from "../../node/replication.ts";
 import { normalAddress } from "../../sockets/addresses.ts";
 import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
@@ -162,8 +164,8 @@ function memberLevelRoutes(service: Service): Hono {
     validateJson({}),
     (c) => {
       const name = nameInPath(c);
-      return commitChanges(c, c.req.valid("query"), () => [
-        readmissionOf(service, memberIdOf(service.node, name)),
+      return commitChanges(c, c.req.valid("query"), async () => [
+        await readmissionOf(service, memberIdOf(service.node, name)),
       ]);
     },
   );
@@ -194,12 +196,19 @@ function requireMember(service: Service, id: string): MemberRole {
   );
 }
 
-function readmissionOf(service: Service, id: string): MembershipChange {
-  const { role, peers } = service.node.raft.currentStatus();
-  // This can't be forwarded, because only the leader knows the incarnation of the member's new
-  // store.
-  if (role !== "leader") throw requestError("QUORATE_NOT_LEADER", "This node is not the leader.");
-  const incarnation = peers.find((peer) => peer.id === id)?.mismatchedIncarnation;
+async function readmissionOf(service: Service, id: string): Promise<MembershipChange> {
+  // Only the leader knows the incarnation of the member's new store.
+  const replication = await leaderReplication(service.node);
+  if (replication === undefined) {
+    throw new QuorateError({
+      code: "QUORATE_NO_LEADER",
+      message: `The leader didn't tell node "${service.node.id}" which members need readmitting.`,
+      hint: "Retry in a moment.",
+      retryable: true,
+      outcome: "none",
+    });
+  }
+  const incarnation = replication.members.find((each) => each.id === id)?.mismatchedIncarnation;
   if (incarnation !== undefined) return { type: "readmit", id, incarnation };
   requireMember(service, id);
   const cause = `Node "${id}" hasn't contacted the leader with a new data directory`;

@@ -33,11 +33,12 @@ export function metricsRoutes(node: MonitoredNode, ownMetrics: MetricTable): Hon
   return new Hono().get(
     "/metrics",
     operation({ summary: "Get Prometheus metrics", responses: { 200: "text/plain" } }),
-    (c) => {
-      const metrics = metricsOf(node, { ...processMetrics, ...ownMetrics });
-      return c.body(metricsText(metrics), 200, headers);
-    },
+    (c) => c.body(scrapeMetrics(node, ownMetrics), 200, headers),
   );
+}
+
+export function scrapeMetrics(node: MonitoredNode, ownMetrics: MetricTable): string {
+  return metricsText(metricsOf(node, { ...processMetrics, ...ownMetrics }));
 }
 
 export function metricsText(metrics: readonly MetricValues[]): string {

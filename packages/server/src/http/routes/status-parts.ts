@@ -34,6 +34,7 @@ const leaderSchema = v.object({
 });
 
 const minuteSchema = v.object({
+  id: text,
   samples: v.array(
     v.object({
       ...v.entriesFromList(["timeMs", "term", "commitIndex"], whole),
@@ -45,7 +46,7 @@ const minuteSchema = v.object({
 });
 
 export function statusPartRoutes(
-  node: Pick<StateNode<State>, "leaderView">,
+  node: Pick<StateNode<State>, "id" | "leaderView">,
   minute: LastMinute,
 ): Hono {
   return new Hono()
@@ -55,7 +56,12 @@ export function statusPartRoutes(
         summary: "Get the leader's view of the cluster, or null if no leader responds",
         responses: { 200: leaderSchema },
       }),
-      async (c) => sendJson(c, { leader: (await node.leaderView()) ?? null }),
+      async (c) => {
+        const view = await node.leaderView();
+        // Replication progress is served by the member list instead.
+        const leader = view === undefined ? null : { ...view, replication: undefined };
+        return sendJson(c, { leader });
+      },
     )
     .get(
       "/v1/status/minute",
@@ -63,6 +69,6 @@ export function statusPartRoutes(
         summary: "Get this node's view of the cluster over the last minute",
         responses: { 200: minuteSchema },
       }),
-      (c) => sendJson(c, { samples: minute.samples() }),
+      (c) => sendJson(c, { id: node.id, samples: minute.samples() }),
     );
 }

@@ -17,7 +17,10 @@ import {
 import { joinLines } from "@quorate/raft/internal";
 import { Hono } from "hono";
 import * as v from "valibot";
+import { catchUp } from "../../node/catch-up.ts";
 import { operation } from "../operation.ts";
+import { flag, optional } from "../requests/schemas.ts";
+import { validateQuery } from "../requests/validators.ts";
 import { leader, progress, whole } from "../responses/schemas.ts";
 import type { Service } from "../service.ts";
 import { statusReport } from "../../node/status-report.ts";
@@ -85,6 +88,17 @@ export type NodeStatus = Omit<StatusReport & Health, "leader" | "members"> & {
   /** This node's wall-clock time, in milliseconds since the Unix epoch. */
   readonly timeMs: number;
   readonly version?: string | undefined;
+  /**
+   * Whether this node has just completed a linearizable read, which proves that its leader has a
+   * majority. Only present if the request had `?confirm=true`.
+   */
+  readonly confirmsLeader?: boolean;
+};
+
+export const CONFIRM_TIMEOUT_MS = 1000;
+
+export const statusQuery: { confirm: v.GenericSchema<string | undefined, boolean | undefined> } = {
+  confirm: optional(flag, "Check that the node's leader has a majority, which can take a second."),
 };
 
 const text = v.string();
@@ -153,7 +167,7 @@ const archive = v.object({
  * The response schema for the OpenAPI document. The `satisfies` clause makes the build fail if a
  * `NodeStatus` field is missing.
  */
-const statusSchema = v.object({
+export const statusSchema: v.GenericSchema = v.object({
   ...v.entriesFromList(["cluster", "id", "name", "role", "stateHash"], text),
   ...v.entriesFromList(["term", "commitIndex", "lastApplied", "lastIndex", "firstIndex"], whole),
   ...v.entriesFromList(["heartbeatMs", "timeMs"], v.number()),
@@ -186,21 +200,38 @@ const statusSchema = v.object({
   database: v.optional(database),
   archive: v.optional(archive),
   witness: v.optional(v.object({ isReady: v.boolean(), isOnOneDisk: v.boolean() })),
+  confirmsLeader: v.optional(v.boolean()),
 } satisfies Record<keyof NodeStatus, v.GenericSchema>);
 
 export function statusRoutes(service: Service): Hono {
   return new Hono().get(
     "/v1/status",
     operation({ summary: "Get this node's view of the cluster", responses: { 200: statusSchema } }),
-    (c) => {
+    validateQuery(statusQuery),
+    async (c) => {
+      const { confirm } = c.req.valid("query");
+      const status = confirm ? await confirmedStatusOf(service) : statusOf(service);
       const { clusterId, lastApplied: index, term } = service.node.raft.currentStatus();
       const details = { clusterId, position: { index, term }, consistency: "stale" } as const;
-      return jsonResponse(c, statusOf(service), { details });
+      return jsonResponse(c, status, { details });
     },
   );
 }
 
-function statusOf(service: Service): NodeStatus {
+/**
+ * The confirmation is part of the status because, behind a load balancer, a separate request could
+ * be answered by a different node.
+ */
+export async function confirmedStatusOf(service: Service): Promise<NodeStatus> {
+  const reading = catchUp(service.node.raft, { forward: true, timeoutMs: CONFIRM_TIMEOUT_MS });
+  const confirmsLeader = await reading.then(
+    () => true,
+    () => false,
+  );
+  return { ...statusOf(service), confirmsLeader };
+}
+
+export function statusOf(service: Service): NodeStatus {
   const { monitor } = service.node;
   const [minTimeoutMs, maxTimeoutMs] = monitor.timing.electionTimeoutMs;
   const status = service.node.raft.currentStatus();

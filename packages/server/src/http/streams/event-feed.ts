@@ -74,6 +74,11 @@ export class EventFeed {
     return formatEvents(this.#read(position));
   }
 
+  /** Returns the events that a new reader would start with. */
+  recent(): readonly ServiceEvent[] {
+    return this.#parts.monitor.history.after().map((event) => this.#format(event).data);
+  }
+
   /** Closes all open streams. */
   close(): void {
     this.#isClosed = true;
@@ -137,7 +142,7 @@ export class EventFeed {
     return events.map((event) => this.#format(event));
   }
 
-  #format(event: RecordedEvent | EventsDropped): ServerSentEvent {
+  #format(event: RecordedEvent | EventsDropped) {
     const id = String(this.#firstId + event.sequence);
     // Strip the stack trace and error details, because they may contain file paths or application
     // data. They're still available in the log.

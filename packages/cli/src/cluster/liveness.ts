@@ -1,0 +1,72 @@
+// Decides whether a member that didn't report its status is down. That doesn't follow from the CLI
+// failing to reach it, because the CLI may be outside the cluster's network, or the member may be
+// busy with a long SQL statement while its Raft thread keeps running.
+
+import type { Health } from "@quorate/raft";
+import type { NodeStatus } from "@quorate/server/http";
+import type { Cli } from "../program/cli.ts";
+import { firstToFinish, repeatForBalancer } from "./hedge.ts";
+import type { NodeReport } from "./node-reports.ts";
+import { openResponse } from "./requests.ts";
+
+export type Liveness = "up" | "down" | "unknown";
+
+export type LeaderReport = Health & { readonly id: string };
+
+/** The parts of `ClusterHealth` that show whether a member is running. */
+type Evidence = {
+  readonly reports: readonly NodeReport[];
+  readonly statuses: readonly NodeStatus[];
+  readonly unlocated: readonly string[];
+  readonly leaderId: string | undefined;
+  readonly leader: LeaderReport | undefined;
+};
+
+const RELAY_TIMEOUT_MS = 2000;
+
+/** A member that's cut off from a working leader counts as down, since it can't do its job. */
+export function livenessOf(evidence: Evidence, id: string | undefined): Liveness {
+  const { statuses, unlocated, leaderId, leader } = evidence;
+  if (id === undefined) return "unknown";
+  if (id === leaderId || statuses.some((status) => status.id === id)) return "up";
+  const stateAtLeader = stateOf(leader, id);
+  if (stateAtLeader !== undefined) return stateAtLeader === "silent" ? "down" : "up";
+  if (leaderId !== undefined) {
+    return statuses.some((status) => stateOf(status, id) === "silent") ? "down" : "unknown";
+  }
+  // Without a leader, the nodes that answered may be the ones that are cut off, so their word isn't
+  // enough. It takes a failure at an address that the CLI would normally be able to reach.
+  return reachesAdvertisedAddresses(evidence) && !unlocated.includes(id) ? "down" : "unknown";
+}
+
+/** Returns true if at least one node answered at the address that it advertises. */
+export function reachesAdvertisedAddresses({ reports }: Pick<Evidence, "reports">): boolean {
+  return reports.some(({ id, endpoint, status }) =>
+    status?.members.some((member) => member.id === id && member.http === endpoint),
+  );
+}
+
+/** Returns the state of the connection to member `id`, as seen by `observer`. */
+export function stateOf(
+  observer: LeaderReport | undefined,
+  id: string | undefined,
+): string | undefined {
+  return observer?.members.find((member) => member.id === id)?.state;
+}
+
+/** Fetches the leader's current report through any node. Returns undefined on failure. */
+export async function fetchLeaderReport(
+  cli: Cli,
+  reports: readonly NodeReport[],
+): Promise<LeaderReport | undefined> {
+  const { endpoint } = reports.find(({ confirmsLeader }) => confirmsLeader) ?? {};
+  if (endpoint === undefined) return undefined;
+  const request = { endpoint, path: "/v1/status/leader", timeoutMs: RELAY_TIMEOUT_MS };
+  const attempts = repeatForBalancer(cli, async (signal) => {
+    const response = await openResponse(cli, { ...request, signal });
+    // The cast is safe because this endpoint has just answered as a Quorate node.
+    return (await response.json()) as { leader: LeaderReport | null };
+  });
+  const body = await firstToFinish(attempts).catch(() => undefined);
+  return body?.leader ?? undefined;
+}
