@@ -16,7 +16,7 @@ export const callTypes = {
   keepAlive: 0x04,
   hangNotice: 0x05,
   stateHash: 0x06,
-  memberReport: 0x07,
+  memberReport: 0x08,
 } as const;
 
 /**

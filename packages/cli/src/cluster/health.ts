@@ -7,7 +7,13 @@ import type { NodeStatus } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
 import { exitCodes } from "../program/exit-codes.ts";
 import { bytesText, countText, durationText, membersText } from "../program/table.ts";
-import { fetchLeaderReport, type LeaderReport, type Liveness, livenessOf, stateOf } from "./liveness.ts";
+import {
+  fetchLeaderReport,
+  type LeaderReport,
+  type Liveness,
+  livenessOf,
+  stateOf,
+} from "./liveness.ts";
 import { withTransportsAsCause } from "./mixed-transports.ts";
 import { collectReports, type NodeReport } from "./node-reports.ts";
 import { isBehindArchive, withoutRashAdvice } from "./rash-advice.ts";
@@ -107,7 +113,11 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
       exitCode: view === undefined ? exitCodes.unreachable : exitCodes.noLeader,
     };
   }
-  return { ...details, tolerates: toleranceOf(details), exitCode: hasRival ? exitCodes.failure : exitCodes.ok };
+  return {
+    ...details,
+    tolerates: toleranceOf(details),
+    exitCode: hasRival ? exitCodes.failure : exitCodes.ok,
+  };
 }
 
 /** Returns how many more voter failures a cluster with a confirmed leader can survive. */

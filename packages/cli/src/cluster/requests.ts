@@ -24,7 +24,11 @@ export type ClusterRequest = JsonRequest & {
   readonly unknownOutcomeHint?: string;
 };
 
-type NodeRequest = { readonly endpoint: string; readonly path: string; readonly signal?: AbortSignal };
+type NodeRequest = {
+  readonly endpoint: string;
+  readonly path: string;
+  readonly signal?: AbortSignal;
+};
 
 /** How long to wait before retrying a request that a node has temporarily rejected. */
 const PAUSE_MS = 150;
@@ -62,7 +66,12 @@ export async function askCluster(
     graceMs: hasEffect ? Math.min(withinMs, LAST_ATTEMPT_MS) : 0,
     attempt: (endpoint: string, signal: AbortSignal) => {
       const send = (hedged: AbortSignal) =>
-        sendJson(fetch, { ...request, headers, endpoint, signal: AbortSignal.any([signal, hedged]) });
+        sendJson(fetch, {
+          ...request,
+          headers,
+          endpoint,
+          signal: AbortSignal.any([signal, hedged]),
+        });
       return hasEffect ? send(signal) : firstToFinish(repeatForBalancer(cli, send));
     },
   };

@@ -143,7 +143,11 @@ function textOf(cli: Cli, health: ClusterHealth): string {
   const rows = health.reports.map((report) => {
     const { id, status } = report;
     const isOwn = foreignClusterOf(report, health.clusterId) === undefined;
-    const leads = isOwn && id !== undefined && id === health.leaderId && (status === undefined || status.role === "leader");
+    const leads =
+      isOwn &&
+      id !== undefined &&
+      id === health.leaderId &&
+      (status === undefined || status.role === "leader");
     const leader =
       isOwn && health.view?.role === "leader" && health.view.id !== id ? health.view : undefined;
     return [
@@ -154,7 +158,10 @@ function textOf(cli: Cli, health: ClusterHealth): string {
       status?.commitIndex,
       status?.lastApplied,
       leader && status && Math.max(0, leader.commitIndex - status.lastApplied),
-      durationText(leader && (health.leader ?? leader).members.find((member) => member.id === id)?.lastContactMs),
+      durationText(
+        leader &&
+          (health.leader ?? leader).members.find((member) => member.id === id)?.lastContactMs,
+      ),
       status?.version ?? memberOf(health, id)?.version,
       status?.transport,
       cli.forPeople(errorsOf(report, health)),

@@ -206,7 +206,11 @@ async function waitUntilLoaded(cli: Cli, step: RotationStep): Promise<void> {
  * Explains why a member hasn't loaded the files for a rotation step. Returns an empty list if it
  * has.
  */
-function obstaclesOf(id: string, reports: readonly NodeReport[], step: RotationStep): readonly string[] {
+function obstaclesOf(
+  id: string,
+  reports: readonly NodeReport[],
+  step: RotationStep,
+): readonly string[] {
   const { status, error } = reports.find((report) => report.id === id) ?? {};
   if (status === undefined) return [`${id}: ${error?.message ?? "The node didn't respond."}`];
   const isLoaded = step.isLoadedBy(Object.values(status.certificates ?? {}));

@@ -62,18 +62,18 @@ test.each([
   expect(await cli("status --watch --count 2 --interval-ms 1")).toMatchObject({ exitCode: 0 });
 });
 
-test("one node's full disk and another's release are both reported", async () => {
+test("an unreachable node's full disk and different release are both reported", async () => {
   await using cluster = await VirtualCluster.start();
-  await cluster.startEmpty("n3", { version: "9.9.9" });
+  await cluster.startEmpty("n3", { version: "2.0.0" });
   await cluster.clock.run(3000);
   cluster.fullDisks.add("n3");
   const cli = behindBalancer(inTurns(cluster), ["n2"]);
 
-  expect((await cli("status")).stdout).toMatch(/^n3 .*9\.9\.9.*disk full\n.*\(1 impaired\)/m);
+  expect((await cli("status")).stdout).toMatch(/^n3 .*2\.0\.0.*disk full\n.*\(1 impaired\)/m);
   const { exitCode, stdout } = await cli("doctor");
   expect(exitCode).toBe(1);
   expect(stdout).toMatch(/^Cause \(on n3\): node "n3" is out of disk space/);
-  expect(stdout).toContain('the node reports version "9.9.9"');
+  expect(stdout).toContain('the node reports version "2.0.0"');
 });
 
 test("a stopped node is down, even if the balancer and another cluster stand in for it", async () => {
@@ -139,7 +139,7 @@ test("a bundle files each node's events and metrics under that node", async () =
 
   const { metrics, events } = JSON.parse(await readFile(file, "utf8"));
   for (const node of ids) {
-    expect(metrics[node]).toContain(`node="${node}"`);
+    expect(metrics[node]).toContain(`node_id="${node}"`);
     expect(events).toContainEqual(expect.objectContaining({ node, type: "started" }));
   }
 });

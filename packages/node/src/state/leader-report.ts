@@ -2,7 +2,14 @@
 // active conditions and the status of each member.
 
 import { schema } from "@quorate/contracts/adapter-kit";
-import { type Condition, type ElectionCompleted, healthOf, type MemberHealth, type NodeMonitor, type NodeStatus } from "@quorate/raft";
+import {
+  type Condition,
+  type ElectionCompleted,
+  healthOf,
+  type MemberHealth,
+  type NodeMonitor,
+  type NodeStatus,
+} from "@quorate/raft";
 import { electionReasons, encodeJson } from "@quorate/raft/internal";
 import { ask, callTypes } from "../peer-calls.ts";
 import type { NodeParts } from "./node-parts.ts";

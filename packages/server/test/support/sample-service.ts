@@ -19,8 +19,9 @@ export type StartService = (options: SampleOptions) => Promise<AnyService>;
 
 export async function startSample(options: SampleOptions): Promise<RunningSample> {
   const { http, metrics, onDefect, ...ofNode } = options;
-  const { state, routes, version } = sampleService;
-  const node = await startNode({ version, ...ofNode, state });
+  const { state, routes } = sampleService;
+  const { version = sampleService.version } = ofNode;
+  const node = await startNode({ ...ofNode, version, state });
   const served = await serve(node, { http, metrics, onDefect, routes, version });
   return { ...served, node };
 }

@@ -94,7 +94,11 @@ function memberList(service: Service, replication: Replication | undefined): obj
   };
 }
 
-function membersOf(service: Service, status: NodeStatus, replication: Replication | undefined): readonly ListedMember[] {
+function membersOf(
+  service: Service,
+  status: NodeStatus,
+  replication: Replication | undefined,
+): readonly ListedMember[] {
   const { voters, learners, outgoing = [], records = [] } = status.configuration;
   const ids = [...new Set([...voters, ...outgoing, ...learners])].toSorted();
   return ids.map((id) => {

@@ -15,7 +15,13 @@ import { requestError } from "../responses/problem.ts";
 import { jsonResponse } from "../responses/success.ts";
 import type { Service } from "../service.ts";
 import type { ServiceEvent } from "../streams/event-feed.ts";
-import { CONFIRM_TIMEOUT_MS, confirmedStatusOf, statusOf, statusQuery, statusSchema } from "./status.ts";
+import {
+  CONFIRM_TIMEOUT_MS,
+  confirmedStatusOf,
+  statusOf,
+  statusQuery,
+  statusSchema,
+} from "./status.ts";
 
 /** The response body of `GET /v1/status/members/:id/diagnostics`. */
 export type MemberDiagnostics = {
