@@ -57,3 +57,12 @@ export function withOutcome(cause: QuorateError, outcome: Outcome): QuorateError
   const message = outcome === "none" ? cause.message : cause.message + doubt;
   return copyError(cause, { message, outcome, cause });
 }
+
+/**
+ * Wraps an error from the leader's advertised address so that it doesn't end the call, which a
+ * follower may still be able to forward.
+ */
+export function notTheLeader(endpoint: string, cause: QuorateError): QuorateError {
+  const message = `couldn't use the leader's advertised address ${endpoint}: ${cause.message}`;
+  return new QuorateError({ code: "QUORATE_UNREACHABLE", message, retryable: true, cause });
+}

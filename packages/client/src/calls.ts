@@ -6,6 +6,7 @@ import { RecentMap } from "@quorate/contracts/internal";
 import type { CallResult } from "@quorate/state/protocol";
 import { tooManyCalls } from "./call-errors.ts";
 import { Endpoints } from "./endpoints.ts";
+import { Forwarding } from "./forwarding.ts";
 import { Connection } from "./links/connection.ts";
 import { post } from "./links/http.ts";
 import { isClientPort, type Receiver, type Sent } from "./links/link.ts";
@@ -36,6 +37,7 @@ export class ClientCalls {
   readonly clock: Clock;
   readonly random: Random;
   readonly endpoints: Endpoints;
+  readonly forwarding: Forwarding = new Forwarding(this);
   /**
    * Callbacks that end the open watches. We don't use `AbortSignal.any` for this, because Node.js
    * would then never garbage-collect a client that the application has dropped.
@@ -185,6 +187,7 @@ export class ClientCalls {
     this.isClosed = true;
     for (const end of this.watches) end();
     this.watchStream.close();
+    this.forwarding.close();
     for (const connection of this.#connections.values()) connection.close();
     for (const call of this.#pending.values()) call.onClientClosed();
     this.#cancelTick?.();

@@ -22,9 +22,7 @@ import {
   type CallBatch,
   type CallRequest,
   type CallResult,
-  emptyQuery,
   encodeBody,
-  encodeCall,
   encodeRequest,
   type RequestId,
   type Request,
@@ -33,6 +31,7 @@ import {
 } from "@quorate/state/protocol";
 import { tooManyCalls } from "./call-errors.ts";
 import type { ClientCalls } from "./calls.ts";
+import { emptyRead } from "./forwarding.ts";
 import { isClientPort } from "./links/link.ts";
 import type { ClientCallOptions, ConnectSettings } from "./options.ts";
 import {
@@ -392,16 +391,4 @@ function noteStart({ clock, seenElapsedMs }: ClientCalls): CallStart {
 
 function toClientRequest(request: Request): ClientRequest {
   return { type: "write", request: encodeRequest(request) };
-}
-
-/** Returns a no-op linearizable query, which only succeeds on a leader that has a quorum. */
-function emptyRead(timeoutMs: number): ClientRequest {
-  const conditions = {
-    consistency: "linearizable",
-    forward: false,
-    minIndex: 0,
-    maxAgeMs: Infinity,
-    timeoutMs,
-  } as const;
-  return { type: "query", call: encodeCall(emptyQuery), conditions };
 }

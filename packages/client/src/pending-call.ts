@@ -1,6 +1,7 @@
 // Drives a single client request from its first attempt through to its result. An *attempt* sends
 // the request to one node, using `links/`. A *round* tries each node in turn, following redirects
-// to the leader. The call backs off between rounds and keeps retrying until its deadline.
+// to the leader. The call backs off between rounds and keeps retrying until its deadline. If a
+// round can't reach the leader, later ones ask the followers to forward (see `forwarding.ts`).
 //
 // Start reading at `send`. Every attempt is started by `#ask`, and its response is handled by
 // `onResponse`.
@@ -18,15 +19,24 @@ import {
   errorOf,
   markRetry,
 } from "@quorate/state/protocol";
-import { missingClusterId, tooLarge, unreadableResponse, withOutcome } from "./call-errors.ts";
+import {
+  missingClusterId,
+  notTheLeader,
+  tooLarge,
+  unreadableResponse,
+  withOutcome,
+} from "./call-errors.ts";
 import type { ClientCalls } from "./calls.ts";
 import type { Endpoints } from "./endpoints.ts";
-import { baseOf, type Receiver, type Sent } from "./links/link.ts";
+import { leaderIn } from "./forwarding.ts";
+import type { Receiver, Sent } from "./links/link.ts";
+import { clusterChanged } from "./protocol/cluster-changed.ts";
 import { maxContentBytes } from "./protocol/frames.ts";
 import {
   type ClientRequest,
   type EncodedRequest,
   encodeRequest,
+  markForward,
   markReadAsRetry,
 } from "./protocol/requests.ts";
 
@@ -101,6 +111,12 @@ const MAX_SEARCH_PAUSE_MS = 100;
  */
 const QUICK = { rounds: 10, maxBytes: 64 * 1024 };
 
+/**
+ * How long to keep trying a leader that's one of the configured endpoints before going through a
+ * follower. That leader has most likely just failed, so it's about to be replaced.
+ */
+const FORWARD_AFTER_MS = 1000;
+
 /** Error codes that mean the node is reachable but isn't the leader. */
 const aboutLeader = new Set(["QUORATE_NO_LEADER", "QUORATE_NOT_LEADER", "QUORATE_CLOSED"]);
 /**
@@ -148,6 +164,10 @@ export class PendingCall {
    */
   #interruption: QuorateError | undefined;
   #quickRounds = 0;
+  /** Set once a follower has redirected the call. */
+  #redirect: { readonly clusterId: string | undefined } | undefined;
+  /** If a follower redirected the call in this round, the time from which to ask it to forward. */
+  #forwardFromMs = Infinity;
   /** The last time at which we knew for certain that the call hadn't taken effect. */
   #withoutEffectAtMs = 0;
 
@@ -265,11 +285,13 @@ export class PendingCall {
     try {
       result = decodeResult(response);
     } catch (error) {
-      this.onFailure(attempt, asFailure(error, attempt));
+      const failure = asFailure(error, attempt);
+      if (failure.code === "QUORATE_NOT_LEADER") this.#redirect ??= { clusterId };
+      this.onFailure(attempt, failure);
       return;
     }
     try {
-      this.#checkCluster(clusterId, attempt.endpoint);
+      this.#checkCluster(clusterId, attempt);
     } catch (error) {
       // Skip `onFailure` so that the attempt's outcome stays unknown, because some cluster did
       // execute it.
@@ -310,7 +332,8 @@ export class PendingCall {
 
   onLost(attempt: Attempt, error: QuorateError): void {
     this.#attempts.onLost(attempt, error);
-    this.#continueAfter(attempt, error);
+    const isRejected = !error.retryable && this.#wasRedirected(attempt);
+    this.#continueAfter(attempt, isRejected ? notTheLeader(attempt.endpoint, error) : error);
   }
 
   onFailure(attempt: Attempt, error: QuorateError): void {
@@ -322,8 +345,11 @@ export class PendingCall {
    * Decides what to do after a failed attempt: fail the call if the error is final, and otherwise
    * back off or try another node.
    */
-  #continueAfter({ endpoint }: Attempt, error: QuorateError): void {
+  #continueAfter(attempt: Attempt, cause: QuorateError): void {
     if (this.isOver) return;
+    const { endpoint } = attempt;
+    const isOtherCluster = cause.code === "QUORATE_CLUSTER_CHANGED" && this.#wasRedirected(attempt);
+    const error = isOtherCluster ? notTheLeader(endpoint, cause) : cause;
     this.#failed ??= new Set();
     this.#failed.add(endpoint);
     this.#errors ??= new Map();
@@ -345,9 +371,26 @@ export class PendingCall {
     // found its successor.
     if (this.#endpoints.leader === endpoint) this.#endpoints.leader = undefined;
     if (error.code === "QUORATE_UNREACHABLE") this.#endpoints.putLast(endpoint);
-    const leader = leaderIn(error, endpoint);
+    const leader = this.#leaderToTry(error, endpoint);
     if (leader !== undefined && !this.#hasTried(leader)) this.#ask(leader);
     else this.#askNext({ isHedge: false });
+  }
+
+  /**
+   * Returns true if the attempt went to an address that only came from a redirect. From outside the
+   * cluster's network, such an address can lead to an unrelated server or even another cluster.
+   */
+  #wasRedirected({ endpoint }: Attempt): boolean {
+    return this.#redirect !== undefined && !this.#endpoints.order.includes(endpoint);
+  }
+
+  /** Returns the target of a redirect, and prepares to forward in case it can't be reached. */
+  #leaderToTry(error: QuorateError, asked: string): string | undefined {
+    if (error.code !== "QUORATE_NOT_LEADER" || this.#calls.forwarding.isOn) return undefined;
+    const leader = leaderIn(error, asked);
+    const isConfigured = leader !== asked && this.#endpoints.order.includes(leader ?? "");
+    this.#forwardFromMs = this.startedAtMs + (isConfigured ? FORWARD_AFTER_MS : 0);
+    return leader;
   }
 
   /** True if an unanswered attempt may have taken effect. */
@@ -446,13 +489,16 @@ export class PendingCall {
     }
     const updated = this.identity?.updatedRequest?.();
     if (updated !== undefined) this.#request = encodeRequest(updated);
-    const request = this.#markedIfRetry(this.#request);
+    const direct = this.#markedIfRetry(this.#request);
+    const { forwarding } = this.#calls;
+    const request = forwarding.isOn && this.#kind.needsLeader ? markForward(direct) : direct;
     const attempt = new Attempt(this, endpoint);
     this.#attemptCount += 1;
     this.#attempts.begin(attempt);
     this.#wakeIn(HEDGE_MS + Math.floor(request.content.length / 1024), nowMs);
     try {
       attempt.sent = this.#calls.send(endpoint, request, attempt);
+      if (request !== direct) forwarding.probeIfDue(endpoint, nowMs);
     } catch (error) {
       // Sending throws if the platform doesn't support sockets, in which case nothing was sent.
       this.#attempts.ruleOut(attempt);
@@ -485,6 +531,7 @@ export class PendingCall {
     }
     const next = this.#endpoints.order.find((endpoint) => !this.#hasTried(endpoint));
     if (next === undefined) {
+      if (this.#calls.clock.now() >= this.#forwardFromMs) this.#calls.forwarding.turnOn();
       this.#pause();
       return;
     }
@@ -504,6 +551,7 @@ export class PendingCall {
    */
   #pause(): void {
     this.#failed = undefined;
+    this.#forwardFromMs = Infinity;
     if (this.#quickRounds > 0 && this.#calls.maySearch()) {
       this.#quickRounds -= 1;
       this.#wakeIn(0);
@@ -532,13 +580,19 @@ export class PendingCall {
   }
 
   /** Throws if a result didn't come from the cluster that the client is pinned to. */
-  #checkCluster(clusterId: string | undefined, endpoint: string): void {
+  #checkCluster(clusterId: string | undefined, attempt: Attempt): void {
+    const { endpoint } = attempt;
     const { needsLeader, isForAnyCluster = false } = this.#kind;
     if (isForAnyCluster) return;
     // A leader always sends its cluster ID, so a proxy must have stripped it. Without the ID, the
     // client couldn't detect that the cluster had been replaced.
     if (needsLeader && (clusterId ?? this.#calls.clusterId) === undefined) {
       throw missingClusterId(endpoint);
+    }
+    // If the client isn't pinned yet, don't let a redirect lead it to a different cluster.
+    const expectedClusterId = this.#wasRedirected(attempt) ? this.#redirect?.clusterId : undefined;
+    if (clusterId && expectedClusterId && clusterId !== expectedClusterId) {
+      throw clusterChanged(endpoint, { clusterId, expectedClusterId });
     }
     this.#calls.checkCluster(clusterId, endpoint);
   }
@@ -596,13 +650,4 @@ function asFailure(error: unknown, { endpoint }: Attempt): QuorateError {
  */
 function isSpecificError({ code }: QuorateError): boolean {
   return code !== "QUORATE_UNREACHABLE" && !aboutLeader.has(code);
-}
-
-/** Extracts the leader's endpoint from a redirect error, using the same URL scheme as `asked`. */
-function leaderIn({ code, details }: QuorateError, asked: string): string | undefined {
-  if (code !== "QUORATE_NOT_LEADER") return undefined;
-  const address = details["address"];
-  if (typeof address !== "string") return undefined;
-  const url = URL.parse(`${new URL(asked).protocol}//${address}`);
-  return url === null ? undefined : baseOf(url);
 }

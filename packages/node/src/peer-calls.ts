@@ -16,6 +16,7 @@ export const callTypes = {
   keepAlive: 0x04,
   hangNotice: 0x05,
   stateHash: 0x06,
+  forwardedForClients: 0x07,
 } as const;
 
 /**

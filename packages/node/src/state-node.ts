@@ -61,7 +61,7 @@ import type { OwnCallOptions } from "./calls/callers/own-calls.ts";
 import { DATABASE } from "./calls/format/effect-batch.ts";
 import { LeaderChanges } from "./leader-changes.ts";
 import { type CallHandlers, callTypes } from "./peer-calls.ts";
-import { retry } from "./retry.ts";
+import { isLeaderChange, retry } from "./retry.ts";
 import { NodeCalls } from "./calls/node-calls.ts";
 import { commitUnlessBlocked } from "./state/blocked-leader.ts";
 import { migrate } from "./migrations/migrate.ts";
@@ -261,6 +261,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const divergence = new DivergenceCheck(parts, this.#leaderChanges);
     return {
       [callTypes.forwarded]: (data) => this.#calls.onForwarded(data),
+      [callTypes.forwardedForClients]: (data) => this.#calls.onForwarded(data),
       [callTypes.keepAlive]: (data) => this.#calls.onKeepAlive(data),
       [callTypes.leaderReport]: () => this.#reports.respond(),
       [callTypes.migrationSteps]: () => encodeJson(ownSteps(parts)),
@@ -421,9 +422,9 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Runs an encoded request, such as one produced by `encodeCall` in `@quorate/state`, without
-   * forwarding or retrying it. This is meant for servers that redirect their clients to the leader.
-   * Other applications should use `call`, which works on any node.
+   * Runs an encoded request from a client, such as one produced by `encodeCall` in
+   * `@quorate/state`. A follower rejects it unless `forward` is set. This is meant for servers, so
+   * other applications should use `call`.
    *
    * Resolves once the result is committed; use `unwrap` to decode it. Don't modify `data` until
    * then. Rejects with the same errors as `RaftNode.propose`, or with
@@ -435,10 +436,31 @@ export class StateNode<S extends State> implements AsyncDisposable {
     // This method deliberately isn't `async`, because its stack frame would stay in memory until
     // the call commits.
     try {
+      // The result is going to a handler on this node, which an outdated release could misread.
+      const { outdated } = this.machine;
+      if (outdated !== undefined && options?.forward === "retry") throw outdated;
       return this.#calls.clients.submit(decodeRequest(data), options);
     } catch (error) {
       return Promise.reject(error);
     }
+  }
+
+  /**
+   * Runs a query from a client. If `forward` is set, the query waits out an election. Unlike
+   * `read`, it fails at once if the node is overloaded, so that the client can back off.
+   *
+   * @internal
+   */
+  runQuery(call: Call, options: QueryOptions): Promise<Queried<unknown>> {
+    const querying = this.raft.query(call, options);
+    if (options.forward !== true) return querying;
+    const { clock } = this.#parts;
+    const deadlineMs = clock.now() + (options.timeoutMs ?? DEFAULT_TIMEOUT_MS);
+    return querying.catch((error: unknown) => {
+      const timeoutMs = deadlineMs - clock.now();
+      if (!isQuorateError(error) || !isLeaderChange(error) || timeoutMs <= 0) throw error;
+      return this.#query(call, { ...options, timeoutMs });
+    });
   }
 
   /**

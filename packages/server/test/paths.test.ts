@@ -12,7 +12,10 @@ test("a client and a redirect lead from the path of a follower to that of the le
   await using client = connect<Shop>({ endpoints: [`${follower}/`] });
   expect(await client.call.counters.add(hit)).toBe(1);
   expect((await client.watch.counters.get("hits").next()).value).toBe(1);
-  const response = await fetch(`${follower}/v1/read/counters/all`);
+  const response = await fetch(`${follower}/v1/read/counters/all`, {
+    headers: { prefer: "redirect" },
+  });
+  expect(response.redirected).toBe(true);
   expect(await response.json()).toMatchObject({ result: { hits: 1 } });
 });
 

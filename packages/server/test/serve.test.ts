@@ -92,7 +92,9 @@ test("a follower that cannot redirect, because the nodes have no HTTP addresses,
   onTestFinished(() => cluster.close());
   const [follower = ""] = cluster.followers;
   const { handle } = await serve(cluster.member(follower).node);
-  const request = new Request("http://a.test/v1/read/counters/all");
+  const request = new Request("http://a.test/v1/read/counters/all", {
+    headers: { prefer: "redirect" },
+  });
   const response = await cluster.settle(Promise.resolve(handle(request)));
   expect(response.status).toBe(503);
   expect(await response.json()).toMatchObject({

@@ -46,7 +46,7 @@ test.each<[method: string, path: string, place: string, body?: object]>([
   ["PUT", "registers/k", 'the "If-None-Match: *" header', { value: 1, ifAbsent: true }],
   ["PUT", "registers/k?idempotency_key=a", "the Idempotency-Key header", { value: 1 }],
   ["POST", "counters/c/increments?ttlMs=200", 'the "ttlMs" field of the JSON body'],
-  ["POST", "counters/c/increments?redirect=false", 'must be "never"'],
+  ["POST", "counters/c/increments?prefer=redirect", "the Prefer header"],
   ["POST", "batch?atomic", 'the "atomic" field of the JSON body'],
   ["POST", "call/counters/add?input=1", "its input as a body"],
   ["DELETE", "registers/k?ifMatch=1", "the If-Match header"],

@@ -57,7 +57,7 @@ export async function askMembers(
  */
 export async function listMembers(cli: Cli): Promise<MemberList> {
   if (cli.endpoints().length > 1) return askMembers(cli);
-  const list = await askMembers(cli, { path: `${MEMBERS_PATH}?forward=true` });
+  const list = await askMembers(cli, { path: MEMBERS_PATH });
   const hasProgress = list.members.some(({ matchIndex }) => matchIndex !== undefined);
   return hasProgress || list["leader"] === null ? list : askMembers(cli);
 }

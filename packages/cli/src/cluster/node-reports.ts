@@ -22,7 +22,7 @@ export type NodeReport = {
 
 type Target = { readonly endpoint: string; readonly id?: string };
 
-const CONFIRM_PATH = "/v1/cluster/members?forward=true&max_wait_ms=1000";
+const CONFIRM_PATH = "/v1/cluster/members?max_wait_ms=1000";
 const RELAY_TIMEOUT_MS = 2000;
 const credentialCodes = /UNAUTHENTICATED|FORBIDDEN$|TLS|OPTIONS/;
 

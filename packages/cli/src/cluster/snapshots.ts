@@ -62,8 +62,7 @@ export async function saveSnapshot(
   file: string,
   { isStale = false }: { readonly isStale?: boolean } = {},
 ): Promise<Saved> {
-  // `forward` lets a follower serve the snapshot, which takes load off the leader.
-  const path = `${SNAPSHOT_PATH}?${isStale ? "consistency=stale" : "forward=true"}`;
+  const path = isStale ? `${SNAPSHOT_PATH}?consistency=stale` : SNAPSHOT_PATH;
   const problems: QuorateError[] = [];
   for (const endpoint of await skipHungEndpoints(cli)) {
     let response: Response | undefined;

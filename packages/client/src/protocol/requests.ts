@@ -32,8 +32,11 @@ export type ReadConditions = {
  * keeps getting responses until it fails, and `cancel` and `cluster`, which don't get any.
  */
 export type ClientRequest =
-  /** A command or session management request, which must go to the leader. See `encodeCall`. */
-  | { readonly type: "write"; readonly request: Uint8Array }
+  /**
+   * A command or session management request (see `encodeCall`). A follower passes it on to the
+   * leader if `forward` is set, and otherwise rejects it with the leader's address.
+   */
+  | { readonly type: "write"; readonly request: Uint8Array; readonly forward?: boolean }
   /** Runs the query in `call`, which is encoded with `encodeCall`. */
   | { readonly type: "query"; readonly call: Uint8Array; readonly conditions: ReadConditions }
   /**
@@ -91,6 +94,9 @@ const anyState = {
   timeoutMs: 0,
 } as const;
 
+/** The message kind for a write with `forward` set. Kinds 8 and 9 belong to `watch-streams.ts`. */
+const forwardedWriteKind = 10;
+
 /** The message kind for responses. */
 export const responseKind = 0;
 /** The message kind for starting a watch. */
@@ -108,7 +114,7 @@ export function encodeRequest(request: ClientRequest): EncodedRequest {
   const kind = kinds.indexOf(request.type);
   switch (request.type) {
     case "write":
-      return { kind, content: request.request };
+      return { kind: request.forward ? forwardedWriteKind : kind, content: request.request };
     case "query":
       return { kind, content: withConditions(request.conditions, request.call) };
     case "watch":
@@ -124,6 +130,16 @@ export function encodeRequest(request: ClientRequest): EncodedRequest {
     case "status":
       return { kind, content: nothing };
   }
+}
+
+/** Sets `forward` on a write or a query. Other requests are returned unchanged. */
+export function markForward(encoded: EncodedRequest): EncodedRequest {
+  const type = kinds[encoded.kind];
+  if (type === "write") return { kind: forwardedWriteKind, content: encoded.content };
+  if (type !== "query") return encoded;
+  const content = encoded.content.slice();
+  content[0] = (content[0] ?? 0) | forwardFlag;
+  return { kind: encoded.kind, content };
 }
 
 /**
@@ -143,6 +159,7 @@ export function markReadAsRetry(encoded: EncodedRequest): EncodedRequest {
  * validated until that's decoded in turn.
  */
 export function decodeRequest({ kind, content }: EncodedRequest): ClientRequest {
+  if (kind === forwardedWriteKind) return { type: "write", request: content, forward: true };
   const type = kinds[kind];
   switch (type) {
     case "write":

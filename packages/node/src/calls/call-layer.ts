@@ -172,6 +172,17 @@ export class CallLayer {
     };
   }
 
+  /**
+   * Looks up the completion of a forwarded call, which the leader says was committed at `index`.
+   * Checking the index rules out an older or newer call that had the same idempotency key.
+   */
+  completionAt(request: CallRequest, index: number): Uint8Array | undefined {
+    const byId = this.committedResult(request);
+    if (byId !== undefined || request.key === undefined) return byId?.completion;
+    const byKey = this.#committed.results.keys.get(request.key);
+    return byKey?.index === index ? byKey.completion : undefined;
+  }
+
   /** Records the start time of a call that has an idempotency key. */
   noteStart(): CallStart {
     return new CallStart(this.#clock, this.#committed.elapsedMs);

@@ -1,7 +1,7 @@
 // Connects the call layer to a Raft node. There are three entry points for requests:
 //
 //   call          this node's calls, retried until they complete   callers/own-calls.ts
-//   clients       client requests, which are only tried once       callers/client-requests.ts
+//   clients       requests from this node's clients                callers/client-requests.ts
 //   onForwarded   requests forwarded by a follower                 callers/forwarding.ts
 
 import type { Clock, Outcome, QuorateError } from "@quorate/contracts";
@@ -15,12 +15,18 @@ import {
   type Operation,
   stopped,
 } from "@quorate/raft/internal";
-import { type CallRequest, type CallResult, traceBytesOf } from "@quorate/state/protocol";
+import {
+  type CallRequest,
+  type CallResult,
+  emptyQuery,
+  traceBytesOf,
+} from "@quorate/state/protocol";
 import type { StateRaft } from "../state/state-raft.ts";
 import type { CallLayer } from "./call-layer.ts";
 import { ClientRequests } from "./callers/client-requests.ts";
 import {
   handleForwarded,
+  type ForwardedSubmission,
   Forwarder,
   type MessageLimits,
   messageLimits,
@@ -36,6 +42,7 @@ type NodeCallsDependencies = {
   readonly raft: Pick<
     StateRaft,
     | "propose"
+    | "query"
     | "activeMs"
     | "expectPause"
     | "fail"
@@ -69,33 +76,54 @@ export class NodeCalls {
   readonly #writes: Operation;
   readonly #messageLimits: MessageLimits;
   readonly #ownCalls: OwnCalls;
+  /** The calls that this node retries on behalf of its clients. */
+  readonly #clientCalls: OwnCalls;
   readonly #forwarder: Forwarder;
   readonly #remoteCallers: RemoteCallers;
 
   constructor(dependencies: NodeCallsDependencies) {
     const { id, layer, raft, clock, monitor, ending } = dependencies;
     const operation = monitor.measurements.operations.write;
-    const findLeader = () => this.#findLeader();
-    const limits = messageLimits(raft.limits.maxCommandBytes);
-    const forwarder = new Forwarder({ id, peers: raft.peerCalls, clock, limits, findLeader });
+    const { maxCommandBytes, maxUncommittedBytes } = raft.limits;
+    const limits = messageLimits(maxCommandBytes);
+    const forwarder = new Forwarder({
+      id,
+      peers: raft.peerCalls,
+      clock,
+      limits,
+      maxQueuedBytes: maxUncommittedBytes,
+      findLeader: () => this.#findLeader(),
+      readCompletion: (submission, index) => this.#readCompletion(submission, index),
+    });
     this.#forwarder = forwarder;
     this.#remoteCallers = new RemoteCallers(clock);
     this.#messageLimits = limits;
     this.#dependencies = dependencies;
     this.#writes = operation;
-    const maxBytes = Math.max(MIN_OWN_CALLS_BYTES, 4 * raft.limits.maxUncommittedBytes);
-    const ownLimits = { maxBytes, maxCalls: MAX_OWN_CALLS };
-    this.#ownCalls = new OwnCalls({ layer, forwarder, clock, operation, ...ownLimits });
-    this.clients = new ClientRequests({ node: dependencies, layer, clock, operation });
+    const maxBytes = Math.max(MIN_OWN_CALLS_BYTES, 4 * maxUncommittedBytes);
+    const shared = { layer, forwarder, clock, operation };
+    this.#ownCalls = new OwnCalls({ ...shared, maxBytes, maxCalls: MAX_OWN_CALLS });
+    this.#clientCalls = new OwnCalls({
+      ...shared,
+      maxBytes: maxUncommittedBytes,
+      maxCalls: MAX_OWN_CALLS,
+      isForClients: true,
+    });
+    this.clients = new ClientRequests({
+      ...shared,
+      node: dependencies,
+      retrying: this.#clientCalls,
+      checkSize: (call) => this.#tooLargeToForward(call),
+    });
     layer.connect({
       propose: (entry) => raft.propose(entry, untilDecided),
       activeMs: () => raft.activeMs(),
       expectPause: (ms) => raft.expectPause(ms),
       notLeading: () => this.#notLeading(),
       fail: (error) => raft.fail(failureOf(error, "QUORATE_INVARIANT_VIOLATED")),
-      maxCommandBytes: raft.limits.maxCommandBytes,
+      maxCommandBytes,
       commandLimitCause: raft.commandLimitCause,
-      maxUncommittedBytes: raft.limits.maxUncommittedBytes,
+      maxUncommittedBytes,
     });
     if (ending.aborted) this.#close();
     ending.addEventListener("abort", () => this.#close());
@@ -103,15 +131,9 @@ export class NodeCalls {
 
   /** Sends a call to the current leader, retrying until it gets a response or times out. */
   call(call: Omit<CallRequest, "requestId">, options: OwnCallOptions): Promise<CallResult> {
-    const { raft } = this.#dependencies;
-    const limitBytes = raft.limits.maxCommandBytes;
     try {
-      // Check the size before forwarding, because the transport would silently drop an oversized
-      // message. If a bundle is too large, its calls will be resent individually.
-      const sizeBytes = call.body.length + (call.isBundle ? traceBytesOf(call) : 0);
-      if (sizeBytes > limitBytes) {
-        throw commandTooLarge("call", { sizeBytes, limitBytes }, raft.commandLimitCause);
-      }
+      const tooLarge = this.#tooLargeToForward(call);
+      if (tooLarge !== undefined) throw tooLarge;
       return this.#ownCalls.submit(call, options);
     } catch (error) {
       if (!call.isBundle) this.#writes.failed(error);
@@ -148,7 +170,35 @@ export class NodeCalls {
   onNewLeader(): void {
     // Defer the retries until the end of this turn, because the event that makes this node the
     // leader may not have been delivered yet.
-    this.#dependencies.clock.defer(() => this.#ownCalls.onNewLeader());
+    this.#dependencies.clock.defer(() => {
+      this.#ownCalls.onNewLeader();
+      this.#clientCalls.onNewLeader();
+      this.clients.onNewLeader();
+    });
+  }
+
+  /**
+   * The size has to be checked before forwarding, because the transport would silently drop an
+   * oversized message. If a bundle is too large, its calls will be resent individually.
+   */
+  #tooLargeToForward(call: Omit<CallRequest, "requestId">): QuorateError | undefined {
+    const { raft } = this.#dependencies;
+    const limitBytes = raft.limits.maxCommandBytes;
+    const hasManyTraces = call.isBundle === true || (call.traceparents?.length ?? 0) > 1;
+    const sizeBytes = call.body.length + (hasManyTraces ? traceBytesOf(call) : 0);
+    if (sizeBytes <= limitBytes) return undefined;
+    return commandTooLarge("call", { sizeBytes, limitBytes }, raft.commandLimitCause);
+  }
+
+  async #readCompletion(
+    { request, timeoutMs }: ForwardedSubmission,
+    index: number,
+  ): Promise<Uint8Array | undefined> {
+    const { raft, layer } = this.#dependencies;
+    const applying = raft.query(emptyQuery, { consistency: "stale", minIndex: index, timeoutMs });
+    // If the wait fails, the completion won't be found, and the caller will retry.
+    await applying.catch(() => {});
+    return request.type === "call" ? layer.completionAt(request, index) : undefined;
   }
 
   #findLeader(): { readonly id: NodeId; readonly term: number } | QuorateError {
@@ -172,6 +222,7 @@ export class NodeCalls {
 
   #close(): void {
     this.#ownCalls.close((outcome) => this.#stopped(outcome));
+    this.#clientCalls.close((outcome) => this.#stopped(outcome));
     this.clients.close((outcome) => this.#stopped(outcome));
     this.#forwarder.close();
     this.#remoteCallers.close();

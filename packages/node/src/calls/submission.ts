@@ -7,7 +7,10 @@ import { bundleSize, type RequestId, type Request, traceBytesOf } from "@quorate
 /** A committed completion that hasn't been decoded yet. Provisional completions have index 0. */
 export type EncodedResult = EntryId & {
   readonly completion: Uint8Array;
+  /** True if the completion came from the result cache instead of from running the call. */
   readonly replayed: boolean;
+  /** True if the cached completion was found by idempotency key rather than by sequence number. */
+  readonly isByKey?: boolean;
 };
 
 /**

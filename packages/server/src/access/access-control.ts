@@ -87,6 +87,9 @@ type AccessParts = AccessOptions & {
   readonly onDefect?: (error: unknown) => void;
 };
 
+/** Longer command names are truncated in error messages. */
+const MAX_PATH_LENGTH = 128;
+
 /** Holds a node's access rules and tracks each client's usage against its limits. */
 export class AccessControl {
   readonly isOpen: boolean;
@@ -96,6 +99,8 @@ export class AccessControl {
   readonly onDefect: (error: unknown) => void;
   /** The commands that require the `admin` role, such as `locks.revoke`. */
   readonly adminCommands: ReadonlySet<string>;
+  /** Every command in this node's release. */
+  readonly commands: ReadonlySet<string>;
   readonly #ports: readonly ExposedPort[];
   readonly #anonymous: Account = { name: "anonymous", role: "admin", limits: {}, usage: noUsage() };
   #access: Access | undefined;
@@ -115,6 +120,10 @@ export class AccessControl {
       adminCommands.map((name) => `${part}.${name}`),
     );
     this.adminCommands = new Set([migratePath, ...declared]);
+    const defined = Object.entries(state).flatMap(([part, { commands }]) =>
+      Object.keys(commands).map((name) => `${part}.${name}`),
+    );
+    this.commands = new Set(defined);
     this.#ports = ports;
     this.replace(access);
   }
@@ -266,6 +275,25 @@ export class Caller {
     }
     const input = found.map((call) => JSON.stringify(plainJson(call.input))).join(", ");
     return this.requireAdmin({ action: found.map(({ path }) => path).join(", "), input });
+  }
+
+  /**
+   * Throws `QUORATE_NOT_DEFINED` if this node can't tell whether the client may make these calls.
+   * The leader trusts a follower's checks, but during a rolling deploy its release may have an admin
+   * command that the follower has never heard of.
+   */
+  checkForwarding(calls: readonly Call[]): void {
+    if (this.hasRole("admin")) return;
+    const unknown = calls.find(({ path }) => !this.control.commands.has(path));
+    if (unknown === undefined) return;
+    const name = unknown.path.slice(0, MAX_PATH_LENGTH);
+    const message = `command "${name}" is not defined in the responding node's release`;
+    throw new QuorateError({
+      code: "QUORATE_NOT_DEFINED",
+      reason: "command",
+      message,
+      outcome: "none",
+    });
   }
 
   /**

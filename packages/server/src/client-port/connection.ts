@@ -372,7 +372,7 @@ export class ClientConnection {
       const hasLeft = () => this.#state === "ended" || open.isCancelled;
       const { permissions } = caller;
       const asked = permissions === undefined ? request : this.#permit(permissions, request);
-      const handling = handler.handle(asked, { audit, hasLeft });
+      const handling = handler.handle(asked, { caller, audit, hasLeft });
       void handling.then((response) => this.#onResponse(open, response));
     } catch (error) {
       this.#send(id, encodeFailure(error));

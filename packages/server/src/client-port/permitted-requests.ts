@@ -37,7 +37,7 @@ export async function permitted(
 ): Promise<SingleRequest> {
   switch (request.type) {
     case "write":
-      return { type: "write", request: await permittedWrite(permissions, request.request) };
+      return { ...request, request: await permittedWrite(permissions, request.request) };
     case "query":
       await permissions.require(queryActions(decodeCall(request.call)));
       return request;

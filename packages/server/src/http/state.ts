@@ -34,9 +34,15 @@ import {
   tableActions,
 } from "../access/authorization.ts";
 import { clusterHeaderOf } from "../node/expected-cluster.ts";
+import { isLeader } from "../node/service-node.ts";
 import { countedQuery } from "../node/waiting-inputs.ts";
 import { type ResponseDetails, hasClientLeft, scopeOf } from "./context.ts";
-import { callIdentityOf, lastEventIdOf, queryOptionsOf } from "./requests/parameters.ts";
+import {
+  callIdentityOf,
+  lastEventIdOf,
+  queryOptionsOf,
+  wantsRedirect,
+} from "./requests/parameters.ts";
 import { eventStreamHeaders, headersOf, jsonResponse } from "./responses/success.ts";
 import type { Service } from "./service.ts";
 import { type ChangesView, problemEvent } from "./streams/change-streams.ts";
@@ -131,11 +137,12 @@ export async function callBatch(
  */
 export async function readQuery(c: Context, call: Call): Promise<unknown> {
   const scope = scopeOf(c);
-  const { raft } = scope.service.node;
+  const { node } = scope.service;
+  const { raft } = node;
   const options = queryOptionsOf(c);
   const { permissions } = scope.caller;
   if (permissions !== undefined) await permissions.require(queryActions(call));
-  const query = traced(scope.service.node, () => countedQuery(raft, call, options));
+  const query = traced(node, () => countedQuery(raft, call, () => node.runQuery(call, options)));
   // If the node doesn't hold a valid lease, a lease read falls back to a linearizable read, so
   // report the level that was actually used.
   const { result, index, term, consistency } = await query(call, options);
@@ -247,6 +254,7 @@ async function runRequest(
   let name: CallIdentity = callIdentityOf(c) ?? {};
   const audit = scope.isAdminRoute ? undefined : scope.caller.requireCommands(calls);
   const traceparents = traceparentsOf(traceparent);
+  const options = { hasLeft, forward: wantsRedirect(c) ? undefined : "retry" } as const;
   let result: CallResult;
   let stage: Stage = "denied";
   try {
@@ -254,13 +262,14 @@ async function runRequest(
       const user = await permissions.require(callActions(calls));
       if (name.key !== undefined) name = { ...name, key: keyOfUser(user, name.key) };
     }
+    if (options.forward !== undefined && !isLeader(node)) scope.caller.checkForwarding(calls);
     stage = "permitted";
     // `scope.start` may be unset if the idempotency key was added by middleware.
     const start =
       name.key === undefined ? undefined : (scope.start ?? node.machine.layer.noteStart());
     do {
       const request = encodeCall(call, { ...name, beganMs: start?.beganMs, traceparents });
-      const proposal = await scope.writes.track(() => node.runRequest(request, { hasLeft }));
+      const proposal = await scope.writes.track(() => node.runRequest(request, options));
       result = proposal.result;
       if (result.type === "rejected") scope.writes.onRejected();
     } while (start?.correctBy(result) === true);

@@ -6,8 +6,6 @@ import { type Context, Hono, type MiddlewareHandler } from "hono";
 import { scopeOf } from "./context.ts";
 import { hasBody, mayHaveBody } from "./requests/body.ts";
 import { describeInputs, findPlace } from "./requests/input-places.ts";
-import { redirectQuery } from "./requests/parameters.ts";
-import { checkQuery } from "./requests/validators.ts";
 import { requestError } from "./responses/problem.ts";
 import {
   type Declaration,
@@ -61,9 +59,6 @@ function rejectUnknownParameters(c: Context, declared: Declaration): void {
   for (const name of Object.keys(c.req.queries())) {
     if (!Object.hasOwn(query, name)) throw unknownInput("parameter", name, declared);
   }
-  // Validate `redirect` here because only followers read it, so the leader would otherwise accept a
-  // misspelled value.
-  if (query["redirect"] === redirectQuery.redirect) checkQuery(c, redirectQuery);
 }
 
 async function rejectBody(c: Context, declared: Declaration): Promise<void> {

@@ -23,6 +23,7 @@ import {
 import type { Audit, Caller } from "../access/access-control.ts";
 import type { Stage } from "../access/audited-text.ts";
 import { checkCluster } from "./expected-cluster.ts";
+import { isLeader } from "./service-node.ts";
 import { statusReport } from "./status-report.ts";
 import { countedQuery } from "./waiting-inputs.ts";
 import { type WatchCallbacks, OpenWatches, type Watch } from "./watches.ts";
@@ -36,9 +37,12 @@ export type ServedNode = Pick<
 /** A request that gets exactly one response. */
 export type SingleRequest = Exclude<ClientRequest, { type: "watch" | "cancel" | "cluster" }>;
 
+type WriteRequest = Extract<ClientRequest, { type: "write" }>;
+
 export type WatchRequest = Pick<Extract<ClientRequest, { type: "watch" }>, "call" | "minIndex">;
 
 type HandleOptions = {
+  readonly caller?: Caller | undefined;
   readonly audit?: Audit | undefined;
   /**
    * Returns true once the client has stopped waiting, in which case its queued command is dropped.
@@ -77,7 +81,7 @@ export function checkRole(caller: Caller, request: ClientRequest): Audit | undef
       if (!mayCall(request.request, caller.control.adminCommands)) {
         return caller.requireCommands([]);
       }
-      return caller.requireCommands(callsOf(decodeRequest(request.request)).flatMap(callsIn));
+      return caller.requireCommands(callsInRequest(request.request));
     case "query":
     case "watch":
     case "cancel":
@@ -86,6 +90,10 @@ export function checkRole(caller: Caller, request: ClientRequest): Audit | undef
       caller.require("read");
       return undefined;
   }
+}
+
+function callsInRequest(request: Uint8Array): readonly Call[] {
+  return callsOf(decodeRequest(request)).flatMap(callsIn);
 }
 
 /**
@@ -134,7 +142,7 @@ export class RequestHandler {
    */
   async handle(
     asked: SingleRequest | Promise<SingleRequest>,
-    { audit, hasLeft }: HandleOptions = {},
+    { caller, audit, hasLeft }: HandleOptions = {},
   ): Promise<Uint8Array> {
     let stage: Stage = "denied";
     try {
@@ -153,7 +161,7 @@ export class RequestHandler {
       }
       const result =
         request.type === "write"
-          ? (await this.#node.runRequest(request.request, { hasLeft })).result
+          ? (await this.#write(request, { caller, hasLeft })).result
           : await this.#resultOf(request);
       audit?.(result.type === "rejected" ? result.code : "ok", stage);
       return encodeResult(result);
@@ -186,8 +194,17 @@ export class RequestHandler {
     return watch;
   }
 
+  #write({ request, forward }: WriteRequest, { caller, hasLeft }: HandleOptions) {
+    const node = this.#node;
+    if (forward !== true || isLeader(node)) return node.runRequest(request, { hasLeft });
+    if (caller?.hasRole("admin") === false) caller.checkForwarding(callsInRequest(request));
+    return node.runRequest(request, { hasLeft, forward: "once" });
+  }
+
   #query(call: Call, options: QueryOptions): Promise<Queried<unknown>> {
-    const query = () => countedQuery(this.#node.raft, call, options);
+    const { raft } = this.#node;
+    // Don't wait out an election here, because the client retries by itself and may know other nodes.
+    const query = () => countedQuery(raft, call, () => raft.query(call, options));
     if (call.traceparent === undefined) return query();
     return callSpan(call, this.#node, call.traceparent).around(query);
   }

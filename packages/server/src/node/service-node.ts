@@ -8,9 +8,14 @@ type Node = StateNode<State>;
 
 export type ServiceNode = Pick<Node, "id" | "cluster" | "addresses" | "machine" | "monitor"> &
   Pick<Node, "dataDirectory" | "addWriteObserver"> &
-  Pick<Node, "runRequest" | "takeSnapshot" | "openSnapshot" | "writeRejections"> & {
+  Pick<Node, "runRequest" | "runQuery" | "takeSnapshot" | "openSnapshot" | "writeRejections"> & {
     readonly raft: Pick<
       Node["raft"],
       "query" | "changeMembership" | "transferLeadership" | "currentStatus" | "clusterId"
     >;
   };
+
+/** Returns true if the node runs commands itself, rather than forwarding them. */
+export function isLeader({ machine }: Pick<ServiceNode, "machine">): boolean {
+  return machine.layer.leadingTerm !== undefined;
+}

@@ -38,13 +38,13 @@ export function countInput(raft: object, { path, input }: Call): () => void {
  * Runs a query, charging its input against the memory limit until it finishes. Throws the same
  * errors as `countInput`.
  */
-export function countedQuery<Options, Result>(
-  raft: { query(call: Call, options: Options): Promise<Result> },
+export function countedQuery<Result>(
+  raft: object,
   call: Call,
-  options: Options,
+  run: () => Promise<Result>,
 ): Promise<Result> {
   const release = countInput(raft, call);
-  const querying = raft.query(call, options);
+  const querying = run();
   return release === countNothing ? querying : querying.finally(release);
 }
 

@@ -43,17 +43,6 @@ test.each([{ body: undefined }, { body: {} }, { body: "{}" }])(
   },
 );
 
-test("a follower that is asked not to redirect responds with 421", async () => {
-  service.failure = notLeader;
-  service.status = { role: "follower", leaderId: "n3", peers: [] };
-  const reply = await service.request("POST", `${path}?redirect=never`);
-  expect(reply).toMatchObject({
-    status: 421,
-    json: { code: "QUORATE_NOT_LEADER", leader: { id: "n3" } },
-  });
-  expect(reply.headers.get("location")).toBe(`http://127.0.0.1:8103${path}?redirect=never`);
-});
-
 test("without a leader it is 503", async () => {
   service.failure = noLeader;
   expect(await service.request("POST", path)).toMatchObject({

@@ -50,7 +50,7 @@ test("a new node waits until it is added, votes when it has caught up, and reads
   expect(added.status).toBe(200);
   await voters(cluster, ["n1", "n2", "n3", "n4"]);
   const read = await eventually("the new node has the state", async () => {
-    const reply = await cluster.request("n4", "GET", "/v1/counters/hits?forward=true");
+    const reply = await cluster.request("n4", "GET", "/v1/counters/hits");
     return reply.status === 200 ? reply : undefined;
   });
   expect(read.json).toMatchObject({ value: 5 });

@@ -74,7 +74,7 @@ test("addresses in the log go before those that the node was started with", asyn
   expect(reply.json["members"]).toContainEqual(expect.objectContaining(moved));
   service.status = { ...service.status, role: "follower", leaderId: "n2" };
   const path = `${members}/n1/readmission`;
-  const redirected = await service.request("POST", path);
+  const redirected = await service.request("POST", path, { headers: { prefer: "redirect" } });
   expect(redirected.headers.get("location")).toBe(`http://10.0.0.2:2${path}`);
 });
 
@@ -195,7 +195,8 @@ test("a follower sends whoever wants a change to the leader", async () => {
     ["POST", `${members}/n2/readmission`, undefined],
     ["GET", members, undefined],
   ] as const) {
-    const reply = await service.request(method, path, body === undefined ? {} : { body });
+    const headers = { prefer: "redirect" };
+    const reply = await service.request(method, path, { headers, ...(body && { body }) });
     expect(reply.status).toBe(307);
     expect(reply.headers.get("location")).toBe(`http://127.0.0.1:8103${path}`);
   }
@@ -231,17 +232,4 @@ test("a member that does not exist cannot be changed", async () => {
   expect(fullCodeOf((await service.request("DELETE", `${members}/%20`)).json)).toBe(
     "QUORATE_REQUEST_INVALID/name",
   );
-});
-
-test("a read may ask a follower to respond itself", async () => {
-  await service.request("POST", "/v1/counters/a/increments");
-  const reply = await service.request("GET", "/v1/counters/a?forward=true");
-  expect(service.lastQuery).toEqual({ consistency: "linearizable", forward: true });
-  expect(reply.headers.get("raft-consistency")).toBe("linearizable");
-  expect((await service.request("GET", "/v1/counters/a?forward=maybe")).json["field"]).toBe(
-    "forward",
-  );
-  expect(
-    (await service.request("GET", "/v1/counters/a?forward=true&consistency=stale")).status,
-  ).toBe(400);
 });

@@ -52,7 +52,8 @@ async function start(options: ServeOptions) {
   const service = await serve(node, { http: 0, ...options });
   onTestFinished(() => service.close());
   const url = service.url ?? "";
-  const post = (path = "/own") => fetch(url + path, { method: "POST", redirect: "manual" });
+  const post = (path = "/own") =>
+    fetch(url + path, { method: "POST", redirect: "manual", headers: { prefer: "redirect" } });
   return { node, url, post };
 }
 

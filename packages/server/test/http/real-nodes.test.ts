@@ -8,12 +8,13 @@ import type { NodeStatus } from "../../src/http/index.ts";
 import { MemoryCluster } from "../support/memory-cluster.ts";
 
 const increments = "/v1/counters/hits/increments";
+const redirecting = { headers: { prefer: "redirect" } };
 
-test("a follower sends writes and reads to the leader, and serves stale reads itself", async () => {
+test("a follower redirects a write on request, and serves stale reads itself", async () => {
   await using cluster = await MemoryCluster.start(3);
   const leader = await cluster.leader();
   const follower = cluster.ids.find((id) => id !== leader) ?? "";
-  const write = await cluster.request(follower, "POST", increments);
+  const write = await cluster.request(follower, "POST", increments, redirecting);
   expect(write.status).toBe(307);
   expect(write.headers.get("location")).toBe(`http://${leader}.test${increments}`);
   await cluster.request(leader, "POST", increments, { body: { by: 3 } });
@@ -162,7 +163,7 @@ test("a transfer to a named node makes that node the leader, and the old one poi
   });
   expect(reply.json["term"]).toBeGreaterThan(Number(before));
   expect(await cluster.leader()).toBe(target);
-  const write = await cluster.request(old, "POST", increments);
+  const write = await cluster.request(old, "POST", increments, redirecting);
   expect(write.headers.get("location")).toBe(`http://${target}.test${increments}`);
 });
 
@@ -209,7 +210,7 @@ test("a transfer to a node that does not respond is aborted, and the old leader 
   expect(await cluster.leader()).toBe(leader);
 });
 
-test("a lease read is labelled with the level that was used, and a follower redirects it", async () => {
+test("a lease read is labelled with the level that was used, and a follower serves it too", async () => {
   await using cluster = await MemoryCluster.start(3);
   const leader = await cluster.leader();
   await cluster.request(leader, "POST", increments, { body: { by: 4 } });
@@ -222,7 +223,7 @@ test("a lease read is labelled with the level that was used, and a follower redi
     expect(reply).toMatchObject({ status: 200, json: { value: 4 } });
   }
   const follower = cluster.ids.find((id) => id !== leader) ?? "";
-  const forwarded = await cluster.request(follower, "GET", `${path}&forward=true`);
+  const forwarded = await cluster.request(follower, "GET", path);
   expect(forwarded).toMatchObject({ status: 200, json: { value: 4 } });
-  expect(await cluster.request(follower, "GET", path)).toMatchObject({ status: 307 });
+  expect(await cluster.request(follower, "GET", path, redirecting)).toMatchObject({ status: 307 });
 });

@@ -26,6 +26,8 @@ function fields({ code, message, hint }: QuorateError) {
   return { code, message, hint };
 }
 
+const redirecting = { headers: { prefer: "redirect" } };
+
 const leaderRequests = [
   { method: "POST", path: "/v1/counters/a%2Fb/increments?x=%20", options: { body: { by: 1 } } },
   { method: "GET", path: "/v1/counters/a", options: {} },
@@ -38,10 +40,10 @@ const leaderRequests = [
 ] as const;
 
 test.each(leaderRequests)(
-  "$method $path at a follower is 307 to the leader",
+  "a follower redirects $method $path if the client prefers that",
   async ({ method, path, options }) => {
     becomeFollower();
-    const reply = await service.request(method, path, options);
+    const reply = await service.request(method, path, { ...options, ...redirecting });
     expect(reply.status).toBe(307);
     expect(reply.headers.get("location")).toBe(`http://127.0.0.1:8103${path}`);
     expect(reply.headers.get("raft-leader")).toBe("n3");
@@ -57,19 +59,16 @@ test.each(leaderRequests)(
 );
 
 test.each([
-  { path: "/v1/counters/a?redirect=never", headers: {} },
-  { path: "/v1/counters/a", headers: { prefer: "redirect=never" } },
-  { path: "/v1/counters/a", headers: { prefer: 'return=minimal, Redirect="never"; x=1' } },
-])("$path with $headers is 421 instead", async ({ path, headers }) => {
+  { prefer: "return=minimal, Redirect; x=1", status: 307 },
+  { prefer: "redirect, wait=5", status: 307 },
+  { prefer: "redirect=never", status: 503 },
+  { prefer: "no-redirect", status: 503 },
+  { prefer: "", status: 503 },
+])("a failover during a read with Prefer: $prefer is a $status", async ({ prefer, status }) => {
   becomeFollower();
-  const reply = await service.request("GET", path, { headers });
-  expect(reply.status).toBe(421);
-  expect(reply.headers.get("raft-leader")).toBe("n3");
-  expect(reply.json).toMatchObject({
-    status: 421,
-    code: "QUORATE_NOT_LEADER",
-    leader: { id: "n3" },
-  });
+  const reply = await service.request("GET", "/v1/counters/a", { headers: { prefer } });
+  expect(reply).toMatchObject({ status, json: { outcome: "none", retryable: true } });
+  expect(service.lastQuery).toMatchObject({ forward: status !== 307 });
 });
 
 test("without a leader it is 503 with Retry-After, and a promise that nothing happened", async () => {
@@ -85,7 +84,7 @@ test("without a leader it is 503 with Retry-After, and a promise that nothing ha
 
 test("a node that rejects although it leads by now does not redirect to itself", async () => {
   service.failure = new QuorateError({ ...fields(notLeader), details: { leaderId: "n1" } });
-  const reply = await service.request("GET", "/v1/counters/a");
+  const reply = await service.request("GET", "/v1/counters/a", redirecting);
   expect(reply).toMatchObject({
     status: 503,
     json: { code: "QUORATE_NO_LEADER", retryable: true },

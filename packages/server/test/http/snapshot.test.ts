@@ -95,5 +95,6 @@ test("a node without snapshots says so, and a follower points to the leader", as
   const service = withSnapshot();
   service.failure = notLeader;
   service.status = { role: "follower", leaderId: "n3" };
-  expect((await get(service)).status).toBe(307);
+  const reply = await service.request("GET", path, { headers: { prefer: "redirect" } });
+  expect(reply.status).toBe(307);
 });

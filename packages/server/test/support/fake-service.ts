@@ -150,6 +150,7 @@ export class FakeService {
         const result = await this.state.runRequest(data);
         return { index: result.index, term: result.term, result };
       },
+      runQuery: (call: Call, options: QueryOptions) => raft.query(call, options),
       dataDirectory: undefined,
       addWriteObserver() {},
       writeRejections: () => Promise.resolve([]),

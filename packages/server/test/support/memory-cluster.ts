@@ -156,7 +156,9 @@ export class MemoryCluster implements AsyncDisposable {
   leader(): Promise<string> {
     return eventually("a leader", async () => {
       for (const id of this.#running.keys()) {
-        const read = await this.request(id, "GET", "/v1/cluster/members?redirect=never");
+        const read = await this.request(id, "GET", "/v1/cluster/members", {
+          headers: { prefer: "redirect" },
+        });
         if (read.status === 200) return id;
       }
       return undefined;

@@ -64,10 +64,14 @@ export class Attempts<Attempt> {
     this.#end(attempt);
   }
 
-  /** Ends an attempt that a node answered with an error. */
+  /**
+   * Ends an attempt that a node answered with an error. A follower sets `details.isLost` if it
+   * forwarded the attempt and the leader never responded.
+   */
   onFailure(attempt: Attempt, { code, outcome, details }: QuorateError): void {
     if (!this.#end(attempt)) return;
     if (outcome !== "none") this.#hasUndecided = true;
+    if (details["isLost"] === true) this.#lost += 1;
     this.#wasDropped = code === "QUORATE_PROPOSAL_DROPPED";
     const { clearedStarts } = details;
     const isCount = typeof clearedStarts === "number" && Number.isSafeInteger(clearedStarts);

@@ -106,6 +106,7 @@ export type Request =
 export const TABLES = 0;
 
 const MAX_KEY_BYTES = 128;
+const MAX_SECRET_LENGTH = 64;
 const TRACEPARENT_LENGTH = 55;
 
 const kinds = { call: 0x40, openSession: 0x20, keepSession: 0x21, closeSession: 0x22 } as const;
@@ -319,10 +320,17 @@ function readTraceparents(reader: Decoder): (string | undefined)[] {
 function readRequestId(reader: Decoder): RequestId {
   return {
     session: reader.wholeNumber(1),
-    secret: reader.string(),
+    secret: readSecret(reader),
     sequence: reader.wholeNumber(1),
     acknowledgedBelow: reader.wholeNumber(1),
   };
+}
+
+/** The length is limited so that a forwarded request always fits in a message to the leader. */
+function readSecret(reader: Decoder): string {
+  const secret = reader.string();
+  if (secret.length > MAX_SECRET_LENGTH) reader.fail("expected a session secret");
+  return secret;
 }
 
 function readSessionRequest(reader: Decoder, kind: number): Request {
@@ -333,11 +341,11 @@ function readSessionRequest(reader: Decoder, kind: number): Request {
       return {
         type: "keepSession",
         session: reader.wholeNumber(1),
-        secret: reader.string(),
+        secret: readSecret(reader),
         acknowledgedBelow: reader.wholeNumber(1),
       };
     case kinds.closeSession:
-      return { type: "closeSession", session: reader.wholeNumber(1), secret: reader.string() };
+      return { type: "closeSession", session: reader.wholeNumber(1), secret: readSecret(reader) };
     default:
       return reader.fail(`unknown request kind ${kind}`);
   }

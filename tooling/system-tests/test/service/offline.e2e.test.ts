@@ -115,7 +115,7 @@ test.each(["file", "sqlite"] as const)(
     expect(added).toMatchObject({ exitCode: 0 });
     const status = await observer.leader();
     await observer.applied(status.lastApplied, ["n1", "n3"]);
-    const copy = await ask(cluster.member("n3").url, "/v1/counters/hits?forward=true");
+    const copy = await ask(cluster.member("n3").url, "/v1/counters/hits");
     expect(copy.body).toMatchObject({ value: 21 });
   },
 );

@@ -1,21 +1,30 @@
-// Handles the requests that a server submits on behalf of its clients. These are never retried or
-// forwarded here, because the client does its own retries and follows the leader hint.
+// Handles the requests that a server submits on behalf of its clients. The leader tries each
+// request once. What a follower does depends on the `forward` option:
+//
+// - By default, it rejects the request, and the client follows the hint to the leader.
+// - With `once`, it passes the request on unchanged. This is for `@quorate/client`, which has its
+//   own session or idempotency key and does its own retries.
+// - With `retry`, it numbers the call in a session of its own, which lets it retry safely across a
+//   failover. This is for plain HTTP clients, which may not send an idempotency key.
 
-import { type Clock, type Outcome, QuorateError } from "@quorate/contracts";
+import { type Clock, isQuorateError, type Outcome, QuorateError } from "@quorate/contracts";
 import { aborted } from "@quorate/contracts/internal";
 import type { CallOptions, Proposed } from "@quorate/raft";
-import { busy, type Operation, outcomeUnknown, Waiting } from "@quorate/raft/internal";
-import type { TracedNode } from "@quorate/state/internal";
 import {
-  type CallResult,
-  decodeCompletion,
-  type Request,
-  resultOf,
-  TABLES,
-} from "@quorate/state/protocol";
-import { callsIn, type Destination, type EncodedResult, type Submission } from "../submission.ts";
+  DEFAULT_TIMEOUT_MS,
+  type Operation,
+  outcomeUnknown,
+  Waiting,
+} from "@quorate/raft/internal";
+import type { TracedNode } from "@quorate/state/internal";
+import { type CallRequest, type CallResult, type Request, TABLES } from "@quorate/state/protocol";
+import { isLeaderChange } from "../../retry.ts";
+import { callsIn, type Destination } from "../submission.ts";
+import { ClientRequest, proposed } from "./client-request.ts";
+import type { ForwardedSubmission } from "./forwarding.ts";
 import { leaderSpans } from "./leader-spans.ts";
-import { SharedTimer, type Wakeable } from "./shared-timer.ts";
+import type { OwnCalls } from "./own-calls.ts";
+import { SharedTimer } from "./shared-timer.ts";
 
 export type ClientOptions = CallOptions & {
   /**
@@ -23,19 +32,23 @@ export type ClientOptions = CallOptions & {
    * per request.
    */
   readonly hasLeft?: (() => boolean) | undefined;
-};
-
-type RequestParts = Pick<ClientOptions, "hasLeft"> & {
-  readonly layer: Destination;
-  readonly timer: SharedTimer<ClientRequest>;
+  /** How a follower forwards the request. If omitted, it rejects with `QUORATE_NOT_LEADER`. */
+  readonly forward?: "once" | "retry" | undefined;
 };
 
 type Dependencies = {
   readonly node: TracedNode;
   readonly layer: Destination & { readonly leadingTerm?: number | undefined };
+  readonly forwarder: Destination<ForwardedSubmission>;
+  /** Kept apart from the node's own calls, so that clients can't use up its session or limits. */
+  readonly retrying: Pick<OwnCalls, "submit">;
+  /** Returns an error if a call is too large to forward. */
+  readonly checkSize: (call: CallRequest) => QuorateError | undefined;
   readonly clock: Clock;
   readonly operation: Operation;
 };
+
+type Proposal = Promise<Proposed<CallResult>>;
 
 export class ClientRequests {
   readonly #dependencies: Dependencies;
@@ -48,33 +61,84 @@ export class ClientRequests {
   }
 
   /** Resolves with the committed result. Throws synchronously if the request can't be submitted. */
-  submit(request: Request, options: ClientOptions | undefined): Promise<Proposed<CallResult>> {
-    const { node, layer, clock, operation } = this.#dependencies;
-    const rejection = this.#rejectionOf(request, options?.signal);
-    if (rejection !== undefined) {
-      operation.failed(rejection);
-      throw rejection;
+  submit(request: Request, options: ClientOptions = {}): Proposal {
+    const { layer, clock } = this.#dependencies;
+    this.#throwIf(this.#rejectionOf(request, options.signal));
+    const isLeader = layer.leadingTerm !== undefined;
+    if (!isLeader && options.forward !== undefined) return this.#forward(request, options);
+    const running = this.#submitTo(layer, request, options);
+    if (options.forward !== "retry") return running;
+    // If this node stops leading before the call has had any effect, hand it to the next leader.
+    const deadlineMs = clock.now() + (options.timeoutMs ?? DEFAULT_TIMEOUT_MS);
+    return running.catch((error: unknown) => {
+      const timeoutMs = deadlineMs - clock.now();
+      if (!isQuorateError(error) || !isLeaderChange(error) || timeoutMs <= 0) throw error;
+      return this.#forward(request, { ...options, timeoutMs });
+    });
+  }
+
+  /**
+   * Fails the requests that were forwarded to the previous leader, which may never respond, so that
+   * their clients retry straight away.
+   */
+  onNewLeader(): void {
+    const { forwarder } = this.#dependencies;
+    const forwarded = this.#waiting.all().filter(({ destination }) => destination === forwarder);
+    for (const request of forwarded) {
+      const wasQueued = forwarder.withdraw(request);
+      if (wasQueued) request.onFailure(notSent());
+      else request.onNoResponse(outcomeUnknown("the leader changed before it responded"));
     }
-    const caller = new Waiting<Proposed<CallResult>>(clock.now(), options, "unknown");
-    caller.operation = operation;
-    if (request.type === "call") caller.calls = callsIn(request);
-    // Don't create spans on a follower. Redirecting a client to the leader is routine and shouldn't
-    // show up in traces as an error.
-    const spans = layer.leadingTerm === undefined ? undefined : leaderSpans(request, node);
-    if (spans) caller.promise.then(({ result }) => spans.onResult(result), spans.onFailure);
-    const parts = { layer, timer: this.#waiting, hasLeft: options?.hasLeft };
-    layer.submit(new ClientRequest(request, caller, parts));
-    return caller.promise;
   }
 
   /** Rejects all pending and future requests and cancels the timer. */
   close(errorOf: (outcome: Outcome) => QuorateError): void {
     this.#errorOfClose = errorOf;
     for (const request of this.#waiting.all()) {
-      const outcome = this.#dependencies.layer.withdraw(request) ? "none" : "unknown";
+      const outcome = request.destination.withdraw(request) ? "none" : "unknown";
       request.onFailure(errorOf(outcome));
     }
     this.#waiting.stop();
+  }
+
+  #forward(request: Request, options: ClientOptions): Proposal {
+    const { forwarder, retrying, checkSize } = this.#dependencies;
+    if (request.type !== "call") return this.#submitTo(forwarder, request, options);
+    this.#throwIf(checkSize(request));
+    // A call without a session or key always needs this node's session. The leader leaves large
+    // results out of its response, and we can only find them in the log by sequence number or key.
+    const isSentOnce = options.forward === "once" && request.key !== undefined;
+    if (isSentOnce || request.requestId !== undefined) {
+      return this.#submitTo(forwarder, request, options);
+    }
+    // Keep the client's start time, because a later one could let a retry outlive its key and run
+    // twice. If the time is too early, it's up to the client to correct it.
+    const start = { beganMs: request.beganMs ?? 0, correctBy: () => false };
+    return retrying.submit(request, { ...options, start }).then(proposed);
+  }
+
+  #submitTo(
+    destination: Destination<ForwardedSubmission>,
+    request: Request,
+    options: ClientOptions,
+  ): Proposal {
+    const { node, layer, clock, operation } = this.#dependencies;
+    const caller = new Waiting<Proposed<CallResult>>(clock.now(), options, "unknown");
+    caller.operation = operation;
+    if (request.type === "call") caller.calls = callsIn(request);
+    // Don't create spans on a follower. The leader creates them for a forwarded request, and a
+    // redirect is routine, so it shouldn't show up in traces as an error.
+    const spans = layer.leadingTerm === undefined ? undefined : leaderSpans(request, node);
+    if (spans) caller.promise.then(({ result }) => spans.onResult(result), spans.onFailure);
+    const parts = { destination, timer: this.#waiting, hasLeft: options.hasLeft };
+    destination.submit(new ClientRequest(request, caller, parts));
+    return caller.promise;
+  }
+
+  #throwIf(rejection: QuorateError | undefined): void {
+    if (rejection === undefined) return;
+    this.#dependencies.operation.failed(rejection);
+    throw rejection;
   }
 
   #rejectionOf(request: Request, signal: AbortSignal | undefined): QuorateError | undefined {
@@ -89,57 +153,7 @@ export class ClientRequests {
   }
 }
 
-class ClientRequest implements Submission, Wakeable {
-  readonly request: Request;
-  readonly wakeAtMs: number;
-  readonly #layer: Destination;
-  readonly #caller: Waiting<Proposed<CallResult>>;
-  readonly #timer: SharedTimer<ClientRequest>;
-  readonly #hasLeft: ClientOptions["hasLeft"];
-  readonly #key: number;
-
-  constructor(
-    request: Request,
-    caller: Waiting<Proposed<CallResult>>,
-    { layer, timer, hasLeft }: RequestParts,
-  ) {
-    this.#layer = layer;
-    this.request = request;
-    this.wakeAtMs = caller.deadlineMs;
-    this.#caller = caller;
-    this.#timer = timer;
-    // Only drop calls when the client disconnects. A client closes its session right before
-    // disconnecting, and that request still needs to run.
-    this.#hasLeft = request.type === "call" ? hasLeft : undefined;
-    this.#key = timer.add(this);
-  }
-
-  get isCancelled(): boolean {
-    return this.#caller.isSettled || this.#hasLeft?.() === true;
-  }
-
-  onDropped(): void {
-    this.onFailure(aborted(undefined, "none"));
-  }
-
-  onResult(encoded: EncodedResult): void {
-    this.#timer.remove(this.#key);
-    const result = resultOf(decodeCompletion(encoded.completion), encoded, encoded.replayed);
-    this.#caller.resolve({ index: result.index, term: result.term, result });
-  }
-
-  onFailure(error: QuorateError): void {
-    this.#timer.remove(this.#key);
-    this.#caller.reject(error);
-  }
-
-  /**
-   * Times out the request. If it's still queued, it's withdrawn and is guaranteed to have no
-   * effect.
-   */
-  wake(): void {
-    const message = `the call was not committed within ${this.#caller.timeoutMs} ms`;
-    const isWithdrawn = this.#layer.withdraw(this);
-    this.onFailure(isWithdrawn ? busy("calls") : outcomeUnknown(message));
-  }
+function notSent(): QuorateError {
+  const message = "the leader changed before the call could be forwarded";
+  return new QuorateError({ code: "QUORATE_NO_LEADER", message });
 }

@@ -7,7 +7,7 @@
 
 import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
-import { failureOf, outcomeUnknown } from "@quorate/raft/internal";
+import { busy, failureOf, outcomeUnknown } from "@quorate/raft/internal";
 import { Decoder, Encoder, type TracedNode } from "@quorate/state/internal";
 import {
   decodeRequest,
@@ -19,12 +19,14 @@ import {
 } from "@quorate/state/protocol";
 import { callTypes, type PeerCalls } from "../../peer-calls.ts";
 import type { CallLayer } from "../call-layer.ts";
-import { requestIdOf, type Submission } from "../submission.ts";
+import { type EncodedResult, requestIdOf, type Submission } from "../submission.ts";
+import { ClientWindow } from "./client-window.ts";
 import { type ShortRequestId, KeepAlives } from "./keep-alives.ts";
 import { leaderSpans } from "./leader-spans.ts";
 import { type RemoteCallers, RemoteRequest, type Reply } from "./remote-callers.ts";
 
 export type ForwardedSubmission = Submission & {
+  readonly isFromNode: boolean;
   /** How long to wait for the leader's response. */
   readonly timeoutMs: number;
   /**
@@ -34,14 +36,29 @@ export type ForwardedSubmission = Submission & {
   onNoResponse(error: QuorateError): void;
 };
 
+type KnownLeader = { readonly id: NodeId; readonly term: number };
+
 type ForwarderDependencies = {
   readonly id: NodeId;
   readonly peers: PeerCalls;
   readonly clock: Clock;
   readonly limits: MessageLimits;
   /** Returns the current leader or, if there isn't one, the error to fail requests with. */
-  readonly findLeader: () => { readonly id: NodeId; readonly term: number } | QuorateError;
+  readonly findLeader: () => KnownLeader | QuorateError;
+  /** Client requests are rejected once this many bytes of them are waiting to be sent. */
+  readonly maxQueuedBytes: number;
+  /**
+   * Waits until this node has applied the log up to `index`, then returns the completion that the
+   * submission got at that index. Resolves with undefined if it times out or can't find it.
+   */
+  readonly readCompletion: (
+    submission: ForwardedSubmission,
+    index: number,
+  ) => Promise<Uint8Array | undefined>;
 };
+
+/** A result whose completion was too large to include in the response. */
+type OmittedResult = Omit<EncodedResult, "completion">;
 
 type ReceivingLeader = {
   readonly node: TracedNode;
@@ -95,10 +112,14 @@ export class Forwarder {
   readonly #keepAlives: KeepAlives;
   /** Submissions that are awaiting a response, grouped by the message they were sent in. */
   readonly #inFlight = new Set<readonly Submission[]>();
+  /** This node's own submissions. Those of clients wait in `#clients`. */
   readonly #unsent = new Set<ForwardedSubmission>();
+  readonly #clients: ClientWindow<ForwardedSubmission>;
+  #isFlushScheduled = false;
 
   constructor(dependencies: ForwarderDependencies) {
     this.#dependencies = dependencies;
+    this.#clients = new ClientWindow(dependencies.maxQueuedBytes);
     this.#keepAlives = new KeepAlives({
       clock: dependencies.clock,
       payloadBytes: dependencies.limits.payloadBytes,
@@ -108,13 +129,19 @@ export class Forwarder {
   }
 
   submit(submission: ForwardedSubmission): void {
-    if (this.#unsent.size === 0) this.#dependencies.clock.defer(() => this.#flush());
-    this.#unsent.add(submission);
+    this.#scheduleFlush();
+    if (submission.isFromNode) {
+      this.#unsent.add(submission);
+      return;
+    }
+    const isQueued = this.#clients.add(submission);
+    if (!isQueued) submission.onFailure(busy("calls"));
   }
 
   /** See `Destination.withdraw`. */
   withdraw(submission: ForwardedSubmission): boolean {
-    return this.#unsent.delete(submission);
+    if (submission.isFromNode) return this.#unsent.delete(submission);
+    return this.#clients.remove(submission);
   }
 
   /**
@@ -140,20 +167,33 @@ export class Forwarder {
     if (!(leader instanceof QuorateError)) await peers.call(leader.id, message, {});
   }
 
+  #scheduleFlush(): void {
+    if (this.#isFlushScheduled) return;
+    this.#dependencies.clock.defer(() => this.#flush());
+    this.#isFlushScheduled = true;
+  }
+
   #flush(): void {
+    this.#isFlushScheduled = false;
     const unsent = [...this.#unsent].filter(({ isCancelled }) => !isCancelled);
     this.#unsent.clear();
     const leader = this.#dependencies.findLeader();
     if (leader instanceof QuorateError) {
-      for (const submission of unsent) submission.onFailure(leader);
+      const all = [...unsent, ...this.#clients.takeAll()];
+      for (const submission of all) submission.onFailure(leader);
       return;
     }
     for (const group of Map.groupBy(unsent, groupOf).values()) {
-      for (const submissions of inMessages(group, this.#dependencies.limits)) {
-        writer.values(callTypes.forwarded, leader.term, this.#dependencies.id);
-        for (const { request } of submissions) writer.block(encodeRequest(request));
-        void this.#send(leader.id, writer.take(), submissions);
-      }
+      this.#sendGroup(callTypes.forwarded, leader, group);
+    }
+    this.#sendGroup(callTypes.forwardedForClients, leader, this.#clients.take(leader.term));
+  }
+
+  #sendGroup(type: number, leader: KnownLeader, group: readonly ForwardedSubmission[]): void {
+    for (const submissions of inMessages(group, this.#dependencies.limits)) {
+      writer.values(type, leader.term, this.#dependencies.id);
+      for (const { request } of submissions) writer.block(encodeRequest(request));
+      void this.#send(leader.id, writer.take(), submissions);
     }
   }
 
@@ -161,7 +201,7 @@ export class Forwarder {
     const timeoutMs = Math.max(...submissions.map((each) => each.timeoutMs));
     this.#inFlight.add(submissions);
     this.#keepAlives.start();
-    let replies: readonly Reply[];
+    let replies: readonly (Reply | OmittedResult)[];
     try {
       const response = await this.#dependencies.peers.call(to, message, { timeoutMs });
       const reader = new Decoder(response);
@@ -178,12 +218,27 @@ export class Forwarder {
       }
       return;
     } finally {
-      this.#inFlight.delete(submissions);
+      this.#release(submissions);
     }
     for (const [position, reply] of replies.entries()) {
-      if (reply instanceof QuorateError) submissions[position]?.onFailure(reply);
-      else submissions[position]?.onResult(reply);
+      const submission = submissions[position];
+      if (submission === undefined) continue;
+      if (reply instanceof QuorateError) submission.onFailure(reply);
+      else if ("completion" in reply) submission.onResult(reply);
+      else void this.#readFromLog(submission, reply);
     }
+  }
+
+  #release(submissions: readonly ForwardedSubmission[]): void {
+    this.#inFlight.delete(submissions);
+    for (const submission of submissions) this.#clients.release(submission);
+    if (this.#clients.hasQueued) this.#scheduleFlush();
+  }
+
+  async #readFromLog(submission: ForwardedSubmission, result: OmittedResult): Promise<void> {
+    const completion = await this.#dependencies.readCompletion(submission, result.index);
+    if (completion !== undefined) submission.onResult({ ...result, completion });
+    else submission.onFailure(outcomeUnknown("this node hasn't received the result yet"));
   }
 }
 
@@ -196,7 +251,8 @@ export async function handleForwarded(
   { node, layer, callers, limits, notLeading }: ReceivingLeader,
 ): Promise<Uint8Array> {
   const reader = new Decoder(message);
-  reader.byte(); // skip the message type
+  // Clients mustn't get the sessions that are reserved for nodes by going through a follower.
+  const isFromNode = reader.byte() === callTypes.forwarded;
   const term = reader.wholeNumber(0);
   const from = reader.string();
   const requests = [];
@@ -205,11 +261,12 @@ export async function handleForwarded(
   const replies: Reply[] = [];
   let remaining = requests.length;
   const submissions = requests.map((request, position) => {
-    return new RemoteRequest(request, (reply) => {
+    const onReply = (reply: Reply): void => {
       replies[position] = reply;
       remaining -= 1;
       if (remaining === 0) resolve();
-    });
+    };
+    return new RemoteRequest(request, onReply, { isFromNode });
   });
   for (const submission of submissions) {
     submission.spans = leaderSpans(submission.request, node);
@@ -267,30 +324,26 @@ function writeReply(reply: Reply, { payloadBytes }: MessageLimits): void {
     writer.block(encodeFailure(reply));
     return;
   }
-  const { index, term, replayed, completion } = reply;
+  const { index, term, replayed, isByKey = false, completion } = reply;
   // Leave out large completions, because the transport would drop an oversized response. The
   // follower can read them from its own result cache once it has applied the batch. Provisional
   // completions (index 0) never appear in a batch and have to be sent, so the engine limits their
   // size instead.
   const canOmit = index > 0 && completion.length > SHORT_COMPLETION_BYTES;
-  if (canOmit && writer.length + completion.length > payloadBytes) {
-    writer.byte(kinds.readFromLog);
-    return;
-  }
-  writer.values(kinds.result, index, term, replayed);
-  writer.block(completion);
+  const isOmitted = canOmit && writer.length + completion.length > payloadBytes;
+  writer.values(isOmitted ? kinds.readFromLog : kinds.result, index, term, replayed, isByKey);
+  if (!isOmitted) writer.block(completion);
 }
 
-function readReply(reader: Decoder): Reply {
+function readReply(reader: Decoder): Reply | OmittedResult {
   const kind = reader.byte();
   if (kind === kinds.failure) return readFailure(reader.block());
-  if (kind === kinds.readFromLog) return outcomeUnknown("this node hasn't received the result yet");
-  return {
-    index: reader.wholeNumber(0),
-    term: reader.wholeNumber(1),
-    replayed: reader.value() === true,
-    completion: reader.block(),
-  };
+  const index = reader.wholeNumber(0);
+  const term = reader.wholeNumber(1);
+  const replayed = reader.value() === true;
+  const isByKey = reader.value() === true;
+  if (kind === kinds.readFromLog) return { index, term, replayed, isByKey };
+  return { index, term, replayed, isByKey, completion: reader.block() };
 }
 
 /**

@@ -19,6 +19,8 @@ export type Task =
 
 /** The callbacks through which `OwnCalls` decides what happens to a call next. */
 export type CallOwner = {
+  /** True if the calls are made on behalf of this node's clients. */
+  readonly isForClients?: boolean;
   send(call: OutgoingCall): void;
   onResult(call: OutgoingCall, result: EncodedResult, request: Request): void;
   onFailure(call: OutgoingCall, error: QuorateError): void;
@@ -34,6 +36,9 @@ export type CallOwner = {
  */
 export type ExtendTimeout = (timeoutMs: number) => number;
 
+/** The start time of a call that has an idempotency key. See `CallStart`. */
+export type KeyStart = Pick<CallStart, "beganMs" | "correctBy">;
+
 export class OutgoingCall implements Wakeable {
   readonly task: Task;
   readonly promise: Promise<CallResult>;
@@ -47,7 +52,9 @@ export class OutgoingCall implements Wakeable {
   session: CallerSession | undefined;
   requestId: RequestId | undefined;
   /** Only set for calls that have an idempotency key. */
-  start: CallStart | undefined;
+  start: KeyStart | undefined;
+  /** For a call made on behalf of a client, returns true once that client has stopped waiting. */
+  hasLeft: (() => boolean) | undefined;
   /** The number of failed attempts. */
   failures = 0;
   lastError: QuorateError | undefined;
@@ -97,7 +104,10 @@ export class OutgoingCall implements Wakeable {
 
   /** Starts a new attempt, which may complete synchronously. */
   submitTo(destination: Destination<ForwardedSubmission>, request: Request): void {
-    const attempt = new Attempt(this, { destination, request, timeoutMs: this.#attemptMs });
+    // The session belongs to the node even if its calls don't, so it can use a reserved slot.
+    const isFromNode = request.type !== "call" || this.#owner.isForClients !== true;
+    const timeoutMs = this.#attemptMs;
+    const attempt = new Attempt(this, { destination, request, isFromNode, timeoutMs });
     this.attempts.begin(attempt);
     this.#current = attempt;
     this.wakeAtMs = this.deadlineMs;
@@ -192,23 +202,28 @@ export class OutgoingCall implements Wakeable {
 /** A single submission of a call to the leader, which may be this node or a remote one. */
 class Attempt implements ForwardedSubmission {
   readonly request: Request;
-  readonly isFromNode = true;
+  readonly isFromNode: boolean;
   readonly timeoutMs: number;
   readonly destination: Destination<ForwardedSubmission>;
   readonly #call: OutgoingCall;
 
   constructor(
     call: OutgoingCall,
-    { destination, request, timeoutMs }: Pick<Attempt, "destination" | "request" | "timeoutMs">,
+    parts: Pick<Attempt, "destination" | "request" | "isFromNode" | "timeoutMs">,
   ) {
-    this.destination = destination;
+    this.destination = parts.destination;
     this.#call = call;
-    this.request = request;
-    this.timeoutMs = timeoutMs;
+    this.request = parts.request;
+    this.isFromNode = parts.isFromNode;
+    this.timeoutMs = parts.timeoutMs;
   }
 
   get isCancelled(): boolean {
-    return !this.#call.isCurrent(this);
+    return !this.#call.isCurrent(this) || this.#call.hasLeft?.() === true;
+  }
+
+  onDropped(): void {
+    if (this.#call.isCurrent(this)) this.#call.onFailure(this, aborted(undefined, "none"));
   }
 
   onResult(result: EncodedResult): void {

@@ -4,6 +4,9 @@
 // Each call is assigned a sequence number in the node's session, then submitted locally if this
 // node is the leader or forwarded if it isn't. The call is retried with the same sequence number
 // until it gets a result or times out.
+//
+// A second instance makes calls on behalf of the node's HTTP clients (see client-requests.ts). It
+// only retries to survive a failover, and otherwise gives clients the leader's answer at once.
 
 import { type Clock, type Outcome, QuorateError } from "@quorate/contracts";
 import { aborted } from "@quorate/contracts/internal";
@@ -15,7 +18,7 @@ import {
   type Operation,
   outcomeUnknown,
 } from "@quorate/raft/internal";
-import { CallerSession, type CallStart } from "@quorate/state/internal";
+import { CallerSession } from "@quorate/state/internal";
 import {
   unwrap,
   type CallResult,
@@ -29,7 +32,13 @@ import type { CallLayer } from "../call-layer.ts";
 import { OVERHEAD_BYTES } from "../format/cache-changes.ts";
 import { callsIn, type EncodedResult } from "../submission.ts";
 import type { Forwarder } from "./forwarding.ts";
-import { type CallOwner, type ExtendTimeout, OutgoingCall, type Task } from "./outgoing-call.ts";
+import {
+  type CallOwner,
+  type ExtendTimeout,
+  type KeyStart,
+  OutgoingCall,
+  type Task,
+} from "./outgoing-call.ts";
 import { pauseMsAfter } from "../../retry.ts";
 import { SharedTimer } from "./shared-timer.ts";
 
@@ -38,7 +47,9 @@ export type OwnCallOptions = CallOptions & {
    * The original start time of a call with an idempotency key, in case it was delayed before being
    * submitted.
    */
-  readonly start?: CallStart;
+  readonly start?: KeyStart;
+  /** Returns true once the client that the call is for has stopped waiting. */
+  readonly hasLeft?: (() => boolean) | undefined;
   readonly extendTimeout?: ExtendTimeout | undefined;
 };
 
@@ -61,6 +72,7 @@ type OwnCallsDependencies = {
    * has its own limit on calls in flight.
    */
   readonly maxCalls: number;
+  readonly isForClients?: boolean;
 };
 
 /**
@@ -70,8 +82,11 @@ type OwnCallsDependencies = {
  */
 const UNACKNOWLEDGED_BYTES = 64 * 1024;
 const ACKNOWLEDGE_AFTER_MS = 1000;
+/** The errors with which a leader asks its callers to back off. */
+const overloadCodes: ReadonlySet<string> = new Set(["QUORATE_BUSY", "QUORATE_STORAGE_FULL"]);
 
 export class OwnCalls implements CallOwner {
+  readonly isForClients: boolean;
   readonly #dependencies: OwnCallsDependencies;
   readonly #calls: SharedTimer<OutgoingCall>;
   #sizeBytes = 0;
@@ -88,6 +103,7 @@ export class OwnCalls implements CallOwner {
 
   constructor(dependencies: OwnCallsDependencies) {
     this.#dependencies = dependencies;
+    this.isForClients = dependencies.isForClients ?? false;
     this.#calls = new SharedTimer(dependencies.clock);
   }
 
@@ -112,6 +128,7 @@ export class OwnCalls implements CallOwner {
     this.#usedAtMs = startMs;
     const call = this.#add(new OutgoingCall(task, this, { startMs, timeoutMs, signal }));
     call.extendTimeout = options.extendTimeout;
+    call.hasLeft = options.hasLeft;
     const hasKey = task.type === "call" && task.key !== undefined;
     if (hasKey) call.start = start ?? this.#dependencies.layer.noteStart();
     this.send(call);
@@ -153,13 +170,16 @@ export class OwnCalls implements CallOwner {
   }
 
   onResult(call: OutgoingCall, encoded: EncodedResult, request: Request): void {
-    const result = resultOf(decodeCompletion(encoded.completion), encoded, encoded.replayed);
+    // A client doesn't know about this node's retries, so its result only counts as replayed if the
+    // leader had seen the client's own idempotency key before.
+    const replayed = this.isForClients ? encoded.isByKey === true : encoded.replayed;
+    const result = resultOf(decodeCompletion(encoded.completion), encoded, replayed);
     this.#unacknowledgedBytes += OVERHEAD_BYTES + encoded.completion.length;
     if (result.type === "ok" || result.message === undefined) {
       call.resolve(result);
     } else if (call.start?.correctBy(result) === true) {
       this.send(call);
-    } else if (dependsOnRelease(result)) {
+    } else if (dependsOnRelease(result) && !this.isForClients) {
       // The next leader may be running an application version that accepts this call. Retry with a
       // new sequence number, because the rejection is cached under the current one.
       call.dropNumber();
@@ -331,6 +351,11 @@ export class OwnCalls implements CallOwner {
   }
 
   #retryLater(call: OutgoingCall, error: QuorateError): void {
+    // Pass backpressure on to clients, unless a retry is the only way to learn the call's outcome.
+    if (this.isForClients && overloadCodes.has(error.code) && call.withdraw() === "none") {
+      call.reject(error);
+      return;
+    }
     const pauseMs = pauseMsAfter(call.failures);
     call.failures += 1;
     call.lastError = error;

@@ -7,7 +7,7 @@
 
 import type { Clock, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
-import { outcomeUnknown } from "@quorate/raft/internal";
+import { DEFAULT_TIMEOUT_MS, outcomeUnknown } from "@quorate/raft/internal";
 import { decodeCompletion, type Request, resultOf } from "@quorate/state/protocol";
 import { type EncodedResult, requestIdOf, type Submission } from "../submission.ts";
 import { type ShortRequestId, KEEP_ALIVE_MS, type KeepAlive } from "./keep-alives.ts";
@@ -20,6 +20,11 @@ export type Reply = EncodedResult | QuorateError;
  * statement can block the leader, leaving keep-alives from healthy followers unread.
  */
 const MAX_SILENT_TICKS = 5;
+/**
+ * Keep-alives are per session, so they don't cover a client's call that only has an idempotency
+ * key. We drop those once the follower has timed out, as we would for a client of our own.
+ */
+const MAX_SESSIONLESS_TICKS = DEFAULT_TIMEOUT_MS / KEEP_ALIVE_MS;
 
 export class RemoteCallers {
   readonly #clock: Clock;
@@ -70,17 +75,16 @@ export class RemoteCallers {
 
   #tick(): void {
     this.#cancelTimer = undefined;
-    for (const [call] of this.#calls()) {
-      call.silentTicks += 1;
-      if (call.silentTicks >= MAX_SILENT_TICKS) call.cancel();
+    for (const requests of this.#messages.keys()) {
+      for (const request of requests) {
+        request.silentTicks += 1;
+        if (request.silentTicks >= maxSilentTicksOf(request)) request.cancel();
+      }
     }
     if (this.#messages.size > 0) this.#planTick();
   }
 
-  /**
-   * Yields the pending calls. Session requests are skipped because they're never blocked by an
-   * engine.
-   */
+  /** Yields the pending calls that belong to a session. */
   *#calls(): Generator<[RemoteRequest, ShortRequestId]> {
     for (const requests of this.#messages.keys()) {
       for (const request of requests) {
@@ -94,14 +98,15 @@ export class RemoteCallers {
 /** A request forwarded by another node. Guarantees that the reply is only delivered once. */
 export class RemoteRequest implements Submission {
   readonly request: Request;
-  readonly isFromNode = true;
+  readonly isFromNode: boolean;
   isCancelled = false;
   silentTicks = 0;
   spans: LeaderSpans | undefined;
   #onReply: ((reply: Reply) => void) | undefined;
 
-  constructor(request: Request, onReply: (reply: Reply) => void) {
+  constructor(request: Request, onReply: (reply: Reply) => void, { isFromNode = true } = {}) {
     this.request = request;
+    this.isFromNode = isFromNode;
     this.#onReply = onReply;
   }
 
@@ -134,6 +139,12 @@ export class RemoteRequest implements Submission {
     this.#onReply = undefined;
     this.spans = undefined;
   }
+}
+
+function maxSilentTicksOf({ request }: RemoteRequest): number {
+  // Session requests are never blocked by an engine.
+  if (request.type !== "call") return Infinity;
+  return request.requestId === undefined ? MAX_SESSIONLESS_TICKS : MAX_SILENT_TICKS;
 }
 
 function keyOf({ session, sequence }: ShortRequestId): string {

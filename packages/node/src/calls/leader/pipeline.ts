@@ -41,6 +41,8 @@ export type PipelineDependencies = {
  */
 export type RunResult = "held" | "responded" | "blocked" | NoRun;
 
+type Duplicate = Extract<Lookup, { type: "duplicate" }>;
+
 type SealedBatch = { readonly batch: EffectBatch; readonly callers: readonly WaitingCaller[] };
 
 /**
@@ -377,7 +379,7 @@ export class Pipeline {
     if (isByKey && requestId !== undefined && key !== undefined) {
       this.deduplicator.saveDuplicate(requestId, key, result);
     }
-    return this.#hold(submission, completion, result);
+    return this.#hold(submission, completion, lookup);
   }
 
   #encodeAndHold(submission: Submission, completion: Completion): RunResult {
@@ -385,8 +387,9 @@ export class Pipeline {
   }
 
   /** Adds a caller to the open batch, to be sent `completion` once the batch is applied. */
-  #hold(submission: Submission, completion: Uint8Array, first?: CachedResult): RunResult {
-    this.#callers.push({ submission, completion, first });
+  #hold(submission: Submission, completion: Uint8Array, duplicate?: Duplicate): RunResult {
+    const { result: first, isByKey = false } = duplicate ?? {};
+    this.#callers.push({ submission, completion, first, isByKey });
     this.#callersBytes += CALLER_BYTES + completion.length;
     this.mustSeal = true;
     return "held";

@@ -104,6 +104,8 @@ export type WaitingCaller = {
    * caller.
    */
   readonly first: CachedResult | undefined;
+  /** True if `first` was found by the call's idempotency key. */
+  readonly isByKey?: boolean;
 };
 
 type CallersOfBatch = { readonly name: BatchName; readonly callers: readonly WaitingCaller[] };
@@ -129,7 +131,7 @@ export class WaitingCallers {
    * to commit, because a committed batch can still be skipped.
    */
   resolve(name: BatchName, entryId: EntryId): void {
-    for (const { submission, completion, first } of this.#take(name)) {
+    for (const { submission, completion, first, isByKey = false } of this.#take(name)) {
       const { index, term } = first ?? entryId;
       // A pending result has index 0 until its batch is confirmed. After an undo, the batch is
       // decoded from the log instead, so the index is set on the decoded copy and never on `first`.
@@ -140,7 +142,7 @@ export class WaitingCallers {
         );
         continue;
       }
-      submission.onResult({ index, term, completion, replayed: first !== undefined });
+      submission.onResult({ index, term, completion, replayed: first !== undefined, isByKey });
     }
   }
 

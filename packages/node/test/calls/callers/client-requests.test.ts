@@ -20,7 +20,14 @@ function started(leadingTerm?: number) {
     withdraw: (submission: Submission) => !begun.has(submission),
   };
   const node = { id: "a", cluster: "shop" };
-  const requests = new ClientRequests({ node, layer, clock, operation });
+  // Forwarding is tested in ../client-forwarding.test.ts.
+  const unused = () => expect.unreachable();
+  const forwarding = {
+    forwarder: { submit: unused, withdraw: unused },
+    retrying: { submit: unused },
+    checkSize: unused,
+  };
+  const requests = new ClientRequests({ node, layer, clock, operation, ...forwarding });
   function submit(options?: CallOptions, request: Request = task) {
     const end = endOf(requests.submit(request, options));
     const submission = submissions.pop();

@@ -30,6 +30,8 @@ class Link {
   readonly callers = new RemoteCallers(this.clock);
   readonly keepAlives: unknown[] = [];
   leadingTerm = 2;
+  /** What the follower finds in its own log if a response omits a completion. */
+  loggedCompletion: Uint8Array | undefined;
   /** Replaces the response of the leader. */
   respond: (() => Promise<Uint8Array>) | undefined;
   readonly forwarder: Forwarder;
@@ -54,7 +56,15 @@ class Link {
       return this.respond?.() ?? handleForwarded(data, leader);
     };
     const { clock, findLeader } = this;
-    this.forwarder = new Forwarder({ id: "a", peers: { call }, clock, limits, findLeader });
+    this.forwarder = new Forwarder({
+      id: "a",
+      peers: { call },
+      clock,
+      limits,
+      findLeader,
+      maxQueuedBytes: 8 * 1024,
+      readCompletion: () => Promise.resolve(this.loggedCompletion),
+    });
   }
 
   /** Submits a request on the follower, and returns the list of everything that happens to it. */
@@ -62,6 +72,7 @@ class Link {
     const events: unknown[] = [];
     this.forwarder.submit({
       request,
+      isFromNode: true,
       isCancelled: false,
       timeoutMs: 500,
       onResult: (result) => void events.push({ ...result, completion: [...result.completion] }),
@@ -170,8 +181,8 @@ test("a message without requests has an empty response", async () => {
 });
 
 test("each request gets its own reply, in whichever order the leader ends them", async () => {
-  const first = committed(done);
-  const retried = { ...first, index: 5, term: 1, replayed: true };
+  const first = { ...committed(done), isByKey: false };
+  const retried = { ...first, index: 5, term: 1, replayed: true, isByKey: true };
   const completion = [...first.completion];
   expect(await new Link().exchange([first, silence, retried])).toEqual([
     { ...first, completion },
@@ -257,7 +268,7 @@ test("keep-alives list the sessions that wait, and end with the response", async
   link.submit({ ...task, requestId });
   link.submit();
   const request = { ...task, requestId: { ...requestId, session: 2 } };
-  const fields = { timeoutMs: 500, onNoResponse() {} };
+  const fields = { isFromNode: true, timeoutMs: 500, onNoResponse() {} };
   const givenUp = Object.assign(new RecordedSubmission(request), fields);
   link.forwarder.submit(givenUp);
   await link.clock.run(0);

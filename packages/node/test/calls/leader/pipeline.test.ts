@@ -236,7 +236,9 @@ describe("a retry", () => {
     run(callOf(1, { key: "k" }));
     const first = seal().batch.results.keys.get("k");
     expect(pipeline.logStart(submission, 0)).toBe(false);
-    expect(seal().callers).toEqual([{ submission, completion: first?.completion, first }]);
+    expect(seal().callers).toEqual([
+      { submission, completion: first?.completion, first, isByKey: true },
+    ]);
   });
 
   test("is neither run nor abandoned while its start is not committed", () => {

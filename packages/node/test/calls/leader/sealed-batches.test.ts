@@ -105,7 +105,7 @@ describe("the callers of a batch", () => {
     callers.add(batch.name, [{ submission, completion, first: undefined }]);
     callers.resolve(batch.name, place);
     callers.reject(batch.name, makeError);
-    expect(submission.results).toEqual([{ ...place, completion, replayed: false }]);
+    expect(submission.results).toEqual([{ ...place, completion, replayed: false, isByKey: false }]);
     expect(makeError).not.toHaveBeenCalled();
   });
 

@@ -18,10 +18,6 @@ type Field<Value> = v.GenericSchema<string | undefined, Value | undefined>;
 const levels = v.picklist(consistencies, `must be one of ${consistencies.join(", ")}`);
 const readQuery = {
   consistency: optional(levels, "The read consistency level. Defaults to linearizable."),
-  forward: optional(
-    flag,
-    "Lets a follower serve the read instead of redirecting. Can't be used with stale reads.",
-  ),
   max_age_ms: optional(
     decimal(0),
     "The maximum time since the node last heard from a leader. Only applies to stale reads.",
@@ -54,6 +50,13 @@ const idempotencyKey = optional(
   v.pipe(v.string(), v.regex(/^[!-~]{1,128}$/)),
   "Makes the write safe to retry, because it takes effect at most once per key.",
 );
+const redirectHeaders = {
+  Prefer: optional(
+    v.string(),
+    "Set to `redirect` to make a follower respond with a 307 redirect to the leader, instead of " +
+      "forwarding the request.",
+  ),
+};
 const retryHeaders = {
   "Raft-Retry": optional(
     flag,
@@ -66,14 +69,6 @@ const pageLimit = v.pipe(
   v.transform((text) => text || "100"),
   decimal(1, maxPageEntries),
 );
-
-/** Query parameters for routes where a follower may redirect to the leader. */
-export const redirectQuery: { redirect: Field<"never"> } = {
-  redirect: optional(
-    v.literal("never", 'must be "never"'),
-    "Set to `never` to make a follower respond with 421 instead of a 307 redirect.",
-  ),
-};
 
 /** Headers that every route supports. */
 export const commonHeaders: Fields = {
@@ -89,8 +84,8 @@ export const sharedParameters: Record<
   "read" | "write" | "watch" | "changes",
   Pick<Declaration, "query" | "headers">
 > = {
-  read: { query: { ...readQuery, ...redirectQuery }, headers: readHeaders },
-  write: { query: redirectQuery, headers: { "Idempotency-Key": idempotencyKey, ...retryHeaders } },
+  read: { query: readQuery, headers: { ...readHeaders, ...redirectHeaders } },
+  write: { headers: { "Idempotency-Key": idempotencyKey, ...retryHeaders, ...redirectHeaders } },
   watch: { headers: watchHeaders },
   changes: { headers: changesHeaders },
 };
@@ -145,14 +140,14 @@ export function queryOptionsOf(c: Context): QueryOptions {
   const minIndex = checkHeaders(c, readHeaders)["Raft-Min-Index"];
   const query = c.req.url.includes("?") ? checkQuery(c, readQuery) : undefined;
   const consistency = query?.consistency ?? "linearizable";
-  const field = needsLeader[consistency] ? "max_age_ms" : "forward";
-  if (query?.[field] !== undefined) {
+  if (needsLeader[consistency] && query?.max_age_ms !== undefined) {
+    const field = "max_age_ms";
     const message = `\`${field}\` can't be used with \`consistency=${consistency}\`.`;
     throw requestError("QUORATE_REQUEST_INVALID", message, { field });
   }
   const options: { -readonly [Name in keyof QueryOptions]: QueryOptions[Name] } = {
     consistency,
-    forward: query?.forward === true,
+    forward: needsLeader[consistency] && !wantsRedirect(c),
   };
   if (minIndex !== undefined) options.minIndex = minIndex;
   if (query?.max_wait_ms !== undefined) options.timeoutMs = query.max_wait_ms;
@@ -161,12 +156,12 @@ export function queryOptionsOf(c: Context): QueryOptions {
 }
 
 /**
- * Returns true if the client does its own leader discovery and wants a 421 instead of a redirect.
+ * Returns true if the client sent `Prefer: redirect` (RFC 7240), which asks a follower to redirect
+ * it to the leader instead of forwarding its request.
  */
-export function rejectsRedirect(c: Context): boolean {
-  const preferences = c.req.header("prefer")?.split(",") ?? [];
-  if (preferences.some((token) => /^\s*redirect\s*=\s*"?never"?\s*(;|$)/i.test(token))) return true;
-  return c.req.query("redirect") === "never";
+export function wantsRedirect(c: Context): boolean {
+  const preferences = c.req.header("prefer");
+  return preferences !== undefined && /(?:^|,)\s*redirect\s*(?:[;,]|$)/i.test(preferences);
 }
 
 /** Parses the Last-Event-ID header. Throws `QUORATE_REQUEST_INVALID` if it's malformed. */

@@ -1,11 +1,11 @@
 // Error handlers for the Hono app. Most errors are sent as problem details, but
-// `QUORATE_NOT_LEADER` becomes a redirect to the leader.
+// `QUORATE_NOT_LEADER` becomes a redirect to the leader if the client asked for one.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Context } from "hono";
 import type { HTTPException } from "hono/http-exception";
 import { findScope } from "../context.ts";
-import { rejectsRedirect } from "../requests/parameters.ts";
+import { wantsRedirect } from "../requests/parameters.ts";
 import type { Service } from "../service.ts";
 import { problemHeaders } from "./format.ts";
 import { replaceResponse } from "./success.ts";
@@ -31,7 +31,8 @@ export function errorResponse(c: Context, service: Service, error: unknown): Res
   // Never redirect after a write, because the client would repeat that write on the leader.
   const mayRedirect = findScope(c)?.writes.mayHaveEffect === false;
   if (mayRedirect && codeOf(error) === "QUORATE_NOT_LEADER") {
-    return redirectToLeader(c, service, error);
+    if (wantsRedirect(c)) return redirectToLeader(c, service, error);
+    return problemResponse(c, service, leaderChanged(service));
   }
   return problemResponse(c, service, error);
 }
@@ -107,6 +108,16 @@ function noteStatus(c: Context, status: number): void {
   });
 }
 
+/** A forwarded request only reaches a node that isn't the leader in the middle of a failover. */
+function leaderChanged({ node }: Service): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_NO_LEADER",
+    message: `The leader changed while node "${node.id}" was handling the request.`,
+    hint: "Retry in a moment.",
+    retryable: true,
+  });
+}
+
 function redirectToLeader(c: Context, service: Service, error: unknown): Response {
   const { id: nodeId, raft } = service.node;
   const { role, term, leaderId: knownId } = raft.currentStatus();
@@ -147,7 +158,6 @@ function redirectToLeader(c: Context, service: Service, error: unknown): Respons
     retryable: true,
   });
   return problemResponse(c, service, notLeader, {
-    status: rejectsRedirect(c) ? 421 : 307,
     headers: { location: leader.http + pathOf(c.req.url), "raft-leader": leader.id },
   });
 }

@@ -115,7 +115,7 @@ async function handleSingle(
   const audit = checkRole(caller, request);
   const { permissions } = caller;
   const allowed = permissions === undefined ? request : permitted(permissions, request);
-  return handler.handle(allowed, { audit, hasLeft });
+  return handler.handle(allowed, { caller, audit, hasLeft });
 }
 
 async function readRequest(c: Context): Promise<ClientRequest | StreamRequest> {

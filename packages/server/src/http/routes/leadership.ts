@@ -8,7 +8,6 @@ import * as v from "valibot";
 import { scopeOf } from "../context.ts";
 import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
-import { redirectQuery } from "../requests/parameters.ts";
 import { optional } from "../requests/schemas.ts";
 import { rejectHeaders, validateJson, validateQuery } from "../requests/validators.ts";
 import { jsonResponse } from "../responses/success.ts";
@@ -35,7 +34,7 @@ export function leadershipRoutes(service: Service): Hono {
     "/v1/cluster/leader-transfer",
     requireRole("admin"),
     operation({ summary: "Transfer leadership", responses: { 200: schemas.newLeader } }),
-    validateQuery(redirectQuery),
+    validateQuery({}),
     validateJson({
       to: optional(
         nodeId,

@@ -8,7 +8,7 @@ import { catchUp } from "../../node/catch-up.ts";
 import { normalAddress } from "../../sockets/addresses.ts";
 import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
-import { queryOptionsOf, redirectQuery } from "../requests/parameters.ts";
+import { queryOptionsOf } from "../requests/parameters.ts";
 import { flag, optional } from "../requests/schemas.ts";
 import { invalidMember, validateJson, validateQuery } from "../requests/validators.ts";
 import { requestError } from "../responses/problem.ts";
@@ -56,7 +56,6 @@ const newMember = {
 
 const responses = { 200: schemas.members };
 const validateChangeQuery = validateQuery({
-  ...redirectQuery,
   force: optional(flag, "Apply the change even if the cluster would lose quorum."),
 });
 
