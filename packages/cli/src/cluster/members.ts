@@ -6,7 +6,7 @@ import type { Condition } from "@quorate/raft";
 import type { ListedMember } from "@quorate/server/http";
 import { type Cli, UsageError } from "../program/cli.ts";
 import type { Body } from "./http.ts";
-import { askCluster, type ClusterRequest } from "./requests.ts";
+import { askCluster, type ClusterRequest, maxWaitParameter } from "./requests.ts";
 import { pause } from "./pause.ts";
 
 export type MemberList = Body & {
@@ -29,15 +29,16 @@ const MAX_SILENCE_MS = 1000;
  */
 const WITHHELD_MS = 1000;
 
-/** Sends a membership query or change, and returns the member list from the response. */
+/** Sends a membership request, by default a query, and returns the member list in the response. */
 export async function askMembers(
   cli: Cli,
-  request: ClusterRequest = { path: MEMBERS_PATH },
-  withinMs?: number,
+  request?: ClusterRequest,
+  withinMs = cli.timeoutMs(),
 ): Promise<MemberList> {
+  const sent = request ?? { path: `${MEMBERS_PATH}?${maxWaitParameter(withinMs)}` };
   const unknownOutcomeHint =
     "The change may have taken effect, so check `quorate members list` before retrying.";
-  const body = await askCluster(cli, { ...request, unknownOutcomeHint }, withinMs);
+  const body = await askCluster(cli, { ...sent, unknownOutcomeHint }, withinMs);
   if (Array.isArray(body["members"])) {
     // The response came from a Quorate node, so the remaining fields don't need validating.
     cli.learnNames(body["members"]);
@@ -76,7 +77,7 @@ export async function waitForMembers(
   for (let waitedMs = 0; waitedMs < timeoutMs; waitedMs = performance.now() - startMs) {
     let list: MemberList;
     try {
-      list = await askMembers(cli, { path: MEMBERS_PATH }, timeoutMs - waitedMs);
+      list = await askMembers(cli, undefined, timeoutMs - waitedMs);
     } catch (error) {
       // If the deadline passes in the middle of a request, report what we were last waiting for,
       // which is more useful than the network error.

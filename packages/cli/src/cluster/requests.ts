@@ -39,6 +39,7 @@ const PAUSE_MS = 150;
 const LAST_ATTEMPT_MS = 1000;
 /** A node that takes longer than this to report its status is considered unreachable. */
 const STATUS_TIMEOUT_MS = 2000;
+const MAX_LEADER_WAIT_MS = 5000;
 const MAX_RATE_LIMIT_PAUSES = 20;
 
 /**
@@ -91,6 +92,14 @@ export async function askCluster(
     }
     await pause(PAUSE_MS);
   }
+}
+
+/**
+ * Returns the query parameter that limits how long a node waits for a leader. The node has to give
+ * up before the command does, or a cluster without a leader would be reported as unreachable.
+ */
+export function maxWaitParameter(withinMs: number): string {
+  return `max_wait_ms=${Math.min(Math.ceil(withinMs / 2), MAX_LEADER_WAIT_MS)}`;
 }
 
 /** Fetches JSON from a single node. Rejects with the node's own error or `QUORATE_UNREACHABLE`. */

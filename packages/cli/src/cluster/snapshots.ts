@@ -8,7 +8,7 @@ import { isStream, writeOutputFile } from "../files/output-file.ts";
 import type { Cli } from "../program/cli.ts";
 import { describeCause } from "./http.ts";
 import { rejectIfHung, skipHungEndpoints } from "./hung-endpoints.ts";
-import { openResponse } from "./requests.ts";
+import { maxWaitParameter, openResponse } from "./requests.ts";
 
 type Saved = { readonly clusterId: string; readonly index: number; readonly from: string };
 type SnapshotRequest = {
@@ -62,7 +62,8 @@ export async function saveSnapshot(
   file: string,
   { isStale = false }: { readonly isStale?: boolean } = {},
 ): Promise<Saved> {
-  const path = isStale ? `${SNAPSHOT_PATH}?consistency=stale` : SNAPSHOT_PATH;
+  const query = isStale ? "consistency=stale" : maxWaitParameter(cli.timeoutMs(DEFAULT_TIMEOUT_MS));
+  const path = `${SNAPSHOT_PATH}?${query}`;
   const problems: QuorateError[] = [];
   for (const endpoint of await skipHungEndpoints(cli)) {
     let response: Response | undefined;

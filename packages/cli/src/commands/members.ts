@@ -46,8 +46,8 @@ export function addMemberCommands(cli: Cli): void {
     .description("list every member with its role and replication lag")
     .option("--stale", "allow a stale read from any node; works without a leader")
     .action(async ({ stale }: { readonly stale?: true }) => {
-      const path = stale ? `${MEMBERS_PATH}?consistency=stale` : MEMBERS_PATH;
-      print(cli, await askMembers(cli, { path }));
+      const request = stale && { path: `${MEMBERS_PATH}?consistency=stale` };
+      print(cli, await askMembers(cli, request));
     });
 
   addRoleCommands(cli, members);

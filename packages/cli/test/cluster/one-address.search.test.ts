@@ -3,10 +3,17 @@
 
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { FakeService, ids, MemoryCluster, VirtualCluster } from "@quorate/server/fixtures";
+import {
+  FakeService,
+  ids,
+  MemoryCluster,
+  noLeader,
+  VirtualCluster,
+} from "@quorate/server/fixtures";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";
 import { run } from "../support/run.ts";
+import { inVirtualTime } from "../support/virtual-time.ts";
 
 type Fetch = (url: string, init: RequestInit) => Promise<Response>;
 
@@ -188,4 +195,14 @@ test("a follower lists each member's progress, and readmits one that lost its di
   expect((await cli(`members readmit ${follower}`)).stderr).toContain("nothing to readmit");
   expect(await cli(`members readmit ${wiped} --wait`)).toMatchObject({ exitCode: 0 });
   expect((await list()).match(/ \d+ ms +ok$/gm)).toHaveLength(3);
+});
+
+test("a node gives up waiting for a leader before the command times out", async () => {
+  const service = new FakeService({ id: "n2" });
+  service.failure = noLeader;
+  const cli = behindBalancer(async (url, init) => service.handle(new Request(url, init)), ["n2"]);
+
+  const ended = await inVirtualTime(() => cli("members list --timeout-ms 100"));
+  expect(ended.exitCode).toBe(3);
+  expect(service.lastQuery).toMatchObject({ timeoutMs: 50 });
 });

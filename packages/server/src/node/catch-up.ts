@@ -15,3 +15,11 @@ export function catchUp(
 ): Promise<Queried<unknown>> {
   return raft.query(emptyQuery, options);
 }
+
+/** Like `catchUp`, but waits out an election as a client's other reads do. */
+export function catchUpForRead(
+  node: Pick<ServiceNode, "runQuery">,
+  options: QueryOptions,
+): Promise<Queried<unknown>> {
+  return node.runQuery(emptyQuery, options);
+}

@@ -250,3 +250,29 @@ test("two of three initial voters bootstrap no cluster, and name the missing ini
   await cluster.startNode("n3");
   await cluster.leader();
 });
+
+test("a follower redirects admin requests if the client prefers that", async () => {
+  await using cluster = await MemoryCluster.start(3);
+  const leader = await cluster.leader();
+  const follower = cluster.ids.find((id) => id !== leader) ?? "";
+  expect(await cluster.request(follower, "GET", members)).toMatchObject({ status: 200 });
+  for (const [method, path] of [
+    ["GET", members],
+    ["DELETE", `${members}/${follower}`],
+    ["POST", `${members}/${follower}/readmission`],
+    ["POST", "/v1/cluster/leader-transfer"],
+    ["POST", "/v1/cluster/migrations"],
+    ["GET", "/v1/cluster/snapshot"],
+  ] as const) {
+    const reply = await cluster.request(follower, method, path, {
+      headers: { prefer: "redirect" },
+    });
+    expect([reply.status, reply.headers.get("location")]).toEqual([
+      307,
+      `http://${leader}.test${path}`,
+    ]);
+  }
+  expect(await cluster.request(follower, "POST", "/v1/cluster/migrations")).toMatchObject({
+    status: 200,
+  });
+});

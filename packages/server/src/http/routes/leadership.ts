@@ -8,6 +8,7 @@ import * as v from "valibot";
 import { scopeOf } from "../context.ts";
 import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
+import { redirectIfPreferred } from "../requests/redirect-preference.ts";
 import { optional } from "../requests/schemas.ts";
 import { rejectHeaders, validateJson, validateQuery } from "../requests/validators.ts";
 import { jsonResponse } from "../responses/success.ts";
@@ -45,6 +46,7 @@ export function leadershipRoutes(service: Service): Hono {
       // Reject idempotency keys, because the cluster doesn't store them for transfers and a retry
       // would move leadership again.
       rejectHeaders(c, ["idempotency-key", "if-match", "if-none-match"]);
+      redirectIfPreferred(c);
       try {
         return await transfer(c, service, c.req.valid("json").to);
       } catch (error) {

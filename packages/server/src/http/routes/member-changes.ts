@@ -13,6 +13,7 @@ import {
   failedCondition,
   type Tags,
 } from "../requests/conditions.ts";
+import { redirectIfPreferred } from "../requests/redirect-preference.ts";
 import { problemResponse, requestError } from "../responses/problem.ts";
 import type { Service } from "../service.ts";
 import { memberListEtag, memberListResponse } from "./member-list.ts";
@@ -36,6 +37,7 @@ export async function commitChanges(
       '"<configurationIndex>"` instead.';
     throw requestError("QUORATE_REQUEST_INVALID", message, { field: "Idempotency-Key" });
   }
+  redirectIfPreferred(c);
   try {
     // Make a follower catch up first, so that the result is the same whichever node handles the
     // request.

@@ -5,7 +5,7 @@ import { QuorateError } from "@quorate/contracts";
 import { isWildcard } from "@quorate/contracts/internal";
 import { encodeAddress, type MembershipChange } from "@quorate/raft";
 import { type Context, Hono, type MiddlewareHandler } from "hono";
-import { catchUp } from "../../node/catch-up.ts";
+import { catchUpForRead } from "../../node/catch-up.ts";
 import { leaderReplication } from "../../node/replication.ts";
 import { normalAddress } from "../../sockets/addresses.ts";
 import { requireRole } from "../middleware/roles.ts";
@@ -72,7 +72,7 @@ function listLevelRoutes(service: Service): Hono {
 
   app.get("/", operation({ summary: "List the members", kind: "read", responses }), async (c) => {
     // A linearizable read confirms that this node's configuration is up to date.
-    const { consistency } = await catchUp(service.node.raft, queryOptionsOf(c));
+    const { consistency } = await catchUpForRead(service.node, queryOptionsOf(c));
     return memberListResponse(c, service, consistency);
   });
 

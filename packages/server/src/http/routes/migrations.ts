@@ -7,6 +7,7 @@ import * as v from "valibot";
 import { scopeOf } from "../context.ts";
 import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
+import { redirectIfPreferred } from "../requests/redirect-preference.ts";
 import { validateJson } from "../requests/validators.ts";
 import { sendJson } from "../responses/success.ts";
 
@@ -26,6 +27,7 @@ export function migrationRoutes(node: Pick<StateNode<State>, "migrate" | "machin
     }),
     validateJson({}),
     async (c) => {
+      redirectIfPreferred(c);
       await scopeOf(c).writes.track(() => node.migrate({ timeoutMs: PROGRESS_TIMEOUT_MS }));
       const steps = node.machine.tables.migrations.steps.map(({ name }) => name);
       return sendJson(c, { steps });

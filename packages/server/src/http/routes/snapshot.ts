@@ -3,7 +3,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { type Context, Hono } from "hono";
-import { catchUp } from "../../node/catch-up.ts";
+import { catchUpForRead } from "../../node/catch-up.ts";
 import { encodeHeader } from "../../snapshot-file.ts";
 import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
@@ -80,7 +80,7 @@ class Downloads {
    */
   async start(c: Context): Promise<Response> {
     const { node } = this.#service;
-    const { consistency } = await catchUp(node.raft, queryOptionsOf(c));
+    const { consistency } = await catchUpForRead(node, queryOptionsOf(c));
     // Don't take a snapshot for a HEAD request, since it's expensive and the body would be
     // discarded.
     if (c.req.method === "HEAD") return c.body(null);
