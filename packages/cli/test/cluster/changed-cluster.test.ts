@@ -70,7 +70,10 @@ test.each([
 );
 
 test("a member with the data of another cluster does not count for the quorum", async () => {
-  const nodes = { ...oneNode().nodes, "127.0.0.1:8102": otherCluster("n2") };
+  const leader = new FakeService();
+  const peers = leader.leaderStatus().peers.map((peer) => ({ ...peer, lastContactMs: 5000 }));
+  leader.status = { peers };
+  const nodes = { ...oneNode(leader).nodes, "127.0.0.1:8102": otherCluster("n2") };
   const { stdout } = await run(["status"], nodes);
   expect(stdout).toMatch(/^n2 .* other cluster$/m);
   expect(stdout).toContain("(2 down)");

@@ -102,15 +102,12 @@ test("transfer without a name leaves the choice to the leader; -o json has a ver
   expect(service.transfers).toEqual([undefined]);
 });
 
-test("transfer finds the leader through a follower", async () => {
-  const leader = new FakeService({ id: "n3" });
-  const nodes = { "127.0.0.1:8101": follower("n1", 2, "n3"), "127.0.0.1:8103": leader };
-  expect(
-    await run(["leader", "transfer", "n2", "--endpoints", "127.0.0.1:8101"], nodes),
-  ).toMatchObject({
-    exitCode: 0,
-  });
-  expect(leader.transfers).toEqual(["n2"]);
+test("transfer is left to the follower, which forwards it", async () => {
+  const forwarder = new FakeService({ id: "n1" });
+  forwarder.status = { role: "follower", leaderId: "n3", peers: [] };
+  const moved = await run(["leader", "transfer", "n2"], { "127.0.0.1:8101": forwarder });
+  expect(moved.exitCode).toBe(0);
+  expect(forwarder.transfers).toEqual(["n2"]);
 });
 
 test.each([

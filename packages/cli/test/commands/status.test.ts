@@ -116,7 +116,9 @@ test("a condition that the diagnosis repeats is printed once", async () => {
     detail: "n1 has no data",
     hint: "wait",
   } as const;
-  service.status = { role: "follower", leaderId: undefined, peers: [], conditions: [condition] };
+  const configuration = { voters: ["n1"], learners: [] };
+  const role = "follower";
+  service.status = { role, leaderId: undefined, peers: [], configuration, conditions: [condition] };
   const fetch = async (url: string, init: RequestInit): Promise<Response> => {
     const response = await service.handle(new Request(url, init));
     if (!url.includes("/v1/status?")) return response;

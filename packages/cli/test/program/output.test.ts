@@ -37,7 +37,7 @@ test.each(["status", "status -o json", "doctor"])(
     const { service } = oneNode();
     const fetch = async (url: string, init: RequestInit) => {
       const response = await service.handle(new Request(url, init));
-      return url.endsWith("/status")
+      return url.includes("/status?")
         ? Response.json({ ...Object(await response.json()), cluster: hostile })
         : response;
     };

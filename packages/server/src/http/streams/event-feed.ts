@@ -76,7 +76,9 @@ export class EventFeed {
 
   /** Returns the events that a new reader would start with. */
   recent(): readonly ServiceEvent[] {
-    return this.#parts.monitor.history.after().map((event) => this.#format(event).data);
+    const events = this.#parts.monitor.history.after();
+    // The cast is safe because the stripped fields disappear when the events are serialized.
+    return events.map((event) => this.#format(event).data as ServiceEvent);
   }
 
   /** Closes all open streams. */
