@@ -133,6 +133,15 @@ export class ClientCalls {
   }
 
   /**
+   * Called when the node at `endpoint` keeps saying that it has lost touch with the cluster. If the
+   * endpoint is a load balancer, a new connection may lead to a healthier node. Over HTTP, the node
+   * closes the connection itself.
+   */
+  tryOtherConnection(endpoint: string): void {
+    this.#connections.get(endpoint)?.closeIfIdle();
+  }
+
+  /**
    * Records the cluster ID from the first result, and throws `QUORATE_CLUSTER_CHANGED` if a later
    * result comes from a different cluster.
    *

@@ -111,6 +111,8 @@ const MAX_SEARCH_PAUSE_MS = 100;
  */
 const QUICK = { rounds: 10, maxBytes: 64 * 1024 };
 
+/** An election normally finishes before a call has backed off this many times. */
+const ROUNDS_PER_ELECTION = 4;
 /**
  * How long to keep trying a leader that's one of the configured endpoints before going through a
  * follower. That leader has most likely just failed, so it's about to be replaced.
@@ -309,10 +311,7 @@ export class PendingCall {
       return;
     }
     this.#calls.onResult(result, this.#kind.effect === "once");
-    if (this.#kind.needsLeader && this.#endpoints.first(true) !== attempt.endpoint) {
-      this.#endpoints.leader = attempt.endpoint;
-      this.#calls.hasNewLeader = true;
-    }
+    if (this.#kind.needsLeader) this.#rememberRoute(attempt);
     if (rejection?.code === "QUORATE_SESSION_UNKNOWN") {
       this.#onSessionEnded(attempt, rejection);
       return;
@@ -328,6 +327,15 @@ export class PendingCall {
     }
     this.#release();
     this.#resolve?.(result);
+  }
+
+  /** Makes later calls start at the endpoint that has just led to the leader. */
+  #rememberRoute({ endpoint, isForwarded }: Attempt): void {
+    // Don't replace a direct route that was found while this attempt was in flight.
+    if (isForwarded && !this.#calls.forwarding.isOn) return;
+    if (this.#endpoints.first(true) === endpoint) return;
+    this.#endpoints.leader = endpoint;
+    this.#calls.hasNewLeader = true;
   }
 
   onLost(attempt: Attempt, error: QuorateError): void {
@@ -371,6 +379,9 @@ export class PendingCall {
     // found its successor.
     if (this.#endpoints.leader === endpoint) this.#endpoints.leader = undefined;
     if (error.code === "QUORATE_UNREACHABLE") this.#endpoints.putLast(endpoint);
+    if (aboutLeader.has(error.code) && this.#rounds >= ROUNDS_PER_ELECTION) {
+      this.#calls.tryOtherConnection(endpoint);
+    }
     const leader = this.#leaderToTry(error, endpoint);
     if (leader !== undefined && !this.#hasTried(leader)) this.#ask(leader);
     else this.#askNext({ isHedge: false });
@@ -492,13 +503,13 @@ export class PendingCall {
     const direct = this.#markedIfRetry(this.#request);
     const { forwarding } = this.#calls;
     const request = forwarding.isOn && this.#kind.needsLeader ? markForward(direct) : direct;
-    const attempt = new Attempt(this, endpoint);
+    const attempt = new Attempt(this, endpoint, request !== direct);
     this.#attemptCount += 1;
     this.#attempts.begin(attempt);
     this.#wakeIn(HEDGE_MS + Math.floor(request.content.length / 1024), nowMs);
     try {
       attempt.sent = this.#calls.send(endpoint, request, attempt);
-      if (request !== direct) forwarding.probeIfDue(endpoint, nowMs);
+      if (attempt.isForwarded) forwarding.probeIfDue(endpoint, nowMs);
     } catch (error) {
       // Sending throws if the platform doesn't support sockets, in which case nothing was sent.
       this.#attempts.ruleOut(attempt);
@@ -623,12 +634,15 @@ export class PendingCall {
 /** A single attempt to send the call to a particular node. */
 class Attempt implements Receiver {
   readonly endpoint: string;
+  /** True if the request asks a follower to forward it. */
+  readonly isForwarded: boolean;
   sent: Sent | undefined;
   readonly #call: PendingCall;
 
-  constructor(call: PendingCall, endpoint: string) {
+  constructor(call: PendingCall, endpoint: string, isForwarded: boolean) {
     this.#call = call;
     this.endpoint = endpoint;
+    this.isForwarded = isForwarded;
   }
 
   onResponse(response: Uint8Array, clusterId: string | undefined): void {

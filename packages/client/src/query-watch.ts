@@ -122,6 +122,7 @@ export class QueryWatch implements Receiver {
     this.#leaveNode();
     endpoints.putLast(this.#endpoint);
     const outage = this.#currentOutage();
+    if (outage.attempts > 0) this.#calls.tryOtherConnection(this.#endpoint);
     const retry = (lateMs: number): void => {
       // The timer fires late if the device was asleep. We didn't try any nodes during that time, so
       // don't count it towards the timeout.

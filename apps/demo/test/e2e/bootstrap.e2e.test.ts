@@ -18,7 +18,7 @@ describe.each(transports)("three processes over %s", (transport) => {
     expect(cluster.members).toHaveLength(3);
   });
 
-  test("take writes and reads through each node, which names the leader with 307", async () => {
+  test("take writes and reads through each node, which redirects to the leader on request", async () => {
     const { cluster, observer } = await startCluster(3, transport);
     const leader = await observer.leader();
     for (const id of others(cluster, leader.id)) {
@@ -27,25 +27,23 @@ describe.each(transports)("three processes over %s", (transport) => {
       const rejected = await ask(url, "/v1/counters/hits/increments", {
         method: "POST",
         body: { by: 2 },
+        headers: { prefer: "redirect" },
       });
       expect(rejected.status).toBe(307);
       expect(rejected.headers.get("raft-leader")).toBe(leader.id);
       expect(rejected.headers.get("location")).toBe(
         `${cluster.member(leader.id).url}/v1/counters/hits/increments`,
       );
-      const followed = await fetch(`${url}/v1/counters/hits/increments`, {
+      const forwarded = await ask(url, "/v1/counters/hits/increments", {
         method: "POST",
-        headers: { "content-type": "application/json" },
-        body: JSON.stringify({ by: 2 }),
+        body: { by: 2 },
       });
-      expect(followed.status).toBe(200);
+      expect(forwarded.status).toBe(200);
       const read = await fetch(`${url}/v1/counters/hits`);
       expect(await read.json()).toMatchObject({ name: "hits" });
       const withQuery = "/v1/counters/hits?max_wait_ms=5000";
-      const redirected = await ask(url, withQuery);
+      const redirected = await ask(url, withQuery, { headers: { prefer: "redirect" } });
       expect(redirected.headers.get("location")).toBe(cluster.member(leader.id).url + withQuery);
-      const direct = await ask(url, "/v1/counters/hits?redirect=never");
-      expect(direct.status).toBe(421);
     }
     const total = await ask(cluster.member(leader.id).url, "/v1/counters/hits");
     expect(total.body).toMatchObject({ name: "hits", value: 4 });

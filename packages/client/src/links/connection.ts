@@ -76,12 +76,15 @@ const afterWelcome: FrameLimits = {
   alive: 0,
   rejection: maxHandshakeBytes,
 };
+/** Keeps `closeIfIdle` from making a client reconnect constantly during an outage. */
+const MIN_AGE_MS = 1000;
 const cancellation = encodeRequest({ type: "cancel" });
 
 export class Connection {
   readonly #settings: ConnectSettings;
   readonly #endpoint: string;
   readonly #onEnd: () => void;
+  readonly #openedAtMs: number;
   readonly #channel: ByteChannel;
   readonly #reader: FrameReader;
   readonly #liveness: Liveness;
@@ -110,6 +113,7 @@ export class Connection {
     this.#settings = settings;
     this.#endpoint = endpoint;
     this.#onEnd = onEnd;
+    this.#openedAtMs = settings.clock.now();
     this.#reader = new FrameReader(beforeWelcome, (type, payload) => this.#onFrame(type, payload));
     this.#channel = settings.dial(endpoint, {
       onOpen: () => this.#sendHello(),
@@ -168,6 +172,13 @@ export class Connection {
     if (this.#state === "ready") this.#flush();
     this.#stop();
     this.#channel.end();
+  }
+
+  /** Closes the connection, unless it's in use or was only just opened. */
+  closeIfIdle(): void {
+    const isIdle = this.#open.size === 0 && this.#queue.length === 0;
+    const ageMs = this.#settings.clock.now() - this.#openedAtMs;
+    if (isIdle && ageMs >= MIN_AGE_MS) this.close();
   }
 
   /** Closes the connection immediately and fails all of its requests with `error`. */

@@ -83,6 +83,8 @@ type Connection = {
 /** How clients reach the members. */
 export type Wire = "tcp" | "http";
 
+const deaf: ByteChannelEvents = { onData() {}, onDrain() {}, onClose() {} };
+
 export class Cluster {
   readonly clock = new VirtualClock({ idleTurns: 12 });
   readonly members = new Map<string, Member>();
@@ -91,6 +93,8 @@ export class Cluster {
   readonly clients: Client[] = [];
   /** Runs the retries of commands and queries. Undefined stands for an interruption. */
   timeLimit = <T>(run: () => T): T | undefined => run();
+  /** Maps the host that a client dials to a member, or to undefined if its packets are dropped. */
+  route = (host: string): string | undefined => host;
   #network = memoryNetwork();
   /** The members that receive requests and never respond. */
   readonly #hanging = new Set<string>();
@@ -137,8 +141,8 @@ export class Cluster {
       endpoints: ids.map((id) => `${wire}://${id}:1`),
       clock: this.clock,
       random: this.#random,
-      dial: (endpoint, events) => this.#dial(new URL(endpoint).hostname, events),
-      fetch: (url, init) => this.#fetch(new URL(url).hostname, new Request(url, init)),
+      dial: (endpoint, events) => this.#dial(this.route(new URL(endpoint).hostname), events),
+      fetch: (url, init) => this.#fetch(this.route(new URL(url).hostname), new Request(url, init)),
       ...options,
     });
     this.clients.push(client);
@@ -248,7 +252,7 @@ export class Cluster {
       random: this.#random,
     });
     const addressOf = (member: string) => `${member}:1`;
-    const access = new AccessControl({ ...this.#access, clock });
+    const access = new AccessControl({ state, ...this.#access, clock });
     const port = new ClientPort({
       node,
       clock,
@@ -274,7 +278,8 @@ export class Cluster {
     }
   }
 
-  #dial(id: string, events: ByteChannelEvents & { onOpen(): void }) {
+  #dial(id: string | undefined, events: ByteChannelEvents & { onOpen(): void }) {
+    if (id === undefined) return pipe({ near: () => events, far: () => deaf }).near.channel;
     let server: ByteChannelEvents | undefined;
     const connected = pipe({
       near: () => events,
@@ -297,8 +302,8 @@ export class Cluster {
     return connected.near.channel;
   }
 
-  #fetch(id: string, request: Request): Promise<Response> {
-    if (!this.#hanging.has(id)) return this.member(id).handle(request);
+  #fetch(id: string | undefined, request: Request): Promise<Response> {
+    if (id !== undefined && !this.#hanging.has(id)) return this.member(id).handle(request);
     return new Promise((_, reject) => {
       request.signal.addEventListener("abort", () => reject(request.signal.reason));
     });
