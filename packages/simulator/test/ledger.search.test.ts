@@ -1,5 +1,6 @@
 // The real call layer under all faults, with three releases: see `ledger/audit.ts` for the
 // checks. `pnpm --filter @quorate/simulator ledger 17 1` repeats the seed 17.
+import { byDepth } from "@quorate/repo/depth";
 import { expect, test } from "vitest";
 import { simulateLedger } from "./ledger/simulate-ledger.ts";
 import { sumOf } from "./support/sums.ts";
@@ -50,6 +51,20 @@ test("each call takes effect as its result says, in a linearizable order", async
     runs.push({ ...counts, ...faults, ...reached });
   }
   expect(missing()).toEqual([]);
+});
+
+test("the same holds when followers forward the requests of clients", async () => {
+  const runs: Record<string, number>[] = [];
+  for (let seed = 1; seed <= byDepth({ normal: 15, deep: 300 }); seed += 1) {
+    const { counts } = await simulateLedger(seed, { forwardsClients: true });
+    runs.push(counts);
+  }
+  for (const name of ["forwarded once", "forwarded retry", "replayed", "outcome unknown"]) {
+    expect(
+      sumOf(runs, (run) => run[name] ?? 0),
+      name,
+    ).toBeGreaterThan(0);
+  }
 });
 
 test("a seed repeats its run", async () => {

@@ -7,6 +7,7 @@ import {
   unwrap,
   type CallIdentity,
   type CallResult,
+  dependsOnRelease,
   encodeCall,
   encodeRequest,
   markRetry,
@@ -21,6 +22,12 @@ type Result = { readonly entry: JournalEntry };
 /** A request of the outside client. It has a sequence number or a key, so it may be retried. */
 type NamedRequest = { readonly record: WriteRecord; readonly bytes: Uint8Array; place?: string };
 
+type CallerOptions = {
+  readonly keyWindowMs: number;
+  /** If true, the outside client uses every member, and followers forward its requests. */
+  readonly forwardsClients: boolean;
+};
+
 const WORKERS = 2;
 /** A closed node is started again only until the faults end. */
 const CLOSES_UNTIL_MS = 4000;
@@ -30,12 +37,14 @@ const finalCodes = ["QUORATE_NOT_DEFINED/command", "QUORATE_POISON_COMMAND"];
 export class Callers {
   readonly #records: Records;
   readonly #keyWindowMs: number;
+  readonly #forwardsClients: boolean;
   readonly #keyed: WriteRecord[] = [];
   readonly #named: NamedRequest[] = [];
   #session: CallerSession | undefined;
   #leader: { readonly member: Member; readonly term: number } | undefined;
 
-  constructor(records: Records, { keyWindowMs }: { readonly keyWindowMs: number }) {
+  constructor(records: Records, { keyWindowMs, forwardsClients }: CallerOptions) {
+    this.#forwardsClients = forwardsClients;
     this.#records = records;
     this.#keyWindowMs = keyWindowMs;
   }
@@ -59,7 +68,8 @@ export class Callers {
     const term = member.node.machine.layer.leadingTerm;
     if (term !== undefined) this.#noteLeader(member, term);
     if (member.random() < (term === undefined ? 0.01 : 0.06)) return this.#burst(member);
-    if (term !== undefined && member.random() < 0.6) return this.#serveClient(member);
+    const hasClient = term !== undefined || this.#forwardsClients;
+    if (hasClient && member.random() < 0.6) return this.#serveClient(member);
     const choice = member.random();
     if (choice < 0.3) return this.#read(member);
     if (choice < 0.4) return this.#batch(member);
@@ -206,10 +216,19 @@ export class Callers {
   }
 
   #send(member: Member, request: NamedRequest, bytes: Uint8Array): Promise<void> {
-    const returned = member.node.runRequest(bytes, optionsOf(member)).then(({ result }) => {
-      if (member.isRunning()) this.#onResult(member, request, result);
-      return unwrap(result) as Result; // the result of every command
-    });
+    const { node, random } = member;
+    const forward = this.#forwardsClients ? pick(random, ["once", "retry"] as const) : undefined;
+    const isForwarded = forward !== undefined && node.machine.layer.leadingTerm === undefined;
+    const returned = node
+      .runRequest(bytes, { ...optionsOf(member), forward })
+      .then(({ result }) => {
+        if (isForwarded) this.#records.count(`forwarded ${forward}`);
+        // In a node's session, an unknown command isn't recorded under the client's key, so a retry
+        // may still succeed on a different release.
+        const isProvisional = forward === "retry" && dependsOnRelease(result);
+        if (member.isRunning() && !isProvisional) this.#onResult(member, request, result);
+        return unwrap(result) as Result; // the result of every command
+      });
     return this.#attempt(member, request.record, returned);
   }
 
@@ -231,7 +250,10 @@ export class Callers {
 
   async #openSession({ node, isRunning }: Member): Promise<void> {
     const request = encodeRequest({ type: "openSession" });
-    const opened = await node.runRequest(request, { timeoutMs: 1000 }).catch(() => undefined);
+    const forward = this.#forwardsClients ? "once" : undefined;
+    const opened = await node
+      .runRequest(request, { timeoutMs: 1000, forward })
+      .catch(() => undefined);
     if (opened?.result.type !== "ok" || !isRunning()) return;
     this.#session = new CallerSession(opened.result.value);
   }

@@ -30,7 +30,7 @@ const aroundTheLayer: ApplicationFaultChoice = {
 };
 
 /** Rejects with a `SimulationFailure` if a property does not hold. */
-export async function simulateLedger(seed: number) {
+export async function simulateLedger(seed: number, { forwardsClients = false } = {}) {
   const records = new Records();
   // The divisors have no common factor, so all combinations occur.
   const keysLast = seed % 5 < 3;
@@ -38,7 +38,7 @@ export async function simulateLedger(seed: number) {
   const result = await simulateApplication({
     seed,
     releases,
-    main: new Callers(records, { keyWindowMs }).main,
+    main: new Callers(records, { keyWindowMs, forwardsClients }).main,
     nodes: [3, 3, 2, 3, 5, 3, 1][seed % 7] ?? 3,
     durationMs: 5000,
     faults: (["swarm", aroundTheLayer, "all", aroundTheLayer] as const)[seed % 4] ?? "all",

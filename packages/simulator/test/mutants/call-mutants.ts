@@ -10,7 +10,7 @@ const KEEP_RESULT =
   "this.#save(request, { requestHash, completion, index: 0, term: 0 }, !dependsOnRelease);";
 const WITHDRAW = "withdraw(submission: Submission): boolean {";
 const ABORT = "handleEvent(): void {";
-const HOLD = "    this.#callers.push({ submission, completion, first });\n";
+const HOLD = "    this.#callers.push({ submission, completion, first, isByKey });\n";
 
 /** Responds at once if the condition holds, instead of holding the result for its batch. */
 function respondsEarly(condition: string): Edit {

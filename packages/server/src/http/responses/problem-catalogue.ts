@@ -41,11 +41,7 @@ const entries: Readonly<Record<string, Entry>> = {
   QUORATE_PROPOSAL_DROPPED: known(503),
   QUORATE_READ_TIMEOUT: known(504, "Retry, or use `consistency=stale`."),
   QUORATE_ABORTED: known(504),
-  QUORATE_UNAUTHENTICATED: known(
-    401,
-    "Send an `Authorization: Bearer TOKEN` header. With curl, use `--location-trusted` to keep " +
-      "the header on redirects.",
-  ),
+  QUORATE_UNAUTHENTICATED: known(401, "Send an `Authorization: Bearer TOKEN` header."),
   QUORATE_FORBIDDEN: known(403),
   "QUORATE_INTERNAL/authorize": known(503),
   QUORATE_RATE_LIMITED: known(429),

@@ -31,8 +31,7 @@ export function openApiDocument(
   }
   const problem = {
     description:
-      "Problem details (RFC 9457). In a 307 or 421 response, the `Location` header points to " +
-      "the leader.",
+      "Problem details (RFC 9457). In a 307 response, the `Location` header points to the leader.",
     content: { "application/problem+json": { schema: convert(schemas.problem, "output") } },
   };
   return {
