@@ -5,7 +5,7 @@ import { fullCodeOf, QuorateError } from "@quorate/contracts";
 import { encodeFailure, encodeResult } from "@quorate/state/protocol";
 import { expect, test } from "vitest";
 import { connect, type ConnectOptions } from "../src/index.ts";
-import { clusterIdHeader, contentType } from "../src/protocol/index.ts";
+import { clusterIdHeader, contentType, decodeHttpRequest } from "../src/protocol/index.ts";
 
 /**
  * Returns the result of a request to a follower whose leader is on another machine, and the
@@ -21,10 +21,12 @@ async function askFollower(options: ConnectOptions): Promise<readonly unknown[]>
   });
   const encoded = encodeResult({ type: "ok", index: 1, term: 1, replayed: false, value: {} });
   let received: string | null = null;
-  const fetch: ConnectOptions["fetch"] = (url, { headers }) => {
+  const fetch: ConnectOptions["fetch"] = (url, { headers, body: sent }) => {
     const isLeader = url.includes("//leader");
     if (isLeader) received = new Headers(headers).get("authorization");
-    const body = new Uint8Array(isLeader ? encoded : encodeFailure(redirect));
+    const request = decodeHttpRequest(sent as Uint8Array);
+    const isForwarded = request.type !== "query" || request.conditions.forward;
+    const body = new Uint8Array(isLeader || isForwarded ? encoded : encodeFailure(redirect));
     return Promise.resolve(
       new Response(body, {
         headers: { "content-type": contentType, [clusterIdHeader]: "5f0c2a9e41d7b386" },
@@ -44,7 +46,8 @@ async function askFollower(options: ConnectOptions): Promise<readonly unknown[]>
 test.each([
   [{ endpoints: ["https://follower"] }, ["ok", "Bearer secret"]],
   [{ endpoints: ["http://follower"], insecure: true }, ["ok", "Bearer secret"]],
-  [{ endpoints: ["http://127.0.0.1"] }, ["QUORATE_TLS_FAILED/required", null]],
+  // The token can't be sent to the leader in plain text, so the follower has to forward.
+  [{ endpoints: ["http://127.0.0.1"] }, ["ok", null]],
 ])("a redirect from %j ends with %j", async (options, expected) => {
   expect(await askFollower(options)).toEqual(expected);
 });
