@@ -13,8 +13,8 @@ import {
   conditionsOf,
 } from "./health.ts";
 import { wrongPortHintOf } from "./http.ts";
-import { livenessOf, reachesAdvertisedAddresses } from "./liveness.ts";
-import type { NodeReport } from "./node-reports.ts";
+import { isOutOfReach, livenessOf, reachesAdvertisedAddresses } from "./liveness.ts";
+import { endpointFaultOf, type NodeReport } from "./node-reports.ts";
 
 /**
  * The kinds of finding, in the order they're listed:
@@ -158,7 +158,7 @@ function unlocatedFindingsOf(node: string, health: ClusterHealth): readonly Find
 /** Returns the finding for a node whose status couldn't be fetched, either directly or by relay. */
 function findingOfError(report: NodeReport, error: QuorateError, health: ClusterHealth): Finding {
   const node = report.id ?? report.endpoint;
-  if (error.code === "QUORATE_UNREACHABLE") {
+  if (isOutOfReach(report, health)) {
     const liveness = livenessOf(health, report.id);
     if (liveness === "up") return { kind: "symptom", node, ...NOT_REPORTING };
     // The CLI's own error explains nothing if it can't reach the healthy nodes' addresses either.
@@ -199,6 +199,11 @@ function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {
   if (error !== undefined) return [findingOfError(report, error, health)];
   if (status === undefined) return [];
   const findings = conditionsOf(status, health).map((condition) => findingOf(node, condition));
+  const fault = endpointFaultOf(report);
+  if (fault !== undefined) {
+    const condition = { code: fault.code, reason: reasonOf(fault), detail: fault.message };
+    findings.push(findingOf(node, condition));
+  }
   if (view === undefined) return findings;
   if (status.diagnosis === undefined && !confirmsLeader) {
     findings.push({

@@ -39,6 +39,20 @@ export function livenessOf(evidence: Evidence, id: string | undefined): Liveness
   return reachesAdvertisedAddresses(evidence) && !unlocated.includes(id) ? "down" : "unknown";
 }
 
+/**
+ * Returns true if a report's error says nothing about the node. Unless the CLI can reach the other
+ * nodes' advertised addresses, even a response may have come from a proxy or an unrelated service.
+ */
+export function isOutOfReach(
+  { id, error }: NodeReport,
+  evidence: Pick<Evidence, "reports">,
+): boolean {
+  if (error === undefined) return false;
+  if (error.code === "QUORATE_UNREACHABLE") return true;
+  // A report without an ID is about one of the operator's endpoints, not an advertised address.
+  return id !== undefined && !reachesAdvertisedAddresses(evidence);
+}
+
 /** Returns true if at least one node answered at the address that it advertises. */
 export function reachesAdvertisedAddresses({ reports }: Pick<Evidence, "reports">): boolean {
   return reports.some(({ id, endpoint, status }) =>

@@ -17,6 +17,8 @@ export type NodeReport = {
   readonly error?: QuorateError;
   /** True if another node fetched the status, because the CLI couldn't reach this one directly. */
   readonly isRelayed?: boolean;
+  /** For a relayed status, the error from this node's address if it's one of the endpoints. */
+  readonly endpointError?: QuorateError | undefined;
   /**
    * Whether the node completed a linearizable read, which proves that its leader currently has a
    * majority. Only checked if `confirm` is set.
@@ -103,12 +105,12 @@ async function askMember(
   ofEndpoints: readonly NodeReport[],
 ): Promise<{ readonly report?: NodeReport; readonly stranger?: Answered }> {
   const { id, http } = target.member;
-  const hasFailed = ofEndpoints.some(({ endpoint, error }) => endpoint === http && error);
-  const direct = http === null || hasFailed ? [] : [statusRequest(survey, http)];
+  const endpointError = ofEndpoints.find(({ endpoint }) => endpoint === http)?.error;
+  const direct = http === null || endpointError !== undefined ? [] : [statusRequest(survey, http)];
   const relayed = repeatForBalancer(survey.cli, statusRequest(survey, target.source.endpoint, id));
   const reports = await hedge([...direct, ...relayed], (report) => isFrom(target, report));
   const report = reports.find((each) => isFrom(target, each));
-  if (report !== undefined) return { report };
+  if (report !== undefined) return { report: { ...report, endpointError } };
   const atAddress = reports.find(({ isRelayed }) => !isRelayed);
   if (atAddress === undefined) return {};
   if (!isAnswered(atAddress)) return { report: { ...atAddress, id } };
@@ -201,6 +203,15 @@ function withoutDuplicates(reports: readonly NodeReport[]): readonly NodeReport[
     byNode.set(`${nameOf(report)} ${report.status?.clusterId}`, report);
   }
   return [...byNode.values()];
+}
+
+/**
+ * Returns the error from a node's endpoint if something answered there but the status still had to
+ * be relayed, for example because the node rejects the token. The operator listed that endpoint, so
+ * they expect it to work.
+ */
+export function endpointFaultOf({ endpointError }: NodeReport): QuorateError | undefined {
+  return endpointError?.code === "QUORATE_UNREACHABLE" ? undefined : endpointError;
 }
 
 function isAnswered(report: NodeReport): report is Answered {

@@ -21,8 +21,8 @@ import {
   withHint,
 } from "../cluster/health.ts";
 import { wrongPortHintOf } from "../cluster/http.ts";
-import { livenessOf, stateOf } from "../cluster/liveness.ts";
-import type { NodeReport } from "../cluster/node-reports.ts";
+import { isOutOfReach, livenessOf, stateOf } from "../cluster/liveness.ts";
+import { endpointFaultOf, type NodeReport } from "../cluster/node-reports.ts";
 import { addClusterOptions, milliseconds, wholeNumber } from "../program/options.ts";
 import { durationText, tableText } from "../program/table.ts";
 import { escapeControls } from "../program/terminal.ts";
@@ -212,7 +212,10 @@ function errorsOf(report: NodeReport, health: ClusterHealth): string {
   if (foreignClusterOf(report, clusterId) !== undefined) return "other cluster";
   const { id, status, error } = report;
   const ownConditions = status?.conditions.filter(({ peer }) => peer === undefined) ?? [];
-  const conditions = error === undefined ? ownConditions : [error];
+  const failure = isOutOfReach(report, health)
+    ? { code: "QUORATE_UNREACHABLE" }
+    : (error ?? endpointFaultOf(report));
+  const conditions = failure === undefined ? ownConditions : [...ownConditions, failure];
   const errors = conditions.map((condition) => {
     const fullCode = fullCodeOf(condition);
     return conditionNames[fullCode] ?? conditionNames[condition.code] ?? fullCode;
@@ -257,7 +260,7 @@ function nodeDetailsOf(report: NodeReport, health: ClusterHealth): readonly stri
   const { endpoint, error, status } = report;
   if (status === undefined) {
     const failure = `${endpoint}: ${fullCodeOf(error)}: ${error?.message}`;
-    if (error?.code === "QUORATE_UNREACHABLE" && livenessOf(health, report.id) === "up") {
+    if (isOutOfReach(report, health) && livenessOf(health, report.id) === "up") {
       return [failure, `${report.id}: ${NOT_REPORTING.detail}. Hint: ${NOT_REPORTING.hint}`];
     }
     const hint = wrongPortHintOf(endpoint, error?.cause);
@@ -267,5 +270,7 @@ function nodeDetailsOf(report: NodeReport, health: ClusterHealth): readonly stri
   const conditions = (foreign === undefined ? conditionsOf(status, health) : [foreign]).map(
     (condition) => `${fullCodeOf(condition)}: ${withHint(condition)}`,
   );
+  const fault = endpointFaultOf(report);
+  if (fault !== undefined) conditions.push(`${fullCodeOf(fault)}: ${fault.message}`);
   return [...conditions, ...diagnosisOf(status)].map((line) => `${status.id}: ${line}`);
 }

@@ -21,6 +21,7 @@ const env = { QUORATE_ENDPOINTS: "balancer" };
 const refused: Fetch = () =>
   Promise.reject(Object.assign(new TypeError("fetch failed"), { code: "ECONNREFUSED" }));
 const blackHole: Fetch = () => new Promise(() => {});
+const otherService: Fetch = () => Promise.resolve(new Response("Not found", { status: 404 }));
 /** Another cluster whose nodes have the same names, and which always has a leader. */
 const otherCluster: Fetch = async (url, init) => {
   const service = new FakeService({ id: new URL(url).hostname.slice(0, 2) });
@@ -52,6 +53,7 @@ test.each([
   ["refuse connections", refused],
   ["drop packets", blackHole],
   ["lead to another cluster", otherCluster],
+  ["lead to another service", otherService],
   ["all lead to the same node", undefined],
 ])("a cluster is healthy even if its advertised addresses %s", async (_name, advertised) => {
   await using cluster = await VirtualCluster.start();
@@ -129,7 +131,7 @@ test("a node that's cut off can't tell whether the others are down, but a balanc
 test.each(["n1", "n3"])("%s isn't down while only its Raft thread responds", async (busy) => {
   await using cluster = await VirtualCluster.start();
   cluster.loses = ({ type, to }) => type === "callRequest" && to === busy;
-  const cli = behindBalancer(inTurns(cluster), ["n2"]);
+  const cli = behindBalancer(inTurns(cluster), ["n2"], otherService);
 
   const status = await cli("status");
   expect(status.exitCode).toBe(0);
@@ -137,6 +139,17 @@ test.each(["n1", "n3"])("%s isn't down while only its Raft thread responds", asy
   expect(status.stdout).toContain("tolerates 1 more failure (1 up but not reporting)");
   const stdout = expect.stringContaining(`Cause (on ${busy}): the node is up, but didn't report`);
   expect(await cli("doctor")).toMatchObject({ exitCode: 1, stdout });
+});
+
+test("relaying doesn't hide that a listed endpoint answers with an error", async () => {
+  await using cluster = await VirtualCluster.start();
+  const toNode = inTurns(cluster);
+  const fetch: Fetch = (url, init) => (url.includes("n3.test") ? otherService : toNode)(url, init);
+
+  const doctor = await run(["doctor", "--endpoints", "n1.test,n2.test,n3.test"], {}, { fetch });
+  expect(doctor.exitCode).toBe(1);
+  expect(doctor.stdout).toMatch(/^Cause \(on n3\): http:\/\/n3\.test responded with status 404/);
+  expect(doctor.stdout).toContain("tolerates 1 more failure  id");
 });
 
 test("a bundle files each node's events and metrics under that node", async () => {
