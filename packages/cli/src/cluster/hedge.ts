@@ -31,13 +31,15 @@ export async function hedge<Result>(
   const enough = Promise.withResolvers<void>();
   const done = new AbortController();
   const started: Promise<unknown>[] = [];
+  const run = async (attempt: Attempt<Result>, position: number): Promise<void> => {
+    const result = await attempt(done.signal);
+    results[position] = [result];
+    if (isEnough(result)) enough.resolve();
+  };
   let timer: ReturnType<typeof setTimeout> | undefined;
   try {
     for (const [position, attempt] of attempts.entries()) {
-      const finished = attempt(done.signal).then((result) => {
-        results[position] = [result];
-        if (isEnough(result)) enough.resolve();
-      }, enough.reject);
+      const finished = run(attempt, position).catch(enough.reject);
       started.push(finished);
       const slow = new Promise((resolve) => void (timer = setTimeout(resolve, HEDGE_MS)));
       await Promise.race([enough.promise, finished, slow]);

@@ -49,7 +49,9 @@ export function addDoctorCommand(cli: Cli): void {
       const diagnostics = await downloadDiagnostics(cli, health);
       const metrics = Object.fromEntries(diagnostics.map((each) => [each.id, each.metrics]));
       const findings = listFindings(health, metrics);
-      const events = diagnostics.flatMap((each) => each.events).sort((a, b) => a.timeMs - b.timeMs);
+      const events = diagnostics
+        .flatMap((each) => each.events)
+        .toSorted((a, b) => a.timeMs - b.timeMs);
       const result = { ...jsonOf(health), cause: jsonOfCause(causeOf(health, findings)), findings };
       cli.print(result, cli.forPeople(textOf(health, findings, events)));
       const hasOnlyFindings = health.exitCode === exitCodes.ok && findings.some(needsAttention);
