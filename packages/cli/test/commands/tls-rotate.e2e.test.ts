@@ -28,13 +28,14 @@ beforeEach(async () => {
 /** Runs the command. Node `i` reports the certificates that are in `folders[i]` at each request. */
 function rotate(folders: readonly string[], ...flags: readonly string[]) {
   const fetch = async (url: string, request: RequestInit): Promise<Response> => {
-    const folder = folders[Number(new URL(url).port) - 8101];
+    const position = Number(new URL(url).port) - 8101;
+    const folder = folders[position];
     const texts = {
       ca: read(`${folder}/ca.pem`),
       cert: read(`${folder}/n1.pem`),
       key: read(`${folder}/n1-key.pem`),
     };
-    const service = new FakeService();
+    const service = new FakeService({ id: `n${position + 1}` });
     service.monitor.certificates.set(
       "peer",
       createCredentials(texts, { sources: texts, uses: [] }).loaded,
