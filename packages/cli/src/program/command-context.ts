@@ -21,15 +21,20 @@ export type CommandContext<S extends State> = {
    * retried after a failover. If the command fails after a call might have been applied, it exits
    * with code 4.
    *
+   * If a command that supports `--idempotency-key` makes several writes, give each write after the
+   * first its own `step`. The call's key is derived from the command's key and the step, so a retry
+   * of the command must use the same step for the same call.
+   *
    * @example
    * const { result } = await cli.write((call) => call.sales.add("tea"));
    */
   write<Result>(
     makeCall: (call: PlannedCalls<S>) => PlannedCall<Result>,
+    options?: { readonly step?: string | undefined },
   ): Promise<WriteResult<Result>>;
   /**
    * Adds the `--idempotency-key` option to a command, and returns the command. A key identifies a
-   * single call, so if the command calls `write` a second time, it rejects with
+   * single call, so if the command calls `write` again without a new `step`, it rejects with
    * `QUORATE_ARGUMENT_INVALID`.
    */
   addIdempotencyKey(command: Command): Command;
@@ -59,24 +64,27 @@ export function createCommandContext<S extends State>(
   { state = {} as S, describeRejection }: Partial<ServiceDefinition<S>>,
 ): CommandContext<S> {
   /** Only set if the running command supports `--idempotency-key`. */
-  let keyFlags: { readonly idempotencyKey?: string } | undefined;
-  let hasCalledWrite = false;
+  let commandKey: string | undefined;
+  const usedSteps = new Set<string | undefined>();
   const readers: StateClient<S>[] = [];
   // Pin the command to the cluster it has read from. Otherwise it could read from the old cluster
   // and then write that data to a restored one.
   const adoptClusterOfReaders = (): void => {
     for (const reader of readers) cli.clusterId ??= reader.clusterId;
   };
-  async function write<Result>(makeCall: (call: PlannedCalls<S>) => PlannedCall<Result>) {
+  async function write<Result>(
+    makeCall: (call: PlannedCalls<S>) => PlannedCall<Result>,
+    step: string | undefined,
+  ) {
     const plan = planCall(state, makeCall);
-    const hasKeyOption = keyFlags !== undefined;
-    // Reject a second write even if the user didn't pass a key. After an unknown outcome we suggest
-    // retrying with one write's key, and doing that would apply the other write twice.
-    if (hasKeyOption && hasCalledWrite) throw secondWrite();
-    hasCalledWrite = true;
+    const hasKeyOption = commandKey !== undefined;
+    // Two writes with the same step would share a key, so the second one wouldn't be applied.
+    if (hasKeyOption && usedSteps.has(step)) throw repeatedStep();
+    usedSteps.add(step);
     adoptClusterOfReaders();
-    const idempotencyKey = keyFlags?.idempotencyKey ?? crypto.randomUUID();
-    const result = await sendCall(cli, plan, { idempotencyKey, hasKeyOption, describeRejection });
+    const idempotencyKey = commandKey ?? crypto.randomUUID();
+    const options = { idempotencyKey, step, hasKeyOption, describeRejection };
+    const result = await sendCall(cli, plan, options);
     return result as WriteResult<Result>; // the definition determines the result type
   }
   const writesInFlight = new Set<Promise<unknown>>();
@@ -94,17 +102,17 @@ export function createCommandContext<S extends State>(
       if (cli.clusterId === undefined) readers.push(reader);
       return reader;
     },
-    write(makeCall) {
+    write(makeCall, { step } = {}) {
       // Return the chained promise, so that a failure the action ignores still surfaces as an
       // unhandled rejection.
-      const writing = write(makeCall).finally(() => writesInFlight.delete(writing));
+      const writing = write(makeCall, step).finally(() => writesInFlight.delete(writing));
       writesInFlight.add(writing);
       return writing;
     },
     addIdempotencyKey(command) {
       const help = "key for safe retries; the write is applied only once per key";
       return command.option("--idempotency-key <key>", help, parseKey).hook("preAction", () => {
-        keyFlags = command.opts();
+        commandKey = command.getOptionValue("idempotencyKey") ?? crypto.randomUUID();
       });
     },
     print: (json, text) => cli.print(json, text),
@@ -115,13 +123,14 @@ export function createCommandContext<S extends State>(
   };
 }
 
-function secondWrite(): QuorateError {
+function repeatedStep(): QuorateError {
   return new QuorateError({
     code: "QUORATE_ARGUMENT_INVALID",
-    message: "a command that supports `--idempotency-key` called `write` more than once",
+    message:
+      "a command that supports `--idempotency-key` called `write` again without a new `step`",
     hint:
       "An idempotency key identifies a single call. Make all the changes in one state command, " +
-      "or remove `addIdempotencyKey`.",
+      "give each write its own `step`, or remove `addIdempotencyKey`.",
   });
 }
 

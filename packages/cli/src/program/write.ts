@@ -1,6 +1,7 @@
 // Implements the `write` method that command-context.ts offers to application-defined commands.
 // Each write sends a single call with its own idempotency key.
 
+import { hash } from "node:crypto";
 import type { ClientCallOptions } from "@quorate/client";
 import { fullCodeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
@@ -18,11 +19,14 @@ export type WriteResult<Result> = {
   readonly term: number;
   /** True if this is the saved result of an earlier call that used the same idempotency key. */
   readonly replayed: boolean;
+  /** The key to retry the command with. It doesn't depend on the write's `step`. */
   readonly idempotencyKey: string;
 };
 
 type WriteOptions = Pick<ServiceDefinition<State>, "describeRejection"> & {
   readonly idempotencyKey: string;
+  /** Distinguishes this call from others that share the same `idempotencyKey`. */
+  readonly step: string | undefined;
   /** True if the CLI command supports `--idempotency-key`. */
   readonly hasKeyOption: boolean;
 };
@@ -63,6 +67,7 @@ export async function sendCall(
   options: WriteOptions,
 ): Promise<WriteResult<unknown>> {
   const { idempotencyKey, describeRejection } = options;
+  const callKey = keyOfCall(options);
   let position = { index: 0, term: 0, replayed: false };
   const onResult: ClientCallOptions["onResult"] = (reported) => {
     position = reported;
@@ -72,13 +77,19 @@ export async function sendCall(
   // The client returns a function for any name, so this can't be undefined.
   const call = client.call[definition]?.[command] as Caller;
   try {
-    const result = await cli.change(() => call(input, { idempotencyKey, onResult }));
+    const result = await cli.change(() => call(input, { idempotencyKey: callKey, onResult }));
     cli.clusterId ??= client.clusterId;
     return { result, ...position, idempotencyKey };
   } catch (error) {
     if (isQuorateError(error) && error.outcome === "unknown") throw withHint(error, options);
     throw explainRejection(error, describeRejection) ?? error;
   }
+}
+
+/** Hashes the key and step together, because appending the step could make the key too long. */
+function keyOfCall({ idempotencyKey, step }: WriteOptions): string {
+  if (step === undefined) return idempotencyKey;
+  return hash("sha256", JSON.stringify([idempotencyKey, step]), "base64url");
 }
 
 /**

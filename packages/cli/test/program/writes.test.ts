@@ -106,6 +106,28 @@ test.each([
   expect(await service.node.read.sales.get(item)).toBe(1);
 });
 
+const addInStep = (cli: Context, item: string, step: string) =>
+  cli.write((call) => call.sales.add(item), { step });
+
+test("the key in the hint retries every step of a command exactly once", async () => {
+  const action = async (cli: Context) => {
+    await add(cli, "in steps");
+    await addInStep(cli, "in steps", "second");
+    await addInStep(cli, "last step", "third");
+  };
+  const failed = await runAction(action, { hasKeyOption: true, lostItem: "last step" });
+  const flags = ["--idempotency-key", errorOf(failed).details.idempotencyKey];
+  expect(await runAction(action, { hasKeyOption: true, flags })).toMatchObject({ exitCode: 0 });
+  expect(await service.node.read.sales.get("in steps")).toBe(2);
+  expect(await service.node.read.sales.get("last step")).toBe(1);
+});
+
+test("a command with --idempotency-key cannot repeat a step", async () => {
+  const step = (cli: Context) => addInStep(cli, "repeated", "same");
+  const ended = await runAction((cli) => step(cli).then(() => step(cli)), { hasKeyOption: true });
+  expect(errorOf(ended)).toMatchObject({ code: "QUORATE_ARGUMENT_INVALID" });
+});
+
 test.each<[string, Parameters<Context["write"]>[0]]>([
   [
     "two calls",
