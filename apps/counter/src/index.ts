@@ -3,6 +3,7 @@
 export { counters } from "./state/counters.ts";
 export { registers } from "./state/registers.ts";
 export type { ExpectedRevision, Revisions } from "./state/conditions.ts";
+export type { Deletion, DeletionRequest } from "./state/prefix-deletion.ts";
 export type { Register, Written } from "./state/registers.ts";
 export { type ServiceState, serviceState } from "./state/service-state.ts";
 export { startService } from "./service.ts";

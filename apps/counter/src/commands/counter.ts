@@ -1,9 +1,10 @@
-// Implements `quorate-counter counter get|ttl|add|delete|list|watch`.
+// Implements `quorate-counter counter get|ttl|add|delete|delete-prefix|list|watch`.
 
 import { addReadOptions, checkName, type ReadFlags } from "@quorate/cli";
 import { QuorateError } from "@quorate/contracts";
 import { type Context, parseInteger, parseTtl } from "./arguments.ts";
 import { addListCommands } from "./lists.ts";
+import { addDeletePrefixCommand } from "./prefix-deletion.ts";
 import { read } from "./reads.ts";
 
 export function addCounterCommands(cli: Context): void {
@@ -51,6 +52,7 @@ export function addCounterCommands(cli: Context): void {
       cli.print({ name, ...position }, "");
     });
 
+  addDeletePrefixCommand(cli, counter, "counters");
   addListCommands<number>(cli, counter, {
     noun: "counters",
     list: (client, request, options) => client.read.counters.list(request, options),

@@ -1,4 +1,4 @@
-// Implements `quorate-counter register get|ttl|set|cas|delete|list|watch|changes`.
+// Implements `quorate-counter register get|ttl|set|cas|delete|delete-prefix|list|watch|changes`.
 
 import {
   addReadOptions,
@@ -15,6 +15,7 @@ import type { Register, Write, Written } from "../state/registers.ts";
 import { type Context, parseInteger, parseTtl, parseValue } from "./arguments.ts";
 import { addChangesCommand } from "./changes.ts";
 import { addListCommands } from "./lists.ts";
+import { addDeletePrefixCommand } from "./prefix-deletion.ts";
 import { read } from "./reads.ts";
 import { readValue } from "./value-source.ts";
 
@@ -30,6 +31,7 @@ export function addRegisterCommands(cli: Context): void {
   const register = cli.program.command("register").description("read and update registers");
   addReadCommands(cli, register);
   addWriteCommands(cli, register);
+  addDeletePrefixCommand(cli, register, "registers");
   addListCommands<Register>(cli, register, {
     noun: "registers",
     list: (client, request, options) => client.read.registers.inspectPage(request, options),

@@ -17,6 +17,7 @@ import type { Page } from "@quorate/state";
 import * as v from "valibot";
 import { addFields, counters } from "../state/counters.ts";
 import { inputOf, readFields } from "./input.ts";
+import { deletionBody, deletionQuery, deletionResponses } from "./prefix-deletion.ts";
 
 const { call, read } = callersOf({ counters });
 
@@ -35,6 +36,17 @@ counterRoutes.get(
   operation({ summary: "List counters", kind: "read", responses: { 200: responseSchema(page) } }),
   validateQuery(pageQuery),
   async (c) => respond(c, counterPage(await read.counters.list(c.req.valid("query"), c))),
+);
+
+counterRoutes.delete(
+  "/",
+  operation({
+    summary: "Atomically delete a page of counters that match a prefix",
+    kind: "write",
+    responses: deletionResponses,
+  }),
+  validateQuery(deletionQuery),
+  async (c) => respond(c, deletionBody(await call.counters.deletePrefix(c.req.valid("query"), c))),
 );
 
 counterRoutes.get(

@@ -30,6 +30,7 @@ import {
   type Written,
 } from "../state/registers.ts";
 import { inputOf, readFields } from "./input.ts";
+import { deletionBody, deletionQuery, deletionResponses } from "./prefix-deletion.ts";
 
 const { call, read } = callersOf({ registers });
 
@@ -60,6 +61,17 @@ registerRoutes.get(
   operation({ summary: "List registers", kind: "read", responses: { 200: responseSchema(page) } }),
   validateQuery(pageQuery),
   async (c) => respond(c, registerPage(await read.registers.inspectPage(c.req.valid("query"), c))),
+);
+
+registerRoutes.delete(
+  "/",
+  operation({
+    summary: "Atomically delete a page of registers that match a prefix",
+    kind: "write",
+    responses: deletionResponses,
+  }),
+  validateQuery(deletionQuery),
+  async (c) => respond(c, deletionBody(await call.registers.deletePrefix(c.req.valid("query"), c))),
 );
 
 registerRoutes.get(

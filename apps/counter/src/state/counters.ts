@@ -3,6 +3,7 @@
 import { checked, defineState, rejection, table } from "@quorate/state";
 import * as v from "valibot";
 import { fields, integer, pageRequest, recordName, timeToLive } from "./inputs.ts";
+import { deletePage, deletionRequest } from "./prefix-deletion.ts";
 
 /** The input fields for `add`, other than the counter's name. */
 export const addFields = {
@@ -46,6 +47,14 @@ export const counters = defineState({
       values.delete(name);
       return value ?? rejection("QUORATE_NOT_FOUND");
     }),
+    /**
+     * Atomically deletes up to `limit` counters that start with `prefix`, in ascending order. If more
+     * remain, the result includes `next`. To delete every counter, pass `all: true` instead of
+     * `prefix`.
+     */
+    deletePrefix: checked(deletionRequest, (tables, request) =>
+      deletePage(tables.counters, request),
+    ),
   },
   queries: {
     get: checked(recordName, ({ counters: values }, name) => values.get(name)),

@@ -13,6 +13,7 @@ import type { JsonValue } from "@quorate/server/http";
 import * as v from "valibot";
 import { expectedRevision, isExpected } from "./conditions.ts";
 import { fields, json, pageRequest, recordName, timeToLive } from "./inputs.ts";
+import { deletePage, deletionRequest } from "./prefix-deletion.ts";
 
 export type Register = {
   readonly value: JsonValue;
@@ -90,6 +91,14 @@ export const registers = defineState({
       all.delete(key);
       return undefined;
     }),
+    /**
+     * Atomically deletes up to `limit` registers that start with `prefix`, in ascending order. If more
+     * remain, the result includes `next`. To delete every register, pass `all: true` instead of
+     * `prefix`.
+     */
+    deletePrefix: checked(deletionRequest, (tables, request) =>
+      deletePage(tables.registers, request),
+    ),
     /**
      * Checks a condition without writing anything, for use as a guard in an atomic batch. The
      * register must match the `expected` revision (`any` by default), and must also equal `value`

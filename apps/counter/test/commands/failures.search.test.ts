@@ -12,6 +12,7 @@ const writes = [
   "register set a 1",
   "register cas a 1 2",
   "register delete a",
+  "register delete-prefix a",
 ];
 /** The commands that fail before they have sent a change. */
 const reads = ["counter add a", "counter get a", "register list"];

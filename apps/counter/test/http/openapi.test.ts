@@ -52,3 +52,12 @@ test.each<Exchange>([
 ])("%s %s responds with %i, as the document describes", (...exchange) =>
   expectAsDescribed(...exchange),
 );
+
+test.each(["/v1/counters", "/v1/registers"])("delete %s is described", async (path) => {
+  const { parameters, responses } = paths[path].delete;
+  const all = { name: "all", schema: expect.objectContaining({ type: "boolean" }) };
+  expect(parameters).toContainEqual(expect.objectContaining(all));
+  const { json } = await cluster.request("n1", "DELETE", `${path}?prefix=absent`);
+  const { required } = responses[200].content["application/json"].schema;
+  expect(Object.keys(json).toSorted()).toEqual(required.toSorted());
+});

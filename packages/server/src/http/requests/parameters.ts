@@ -106,7 +106,7 @@ export const pageQuery: { prefix: Field<string>; after: Field<string>; limit: Fi
   ),
   limit: optional(
     pageLimit,
-    "The maximum number of keys to return. Defaults to 100. Pages are also limited to 1 MiB.",
+    "The maximum number of keys in the page. Defaults to 100. Pages are also limited to 1 MiB.",
   ),
 };
 
