@@ -1,9 +1,10 @@
 // Holds the state of a single CLI invocation. Built-in commands get their output streams, shared
 // options and credentials from here.
 
-import type { FetchFunction } from "@quorate/client";
+import type { FetchFunction, StateClient } from "@quorate/client";
 import { QuorateError } from "@quorate/contracts";
 import { replaceIds } from "@quorate/contracts/internal";
+import type { State } from "@quorate/state";
 import { Command } from "commander";
 import { fetchWithCredentials } from "../cluster/credentials.ts";
 import { wrongPortHintOf } from "../cluster/http.ts";
@@ -89,6 +90,8 @@ export class Cli {
    * cluster.
    */
   clusterId: string | undefined;
+  /** The clients that have sent the command's writes. They stay open until the command ends. */
+  readonly writers: StateClient<State>[] = [];
   /**
    * The hint to show if a request failed in a way that suggests the wrong port was used. See
    * `wrongPortHintOf`.

@@ -59,7 +59,9 @@ export async function runCommand<S extends State>(
     await cli.program.parseAsync(separateValues(cli.program, words), { from: "user" });
     return cli.exitCode;
   } catch (error) {
-    return reportFailure(cli, error);
+    return await reportFailure(cli, error);
+  } finally {
+    await Promise.all(cli.writers.map((client) => client.close()));
   }
 }
 

@@ -2,7 +2,7 @@
 // Each write sends a single call with its own idempotency key.
 
 import { hash } from "node:crypto";
-import type { ClientCallOptions } from "@quorate/client";
+import type { ClientCallOptions, StateClient } from "@quorate/client";
 import { fullCodeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import { type Call, type PlannedCalls, rejectionOf, type State } from "@quorate/state";
@@ -72,7 +72,7 @@ export async function sendCall(
   const onResult: ClientCallOptions["onResult"] = (reported) => {
     position = reported;
   };
-  await using client = connectClient(cli);
+  const client = writerOf(cli);
   const [definition = "", command = ""] = path.split(".");
   // The client returns a function for any name, so this can't be undefined.
   const call = client.call[definition]?.[command] as Caller;
@@ -84,6 +84,20 @@ export async function sendCall(
     if (isQuorateError(error) && error.outcome === "unknown") throw withHint(error, options);
     throw explainRejection(error, describeRejection) ?? error;
   }
+}
+
+/**
+ * Reuses an earlier write's client if it's pinned to the command's cluster. A new client has to
+ * find the leader again, which can take a second if its advertised address is unreachable.
+ */
+function writerOf(cli: Cli): StateClient<State> {
+  const pinned = cli.writers.find(
+    ({ clusterId }) => clusterId !== undefined && clusterId === cli.clusterId,
+  );
+  if (pinned !== undefined) return pinned;
+  const client = connectClient(cli);
+  cli.writers.push(client);
+  return client;
 }
 
 /** Hashes the key and step together, because appending the step could make the key too long. */

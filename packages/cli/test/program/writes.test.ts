@@ -122,6 +122,24 @@ test("the key in the hint retries every step of a command exactly once", async (
   expect(await service.node.read.sales.get("last step")).toBe(1);
 });
 
+test("later writes reuse the first one's client, so they don't look for the leader again", async () => {
+  const asked: string[] = [];
+  const fetch = async (url: string, init: RequestInit): Promise<Response> => {
+    asked.push(new URL(url).host);
+    if (url.startsWith("http://n1.test")) return service.handle(new Request(url, init));
+    throw Object.assign(new TypeError("fetch failed"), { code: "ECONNREFUSED" });
+  };
+  const commands = (cli: Context): void => {
+    cli.program.command("act").action(async () => {
+      await add(cli, "tea");
+      asked.length = 0;
+      await add(cli, "tea");
+    });
+  };
+  await runProgram({ ...shop, commands }, ["act", "--endpoints", "down.test,n1.test"], { fetch });
+  expect(asked).toEqual(["n1.test"]);
+});
+
 test("a command with --idempotency-key cannot repeat a step", async () => {
   const step = (cli: Context) => addInStep(cli, "repeated", "same");
   const ended = await runAction((cli) => step(cli).then(() => step(cli)), { hasKeyOption: true });
