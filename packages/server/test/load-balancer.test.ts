@@ -75,6 +75,7 @@ describe.each<Wire>(["tcp", "http"])("over %s", (wire) => {
     const { raft } = stranger.member(stranger.leader).node;
     vi.spyOn(raft, "clusterId", "get").mockReturnValue("another");
     cluster.members.set("stranger", stranger.member(stranger.leader));
+    onTestFinished(() => void cluster.members.delete("stranger"));
     cluster.route = (host) => (host === "balancer" ? follower : "stranger");
     const client = cluster.connect(wire, ["balancer"]);
     const adding = client.call.counters.add(hit);
@@ -84,7 +85,6 @@ describe.each<Wire>(["tcp", "http"])("over %s", (wire) => {
     }
     expect(await cluster.settle(adding)).toBe(1);
     expect(client.clusterId).toBe(cluster.member(follower).node.raft.clusterId);
-    cluster.members.delete("stranger");
   });
 });
 
