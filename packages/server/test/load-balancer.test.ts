@@ -100,7 +100,11 @@ test("an advertised address that leads to an unrelated web server doesn't fail t
 
 test.each([
   ["a call", (client: Client) => client.call.counters.add({ name: "hits", by: 0 })],
-  ["a watch", async (client: Client) => (await client.watch.counters.get("hits").next()).value],
+  [
+    "a watch",
+    async (client: Client) =>
+      (await client.watch.counters.get("hits", { timeoutMs: 10_000 }).next()).value,
+  ],
 ])("%s reconnects to get away from a partitioned node", async (_, use) => {
   const { cluster, balancer, follower, other } = await started();
   const client = cluster.connect("tcp", ["balancer"]);
