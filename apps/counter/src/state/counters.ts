@@ -48,9 +48,9 @@ export const counters = defineState({
       return value ?? rejection("QUORATE_NOT_FOUND");
     }),
     /**
-     * Atomically deletes up to `limit` counters that start with `prefix`, in ascending order. If more
-     * remain, the result includes `next`. To delete every counter, pass `all: true` instead of
-     * `prefix`.
+     * Atomically deletes up to `limit` counters that start with `prefix`, in ascending order. If
+     * more remain, the result includes `next`. To delete every counter, pass `all: true` instead
+     * of `prefix`.
      */
     deletePrefix: checked(deletionRequest, (tables, request) =>
       deletePage(tables.counters, request),

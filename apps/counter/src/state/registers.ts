@@ -92,9 +92,9 @@ export const registers = defineState({
       return undefined;
     }),
     /**
-     * Atomically deletes up to `limit` registers that start with `prefix`, in ascending order. If more
-     * remain, the result includes `next`. To delete every register, pass `all: true` instead of
-     * `prefix`.
+     * Atomically deletes up to `limit` registers that start with `prefix`, in ascending order. If
+     * more remain, the result includes `next`. To delete every register, pass `all: true` instead
+     * of `prefix`.
      */
     deletePrefix: checked(deletionRequest, (tables, request) =>
       deletePage(tables.registers, request),

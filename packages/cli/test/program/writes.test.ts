@@ -122,7 +122,7 @@ test("the key in the hint retries every step of a command exactly once", async (
   expect(await service.node.read.sales.get("last step")).toBe(1);
 });
 
-test("later writes reuse the first one's client, so they don't look for the leader again", async () => {
+test("later writes reuse the first one's route to the leader", async () => {
   const asked: string[] = [];
   const fetch = async (url: string, init: RequestInit): Promise<Response> => {
     asked.push(new URL(url).host);
