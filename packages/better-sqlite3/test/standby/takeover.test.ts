@@ -71,6 +71,20 @@ describe("the first active node", () => {
     expect(cluster.activeIds).toEqual([]);
   });
 
+  test("doesn't restart in a later outage if its claim lost to another node's", async () => {
+    const cluster = await StandbyCluster.startNodes();
+    const followers = [...cluster.running.values()].filter((each) => each !== cluster.leader);
+    for (const follower of followers) cluster.startApplication(follower);
+    const active = await cluster.untilActive();
+    await cluster.clock.run(500);
+
+    cluster.isLost = () => true;
+    await cluster.clock.run(15_000);
+
+    const losers = cluster.instances.filter(({ id }) => id !== active.id);
+    expect([active.losses, losers[0]?.losses]).toEqual([1, 0]);
+  });
+
   test("is never a learner", async () => {
     const cluster = await StandbyCluster.startNodes();
     const { leader, follower } = cluster;
@@ -222,7 +236,7 @@ describe("the active node keeps its role", () => {
 
     for (let statement = 0; statement < 30; statement += 1) {
       thread?.block();
-      await cluster.clock.run(1100);
+      await cluster.clock.run(999);
       thread?.resume();
       await cluster.clock.run(1);
     }
