@@ -24,9 +24,12 @@ const SLOTS = { beats: 0, isInSql: 1, hasStarted: 2, isServer: 3, inspectorPort:
 const SIZE_BYTES = Object.keys(SLOTS).length * Int32Array.BYTES_PER_ELEMENT;
 
 const own = new Int32Array(new SharedArrayBuffer(SIZE_BYTES));
+/** Only true in standby mode, so that other applications don't pay for atomics on every read. */
+let isRecording = false;
 
 /** Starts recording this thread's pulse, and returns the memory to pass to `readPulse`. */
 export function startPulse(): Int32Array {
+  isRecording = true;
   const markAsServer = () => void Atomics.store(own, SLOTS.isServer, 1);
   // An application that loads the driver lazily may already be listening.
   if (process.getActiveResourcesInfo().includes("TCPServerWrap")) markAsServer();
@@ -39,6 +42,7 @@ export function startPulse(): Int32Array {
 
 /** Calls `run`, which executes SQL or waits for the node, without the time counting as a hang. */
 export function duringSql<Value>(run: () => Value): Value {
+  if (!isRecording) return run();
   Atomics.store(own, SLOTS.isInSql, 1);
   try {
     return run();
