@@ -14,12 +14,18 @@ async function startWatch({
   const { longWork } = (await VirtualCluster.start()).leader.engine;
   vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
   onTestFinished(() => void vi.useRealTimers());
+  const warnings: string[] = [];
   const kills: string[] = [];
   const shared = { longWork: longWork.share(), localReads: newCounter(), liveness: newCounter() };
-  const watch = new StatementWatch((message) => kills.push(message));
+  const watch = new StatementWatch({
+    kill: (line) => kills.push(line),
+    warn: (line) => warnings.push(line),
+  });
   const pulse = ticks && { pulse: { ticks, limitMs: 2000 } };
+  // Every node starts outside standby mode, and the second call has to replace that watch.
+  watch.start({ ...shared, statementHangMs: LIMIT_MS, usesStandby: false });
   watch.start({ ...shared, ...pulse, statementHangMs: LIMIT_MS, usesStandby });
-  return { ...shared, longWork, kills };
+  return { ...shared, longWork, kills, warnings };
 }
 
 async function wait(ms: number): Promise<void> {
@@ -30,14 +36,18 @@ async function wait(ms: number): Promise<void> {
 test.each([{ kind: "read" }, { kind: "write", limitMs: LIMIT_MS }] as const)(
   "an endless $kind kills a standby-mode process once, and names the setting",
   async (work) => {
-    const { longWork, liveness, kills } = await startWatch();
+    const { longWork, liveness, kills, warnings } = await startWatch();
     longWork.begin(work);
     longWork.setName("endless");
 
     await wait(LIMIT_MS);
     expect([liveness[0], kills]).toEqual([200, []]);
-    await wait(3000);
+    // The node needs this time to hand leadership over.
+    await wait(2000);
+    expect([liveness[0], kills]).toEqual([503, []]);
+    await wait(1000);
 
+    expect(warnings).toEqual([]);
     expect(kills).toEqual([expect.stringMatching(/"endless".*10000 ms.*`statementHangMs`/)]);
   },
 );
@@ -70,20 +80,21 @@ test("a write from a node with a higher limit can use all of it", async () => {
   const { longWork, kills } = await startWatch();
   longWork.begin({ kind: "write", limitMs: 3 * LIMIT_MS });
 
-  await wait(3 * LIMIT_MS);
+  await wait(3 * LIMIT_MS + 2000);
   expect(kills).toEqual([]);
-  await wait(3000);
+  await wait(1000);
 
   expect(kills).toHaveLength(1);
 });
 
 test("without standby mode, an endless statement only fails the liveness probe", async () => {
-  const { longWork, liveness, kills } = await startWatch({ usesStandby: false });
+  const { longWork, liveness, kills, warnings } = await startWatch({ usesStandby: false });
   longWork.begin({ kind: "read" });
 
   await wait(2 * LIMIT_MS);
 
   expect([liveness[0], kills]).toEqual([503, []]);
+  expect(warnings).toEqual([expect.stringContaining("/livez will fail")]);
 });
 
 test("an active node that's stuck outside SQL is killed, but a busy one isn't", async () => {

@@ -25,6 +25,12 @@ export type Watched = {
   readonly pulse?: { readonly ticks: Int32Array; readonly limitMs: number };
 };
 
+type Actions = {
+  /** Logs `line` and kills the process. */
+  readonly kill: (line: string) => void;
+  readonly warn: (line: string) => void;
+};
+
 const CHECK_EVERY_MS = 200;
 /**
  * Extra time for an overdue write, during which the Raft worker transfers leadership and warns the
@@ -33,11 +39,11 @@ const CHECK_EVERY_MS = 200;
 const HANDOVER_MS = 2000;
 
 export class StatementWatch {
-  readonly #onOverdue: (message: string) => void;
+  readonly #actions: Actions;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(onOverdue: (message: string) => void = killProcess) {
-    this.#onOverdue = onOverdue;
+  constructor(actions: Actions = { kill: killProcess, warn: print }) {
+    this.#actions = actions;
   }
 
   start(watched: Watched): void {
@@ -51,8 +57,10 @@ export class StatementWatch {
       const localMs = timeInLocalRead();
       const status = statusAfter(nodeMs, statementHangMs);
       const previous = Atomics.exchange(liveness, 0, status);
-      if (status === 503 && previous !== 503 && !usesStandby) print(overdueWarning(watched));
-      if (!usesStandby) return;
+      if (!usesStandby) {
+        if (status === 503 && previous !== 503) this.#actions.warn(overdueWarning(watched));
+        return;
+      }
       if (isStuck()) this.#kill(stuckReason(watched));
       else if (localMs > statementHangMs) this.#giveUp("a read", watched);
       else if (nodeMs > statementHangMs + HANDOVER_MS) void this.#checkWork(nodeMs, watched);
@@ -90,7 +98,7 @@ export class StatementWatch {
   #kill(reason: string): void {
     if (this.#timer === undefined) return;
     this.stop();
-    this.#onOverdue(reason);
+    this.#actions.kill(reason);
   }
 }
 

@@ -19,8 +19,9 @@ function listen(): void {
   process.getBuiltinModule("node:net").createServer().listen(0);
 }
 
-async function setUp() {
-  const project = new Project("export default { voters: 1, onEvent() {} }");
+/** `nodeScript` runs on the node's thread, when it loads its options. */
+async function setUp(nodeScript = "") {
+  const project = new Project(`${nodeScript}\nexport default { voters: 1, onEvent() {} }`);
   const variables = { ...(await loneStandby()), QUORATE_STANDBY_HANG_MS: String(LIMIT_MS) };
   const start = async () => {
     const program = await project.start(variables).open();
@@ -49,6 +50,15 @@ test("a hung server is killed and replaced, even if a command is using its node"
 
   expect(await command.ended).toBe(75);
   expect(await (await start()).values("select * from t")).toEqual([1]);
+});
+
+test("a process is killed if its node's thread is stuck outside SQL", async () => {
+  const { start } = await setUp(`new BroadcastChannel("hang").onmessage = ${String(block)};`);
+  const program = await start();
+
+  await expectKilled(program, () => new BroadcastChannel("hang").postMessage(0));
+
+  expect(program.log).toContain("its node has been blocked");
 });
 
 test("a hung guest is killed, and its host carries on", async () => {

@@ -168,7 +168,7 @@ test("an application without QUORATE_STANDBY is rejected once any node has been 
     expect.objectContaining({
       code: "QUORATE_OPTIONS_INVALID",
       message: expect.stringMatching(/QUORATE_STANDBY .* two instances/),
-      hint: expect.stringMatching(/QUORATE_STANDBY=true.*QUORATE_STANDBY=false/),
+      hint: expect.stringMatching(/QUORATE_STANDBY=true.*QUORATE_STANDBY=false.*one-off/),
     }),
   );
 });

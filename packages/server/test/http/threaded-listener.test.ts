@@ -1,6 +1,7 @@
 // The listener that runs in its own thread, so that `/livez` can respond while the node is blocked.
 
 import { once } from "node:events";
+import { request as send } from "node:http";
 import { get } from "node:https";
 import { Authority } from "@quorate/testkit/certificates";
 import { expect, onTestFinished, test } from "vitest";
@@ -91,6 +92,30 @@ test("passes on the client's address and certificate", async () => {
   await once(get({ ...listener.address, ...credentials, agent: false }), "response");
 
   expect(remotes).toEqual([[expect.stringContaining("127.0.0.1:"), { name: "alice" }]]);
+});
+
+test("switches to new certificates, and rejects invalid ones", async () => {
+  const [older, newer] = [new Authority("Older"), new Authority("Newer")];
+  const tlsOf = (authority: Authority) => ({
+    ...authority.issue({ name: "server", ips: ["127.0.0.1"] }),
+    ca: authority.pem,
+  });
+  const { listener } = await start(() => new Response(null), { tls: tlsOf(older) });
+  const client = { ...listener.address, ...newer.issue({ name: "alice" }), ca: newer.pem };
+  const connect = () => once(get({ ...client, agent: false }), "response");
+
+  expect(() => listener.setTls({ ...tlsOf(newer), key: tlsOf(older).key })).toThrow("tls.key");
+  listener.setTls(tlsOf(newer));
+
+  await expect.poll(connect).toMatchObject([{ statusCode: 200 }]);
+});
+
+test("rejects a method that the node's thread can't represent", async () => {
+  const { listener } = await start(() => new Response(null));
+
+  const request = send({ ...listener.address, method: "TRACE", agent: false }).end();
+
+  expect(await once(request, "response")).toMatchObject([{ statusCode: 400 }]);
 });
 
 test("reports a port that's in use, and frees its own port when closed", async () => {
