@@ -3,6 +3,7 @@
 import { once } from "node:events";
 import { request as send } from "node:http";
 import { get } from "node:https";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { Authority } from "@quorate/testkit/certificates";
 import { expect, onTestFinished, test } from "vitest";
 import type { HttpHandler, ListenOptions } from "../../src/http/listener/listener.ts";
@@ -116,6 +117,24 @@ test("rejects a method that the node's thread can't represent", async () => {
   const request = send({ ...listener.address, method: "TRACE", agent: false }).end();
 
   expect(await once(request, "response")).toMatchObject([{ statusCode: 400 }]);
+});
+
+test("doesn't finish closing until a request in flight has its response", async () => {
+  const arrived = Promise.withResolvers<void>();
+  const response = Promise.withResolvers<Response>();
+  const { listener, url } = await start(() => {
+    arrived.resolve();
+    return response.promise;
+  });
+  const fetching = fetch(url);
+  await arrived.promise;
+
+  const closing = listener.close(60_000);
+
+  expect(await Promise.race([closing, nextTurn("still open")])).toBe("still open");
+  response.resolve(new Response(null, { status: 418, headers: { connection: "close" } }));
+  expect((await fetching).status).toBe(418);
+  await closing;
 });
 
 test("reports a port that's in use, and frees its own port when closed", async () => {
