@@ -53,10 +53,11 @@ test("a hung server is killed and replaced, even if a command is using its node"
 });
 
 test("a process is killed if its node's thread is stuck outside SQL", async () => {
-  const { start } = await setUp(`new BroadcastChannel("hang").onmessage = ${String(block)};`);
+  const { start } = await setUp(`import { existsSync } from "node:fs";
+    setInterval(() => existsSync("hang") && (${String(block)})(), 20);`);
   const program = await start();
 
-  await expectKilled(program, () => new BroadcastChannel("hang").postMessage(0));
+  await expectKilled(program, () => process.getBuiltinModule("node:fs").writeFileSync("hang", ""));
 
   expect(program.log).toContain("its node has been blocked");
 });
