@@ -18,6 +18,11 @@ type Bounds = {
   readonly signal?: AbortSignal | undefined;
   /** How long to wait for each chunk or result, in milliseconds. Defaults to 10,000. */
   readonly stallMs?: number;
+  /**
+   * If true, time during which this process was blocked doesn't count as waiting. Set this if a
+   * timeout won't be retried, because an adapter can take seconds to load on an overloaded host.
+   */
+  readonly excludesPauses?: boolean;
 };
 
 type Call = Pick<ArchiveFailure, "action" | "key"> & {
@@ -27,6 +32,8 @@ type Call = Pick<ArchiveFailure, "action" | "key"> & {
 
 const MIN_STALL_MS = 10_000;
 const MAX_STALL_MS = 320_000;
+/** How often to look for pauses. This much of each pause can go unnoticed. */
+const PAUSE_CHECK_MS = 250;
 const JOINED_BYTES_PER_MS = 20_000;
 
 /**
@@ -129,13 +136,17 @@ export class BoundedArchive implements Archive {
 
   /** Calls `end` if the request stalls. Returns a function that cancels the timer. */
   #onStall(call: Call, end: (error: Error) => void): () => void {
-    const { clock } = this.#bounds;
+    const { clock, excludesPauses = false } = this.#bounds;
     const stallMs = this.#stallMs;
     let cancelTimer = (): void => {};
+    let checkAtMs = clock.now();
     const check = (): void => {
+      const nowMs = clock.now();
+      if (excludesPauses) call.progressAtMs += nowMs - checkAtMs;
       const dueMs = call.progressAtMs + stallMs;
-      if (clock.now() < dueMs) {
-        cancelTimer = clock.schedule(dueMs, check);
+      if (nowMs < dueMs) {
+        checkAtMs = excludesPauses ? Math.min(dueMs, nowMs + PAUSE_CHECK_MS) : dueMs;
+        cancelTimer = clock.schedule(checkAtMs, check);
         return;
       }
       this.#stallMs = Math.min(2 * stallMs, MAX_STALL_MS);

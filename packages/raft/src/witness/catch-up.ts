@@ -47,7 +47,7 @@ export class CatchUp {
   async check(signal: AbortSignal): Promise<void> {
     if (!this.#isChecking) return;
     const { loop } = this.#access;
-    const listings = laterObjects(bounded(this.#access, signal), loop).map(async (objects) => {
+    const listings = laterObjects(this.#archive(signal), loop).map(async (objects) => {
       for await (const { index } of objects) {
         this.#neededIndex = Math.max(index, this.#neededIndex ?? 0);
       }
@@ -70,7 +70,12 @@ export class CatchUp {
   async #checkForSuccessor(signal: AbortSignal): Promise<void> {
     const { loop } = this.#access;
     if (loop.raft.latestConfiguration.configuration.voters.length > 1) return;
-    this.#isReplaced = await isReplaced(bounded(this.#access, signal), loop.clusterId());
+    this.#isReplaced = await isReplaced(this.#archive(signal), loop.clusterId());
+  }
+
+  /** The check is skipped if it times out, so a busy host mustn't be mistaken for a slow bucket. */
+  #archive(signal: AbortSignal): Archive {
+    return bounded(this.#access, signal, { excludesPauses: true });
   }
 
   /** Ends the hold if the log has caught up. Called on every turn of the node's loop. */

@@ -77,6 +77,11 @@ export function ownObjects(access: ArchiveAccess, signal: AbortSignal): Objects 
  * Wraps the archive with a request timeout. Don't cache the result, because its timeout grows
  * during an outage and would then slow down the next failover.
  */
-export function bounded({ loop, archive }: ArchiveAccess, signal: AbortSignal): Archive {
-  return new BoundedArchive(archive, { clock: loop.clock, signal, stallMs: REQUEST_LIMIT_MS });
+export function bounded(
+  { loop, archive }: ArchiveAccess,
+  signal: AbortSignal,
+  { excludesPauses = false } = {},
+): Archive {
+  const bounds = { clock: loop.clock, signal, stallMs: REQUEST_LIMIT_MS, excludesPauses };
+  return new BoundedArchive(archive, bounds);
 }

@@ -76,6 +76,21 @@ test("a node gives up after 5 s if one listing fails and the other hangs", async
   expect(a.work.hold).toBeUndefined();
 });
 
+test("time that the process spends blocked doesn't count against the bucket", async () => {
+  const pair = new ScriptedPair();
+  const { a, clock } = pair;
+  pair.upload(11);
+  const respond = a.holdBack("after", /log/);
+  a.work.start();
+  await a.run();
+  await clock.jump(4000);
+  await clock.jump(8000);
+  await a.run(4000);
+  expect(a.work.hold?.reason).toBe("witnessPending");
+  await respond();
+  expect(a.work.hold?.reason).toBe("archiveAhead");
+});
+
 test("stopping a node cancels its check", async () => {
   const { a, clock } = new ScriptedPair();
   a.before = () => NEVER;
