@@ -80,7 +80,7 @@ export function ownObjects(access: ArchiveAccess, signal: AbortSignal): Objects 
 export function bounded(
   { loop, archive }: ArchiveAccess,
   signal: AbortSignal,
-  { excludesPauses = false } = {},
+  { excludesPauses = false }: { readonly excludesPauses?: boolean } = {},
 ): Archive {
   const bounds = { clock: loop.clock, signal, stallMs: REQUEST_LIMIT_MS, excludesPauses };
   return new BoundedArchive(archive, bounds);
