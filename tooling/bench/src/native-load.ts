@@ -25,7 +25,8 @@ export interface HttpRequest {
   readonly url: string;
   /** Extra arguments to pass to h2load, such as headers. */
   readonly flags: readonly string[];
-  readonly body: string | Uint8Array;
+  /** Omit this to send a GET request. */
+  readonly body?: string | Uint8Array;
 }
 
 const MIN_H2LOAD_MS = 200;
@@ -80,8 +81,11 @@ export async function h2loadOneByOne(
 async function runH2load(request: HttpRequest, flags: readonly string[], deadlineMs: number) {
   const { path, env } = await foreignProgram("h2load");
   using folder = temporaryFolder("h2load");
-  writeFileSync(join(folder.path, "body"), request.body);
-  const args = [...flags, "--data=body", "--log-file=log", ...request.flags, request.url];
+  const args = [...flags, "--log-file=log", ...request.flags, request.url];
+  if (request.body !== undefined) {
+    writeFileSync(join(folder.path, "body"), request.body);
+    args.unshift("--data=body");
+  }
   const place = { cwd: folder.path, env, deadlineMs };
   const { exitCode, output } = await start([path, ...args], place).ended;
   // Each log line contains the start time, the HTTP status (-1 if there was no response) and the

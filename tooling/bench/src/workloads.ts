@@ -47,6 +47,8 @@ export function pacedWrites(sampleMs: number): Sequence {
 export interface Shape extends Pick<Plan, "inFlight" | "connections"> {
   /** The minimum sample duration, as a multiple of `--sample-ms`. Defaults to `SAMPLE_LENGTH`. */
   readonly length?: number;
+  /** Set this for read-only workloads, so that samples don't wait for a snapshot. */
+  readonly onlyReads?: boolean;
 }
 
 export interface Workload<S> extends Shape {
@@ -58,8 +60,6 @@ export interface Workload<S> extends Shape {
   readonly perSecond?: number;
   /** How many calls each operation makes. Defaults to 1. */
   readonly callsEach?: number;
-  /** Set this for read-only workloads, so that samples don't wait for a snapshot. */
-  readonly onlyReads?: boolean;
   /**
    * How long to wait for an automatic snapshot before forcing one, as a multiple of `--sample-ms`.
    * Defaults to `PATIENCE`.
@@ -99,8 +99,9 @@ export function loadedBy(client: NativeClient, shape: Shape): (cluster: Deployme
     const { leader } = await cluster.roles();
     const forMs = sampleMs * (isWarmUp ? WARM_UP_LENGTH : length);
     const run = () => client(leader, { ...shape, forMs });
+    const snapshots = shape.onlyReads ? undefined : cluster.snapshots;
     return withCosts(cluster, { leader }, () =>
-      acrossSnapshot(run, cluster.snapshots, PATIENCE * sampleMs),
+      acrossSnapshot(run, snapshots, PATIENCE * sampleMs),
     );
   };
 }

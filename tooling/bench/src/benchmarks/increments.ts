@@ -1,5 +1,6 @@
 // Measures durable increments in a three-process cluster that runs from source. The HTTP API is
-// compared with a bare echo server, and the client port is compared with the HTTP API.
+// compared with a bare echo server, while the client port and HTTP writes that a follower forwards
+// are both compared with HTTP writes to the leader.
 import { connect } from "@quorate/client";
 import type { ServiceState } from "@quorate/counter";
 import { serverCommand } from "@quorate/demo/server-command";
@@ -21,10 +22,16 @@ const onCluster = sharing(
 export const incrementBenchmarks: readonly Benchmark[] = [1, 64, 256].flatMap((inFlight) => {
   const bare = `http-echo-${inFlight}`;
   const http = `http-write-${inFlight}`;
-  const requests = (servers: Deployment) => overHttp(servers, inFlight);
+  const requests = (servers: Deployment) => overHttp(servers, "leader", inFlight);
   return [
     { name: bare, unit: "requests/s", open: onEcho(requests) },
     { name: http, unit: "writes/s", comparedTo: bare, open: onCluster(requests) },
+    {
+      name: `http-forward-${inFlight}`,
+      unit: "writes/s",
+      comparedTo: http,
+      open: onCluster((servers) => overHttp(servers, "follower", inFlight)),
+    },
     {
       name: `client-write-${inFlight}`,
       unit: "writes/s",
@@ -34,14 +41,14 @@ export const incrementBenchmarks: readonly Benchmark[] = [1, 64, 256].flatMap((i
   ];
 });
 
-async function overHttp(servers: Deployment, inFlight: number): Promise<Sampler> {
-  const { member } = await servers.leader();
+function overHttp(servers: Deployment, role: "leader" | "follower", inFlight: number): Sampler {
   const requests = Array.from({ length: inFlight }, (_, at) =>
     Buffer.from(jsonRequest(`POST /v1/counters/c${at}/increments`, '{"by":1}')),
   );
   return async (sampleMs) => {
+    const roles = await servers.roles();
     // Reconnect for each sample, because the servers close idle connections.
-    using http = await httpCallers(member.http, inFlight);
+    using http = await httpCallers(roles[role].http, inFlight);
     const send = (caller: number) => http.send(caller, requests[caller] ?? "");
     return sampleOf(await closedLoop(send, inFlight, sampleMs));
   };

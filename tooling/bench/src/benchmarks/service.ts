@@ -8,6 +8,7 @@ import type { NativeClient } from "../native-load.ts";
 import { etcd, etcdReads, etcdWrites, etcdWritesOneByOne } from "../systems/etcd.ts";
 import {
   builtCommand,
+  httpReads,
   httpWrites,
   overHttp,
   quorate,
@@ -194,6 +195,14 @@ function otherLoads(ours: Service): readonly Benchmark[] {
   return [
     ...besideEtcd({ group: "steady", unit }, on(ours, steady), { open: on(etcd, steady) }),
     ...besideEtcd({ group: "read", unit: "reads/s" }, on(ours, reads), etcdUnder(etcdReads, usual)),
+    {
+      group: "read",
+      name: "service-read-http",
+      unit: "reads/s",
+      comparedTo: "service-read-etcd",
+      needs: ["h2load"],
+      open: on(ours, loadedBy(httpReads, { ...manyConnections, onlyReads: true })),
+    },
     ...besideEtcd({ group: "large", unit }, onNewServers(ours, large), {
       needs: ["etcd", "h2load"],
       open: onNewServers(etcd, largeToEtcd),

@@ -114,6 +114,14 @@ export const httpWrites: NativeClient = ({ http }, plan) => {
   return h2load(request, plan);
 };
 
+/** A native client that sends linearizable reads for a single key over HTTP/1.1. */
+export const httpReads: NativeClient = async ({ http }, plan) => {
+  const path = "/v1/registers/key-0";
+  using writer = await httpCallers(http, 1);
+  await writer.send(0, jsonRequest(`PUT ${path}`, JSON.stringify({ value: smallValue })));
+  return await h2load({ url: `http://127.0.0.1:${http}${path}`, flags: ["--h1"] }, plan);
+};
+
 function entryOf({ id, peer, http, client }: Member): readonly [string, object] {
   return [
     id,
