@@ -1,6 +1,5 @@
 #!/usr/bin/env node
-// The entry point for `quorate-counter`. It only does the setup that has to happen before `main.ts`
-// is loaded.
+// The entry point for `quorate-counter`. It does the process-wide setup and then calls `main.ts`.
 
 import modules from "node:module";
 import { isAbsolute, join } from "node:path";
@@ -18,5 +17,8 @@ if (import.meta.url.endsWith(".js") && isAbsolute(caches) && "enableCompileCache
 }
 
 // Use a dynamic import, because a static one would be compiled before the cache is enabled.
-const { main } = await import("./main.ts");
+const { main, useLightweightResponses } = await import("./main.ts");
+// Replace the globals here rather than in `main`, which an application could call in its own
+// process.
+if (process.argv.includes("start")) await useLightweightResponses();
 await main(descriptors);

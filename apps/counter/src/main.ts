@@ -9,6 +9,14 @@ import type { ServiceState } from "./state/service-state.ts";
 
 export { adapters };
 
+/**
+ * Only for `bin.ts`, which is bundled separately and must use the same copy of Hono's adapter as
+ * the server.
+ *
+ * @internal
+ */
+export { useLightweightResponses } from "@quorate/server/internal";
+
 /** The `runCli` options that define `quorate-counter`. */
 export const program: CliOptions<ServiceState> = {
   ...definition,

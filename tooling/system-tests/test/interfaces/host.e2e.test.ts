@@ -41,6 +41,15 @@ test("no import of a published module changes the host", () => {
   expect(run(importAll)).toEqual({ status: 0, stderr: "" });
 });
 
+test("the counter service only replaces `Response` when it's started as an executable", () => {
+  const prepare = `process.argv = [process.execPath, "quorate-counter", "start", "--help"];`;
+  const main = import.meta.resolve("@quorate/counter/main");
+  const executable = run(`${prepare} await import("${new URL("bin.ts", main).href}");`);
+  const embedded = run(`${prepare} await (await import("${main}")).main([]);`);
+  expect(executable.stderr).toContain("Response");
+  expect(embedded.stderr).not.toContain("Response");
+});
+
 test("the packages that no example uses do not change the host while they work", () => {
   const useAll = `
     const { startService } = await load("counter");
