@@ -6,13 +6,12 @@ import { join } from "node:path";
 import { root } from "@quorate/repo/workspace";
 import { provideProgram } from "@quorate/testkit/debian-package";
 import { findFreePorts } from "@quorate/testkit/ports";
-import { type Command, run, start } from "@quorate/testkit/processes";
+import { run } from "@quorate/testkit/processes";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
-import { onTestFailed, onTestFinished } from "vitest";
 import { Shell } from "../deploy-files/shell.ts";
-import { PeerNetwork } from "./peer-network.ts";
+import { PeerNetwork } from "../faults/peer-network.ts";
+import { startForTest, startHaproxy } from "../programs.ts";
 
-const HAPROXY = { program: "haproxy", path: "usr/sbin/haproxy", packages: ["haproxy"] };
 const RUNSV = { program: "runsv", path: "usr/bin/runsv", packages: ["runit"] };
 
 export type SetUp = {
@@ -36,13 +35,6 @@ export async function startSetUp(project: string): Promise<SetUp> {
     await machine.start({ peers, secret });
   }
   return { machines, network, address: await startBalancer(machines) };
-}
-
-/** Runs a program until the test ends, and prints its output if the test fails. */
-export function startForTest(command: Command, env: NodeJS.ProcessEnv = {}): void {
-  const started = start(command, { env });
-  onTestFinished(() => started[Symbol.asyncDispose]());
-  onTestFailed(async () => console.error((await started.ended).output));
 }
 
 export class Machine {
@@ -122,8 +114,7 @@ async function startBalancer(machines: readonly Machine[]): Promise<string> {
   for (const [position, { port }] of machines.entries()) {
     files.replace("haproxy.cfg", `10.0.0.${position + 1}:3000`, `127.0.0.1:${port}`);
   }
-  const { path, libraries } = await provideProgram(HAPROXY);
-  startForTest([path, "-f", join(files.folder, "haproxy.cfg")], { LD_LIBRARY_PATH: libraries });
+  await startHaproxy(join(files.folder, "haproxy.cfg"));
   return address;
 }
 

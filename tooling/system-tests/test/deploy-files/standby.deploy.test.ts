@@ -7,8 +7,9 @@ import { eventually } from "@quorate/testkit/eventually";
 import { run } from "@quorate/testkit/processes";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { beforeAll, expect, test } from "vitest";
+import { startForTest } from "../../src/programs.ts";
 import { install } from "../../src/sqlite-tools/install.ts";
-import { type Machine, type SetUp, startForTest, startSetUp } from "../../src/standby/set-up.ts";
+import { type Machine, type SetUp, startSetUp } from "../../src/standby/set-up.ts";
 
 const project = temporaryDirectory();
 beforeAll(() => install("sqlite-tools/hocuspocus", project));

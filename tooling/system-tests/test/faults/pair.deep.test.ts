@@ -8,7 +8,7 @@ import { beforeEach, expect, test } from "vitest";
 import { DatabaseCluster } from "../../src/faults/database/database-cluster.ts";
 import { type Outage, outages } from "../../src/faults/database/outages.ts";
 import { untilCondition, untilWhole } from "../../src/faults/database/pair.ts";
-import { PeerNetwork } from "../../src/standby/peer-network.ts";
+import { PeerNetwork } from "../../src/faults/peer-network.ts";
 
 let s3: S3Server;
 let url: string;
