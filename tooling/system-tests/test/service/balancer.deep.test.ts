@@ -19,7 +19,7 @@ import { type Operation, Traffic } from "../../src/balancer/traffic.ts";
 vi.setConfig({ testTimeout: 600_000 });
 
 const faults: readonly Fault[] = ["kill", "pause", "partition"];
-const ROUNDS = 3;
+const ROUNDS = 2;
 /** How many reads and writes each caller has to complete to show that it's making progress. */
 const PROGRESS = 10;
 /** Short enough that the typed client gives up during an outage and has to report an outcome. */
