@@ -10,8 +10,10 @@ import { measure } from "../src/measure.ts";
 const briefly = { runs: 1, sampleMs: 2 };
 const patiently = { timeout: 300_000 };
 const names =
-  /^service-(start|cold|paced-etcd|batch|http|read(-http)?|large|failover-(busy-killed|idle-silent))$/;
-const chosen = serviceBenchmarks(serverCommand).filter(({ name }) => names.test(name));
+  /^service-(start|cold|paced-etcd|batch|http|read|large|failover-(busy-killed|idle-silent))$/;
+const chosen = serviceBenchmarks(serverCommand).filter(
+  ({ name }) => names.test(name) || name === "service-read-http",
+);
 
 test.for(chosen)("$name is measured", patiently, async (benchmark, { skip }) => {
   const available = await withoutMissingPrograms([benchmark], (reason) => skip(reason));

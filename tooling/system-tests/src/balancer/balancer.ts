@@ -64,7 +64,6 @@ export class Balancer {
     return [
       "global",
       `  stats socket 127.0.0.1:${this.#adminPort} level admin`,
-      "  maxconn 4000",
       "defaults",
       "  mode tcp",
       "  balance roundrobin",

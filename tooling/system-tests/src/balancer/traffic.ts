@@ -1,9 +1,9 @@
 // Keeps callers reading and writing counters, and records every operation and its result.
 //
 // Half of the writes go to a few shared counters, where the linearizability checker can find stale
-// reads and lost updates. On a shared counter, though, a write that was applied twice could pass for
-// another write whose outcome is unknown. The other half therefore get a counter each, whose final
-// value shows exactly how many times that write was applied.
+// reads and lost updates. On a shared counter, though, a write that was applied twice could pass
+// for another write whose outcome is unknown. The other half therefore get a counter each, whose
+// final value shows exactly how many times that write was applied.
 
 import { setTimeout as delay } from "node:timers/promises";
 import type { HistoryEvent } from "@quorate/linearizability";
@@ -12,8 +12,10 @@ import { expect, onTestFinished } from "vitest";
 import type { Caller, Result } from "./callers.ts";
 
 const SHARED_COUNTERS = 3;
+/** How many loops each caller runs, so that a fault is likely to interrupt one of its writes. */
+const LOOPS = 3;
 /**
- * How long a caller waits for an operation before it starts another, so that a paused node can't
+ * How long a loop waits for an operation before it starts another, so that a paused node can't
  * hold up all of the traffic.
  */
 const PATIENCE_MS = 200;
@@ -40,7 +42,8 @@ export class Traffic {
 
   constructor(callers: readonly Caller[]) {
     this.#callers = callers;
-    this.#running = Promise.all(callers.map((caller) => this.#keepCalling(caller)));
+    const loops = callers.flatMap((caller) => Array.from({ length: LOOPS }, () => caller));
+    this.#running = Promise.all(loops.map((caller) => this.#keepCalling(caller)));
     onTestFinished(() => {
       this.#isStopped = true;
     });

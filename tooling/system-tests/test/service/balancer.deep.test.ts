@@ -16,7 +16,7 @@ import {
 import { type Fault, HiddenCluster } from "../../src/balancer/hidden-cluster.ts";
 import { type Operation, Traffic } from "../../src/balancer/traffic.ts";
 
-vi.setConfig({ testTimeout: 600_000 });
+vi.setConfig({ testTimeout: 1_200_000 });
 
 const faults: readonly Fault[] = ["kill", "pause", "partition"];
 const ROUNDS = 2;
