@@ -104,7 +104,11 @@ export class RemoteRequest implements Submission {
   spans: LeaderSpans | undefined;
   #onReply: ((reply: Reply) => void) | undefined;
 
-  constructor(request: Request, onReply: (reply: Reply) => void, { isFromNode = true } = {}) {
+  constructor(
+    request: Request,
+    onReply: (reply: Reply) => void,
+    { isFromNode = true }: { readonly isFromNode?: boolean } = {},
+  ) {
     this.request = request;
     this.isFromNode = isFromNode;
     this.#onReply = onReply;
