@@ -40,22 +40,6 @@ spec:
             - topologyKey: kubernetes.io/hostname
               labelSelector:
                 matchLabels: { app.kubernetes.io/name: quorate }
-      # Stop a pod from joining if it doesn't have its own Service in addresses.yaml, because client
-      # redirects would fail if it became the leader.
-      initContainers:
-        - name: has-service-in-addresses-yaml
-          image: quorate
-          command: [getent, hosts, "$(POD).$(NAMESPACE).svc"]
-          env:
-            - { name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
-            - { name: NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
-          resources:
-            requests: { cpu: 10m, memory: 64Mi }
-            limits: { memory: 64Mi }
-          securityContext:
-            allowPrivilegeEscalation: false
-            readOnlyRootFilesystem: true
-            capabilities: { drop: [ALL] }
       containers:
         - name: quorate
           image: quorate
@@ -63,12 +47,12 @@ spec:
           # To enable continuous backups, put QUORATE_ARCHIVE and its credentials in this secret.
           envFrom: [{ secretRef: { name: quorate-archive, optional: true } }]
           env:
-            # Redirect clients to the pod's Service, because the TLS certificate covers that name
-            # but not the pod's IP address.
+            # Advertise the pod's DNS name so that clients can go straight to the leader. The TLS
+            # certificate covers that name, but not the pod's IP address.
             - { name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
             - { name: NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
-            - { name: QUORATE_ADVERTISE_HTTP, value: "https://$(POD).$(NAMESPACE).svc:8101" }
-            - { name: QUORATE_ADVERTISE_CLIENT, value: "$(POD).$(NAMESPACE).svc:8201" }
+            - { name: QUORATE_ADVERTISE_HTTP, value: "https://$(POD).members.$(NAMESPACE).svc:8101" }
+            - { name: QUORATE_ADVERTISE_CLIENT, value: "$(POD).members.$(NAMESPACE).svc:8201" }
           ports:
             - { name: peer, containerPort: 7101 }
             - { name: https, containerPort: 8101 }

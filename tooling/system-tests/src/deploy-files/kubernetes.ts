@@ -58,6 +58,21 @@ export async function startClientPod(shell: Shell, image: string): Promise<strin
   return "kubectl exec -i client -- node";
 }
 
+/** Runs a `kubectl port-forward` command until the result is disposed. `port` is the local port. */
+export async function forwardPort(
+  shell: Shell,
+  command: string,
+): Promise<Disposable & { readonly port: string }> {
+  const child = shell.start(`exec ${command} 2>&1`);
+  const stop = () => void child.kill();
+  onTestFinished(stop);
+  let output = "";
+  child.stdout.on("data", (bytes) => (output += bytes));
+  const listening = /Forwarding from 127\.0\.0\.1:(\d+) /;
+  await expect.poll(() => output).toMatch(listening);
+  return { port: listening.exec(output)?.[1] ?? "", [Symbol.dispose]: stop };
+}
+
 /** Scales a StatefulSet and waits until it has exactly `replicas` pods, all of them ready. */
 export async function scale(shell: Shell, name: string, replicas: number): Promise<void> {
   await shell.run(`

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { startBucket } from "../../src/deploy-files/bucket.ts";
 import {
   countRestarts,
+  forwardPort,
   isolateKubernetes,
   loadImage,
   lowerRequests,
@@ -27,7 +28,6 @@ test("the service loses no write in a rolling restart, with lost volumes, or in 
   allowFirstStart(shell, "cluster.json");
   await follow(step(guide, "apply -k .\nkubectl -n quorate rollout status"));
   const writer = await startWriter(site);
-  const addresses = await advertisedAddresses(site, writer);
 
   const bucket = await startBucket(shell);
   shell.write("archive.env", bucket.envFile);
@@ -40,8 +40,7 @@ test("the service loses no write in a rolling restart, with lost volumes, or in 
     expect(await volumeOf(shell, pod)).not.toBe(volume);
   }
   expect(await writer.lost()).toEqual([]);
-  // Otherwise a cached DNS response would send redirected clients to a pod that is gone.
-  expect(await advertisedAddresses(site, writer)).toEqual(addresses);
+  await expectAdvertisedAddressesToWork(site, writer);
 
   await expect.poll(() => check(site)).toMatch(/index \d+ +lag 0 ms/);
   await follow(step(backupGuide, "apply -f restore.yaml"));
@@ -62,10 +61,7 @@ test("the service starts after a correction, shrinks, restores an hourly backup,
   await writer.pause();
   expect(await countRestarts(shell)).toBe("1 1 1");
 
-  // A pod does not start without its Service. Afterwards, it leaves a claim with the old cluster.
-  await shell.run("kubectl delete service/quorate-3; kubectl scale sts/quorate --replicas 4");
-  await expect.poll(() => shell.run("kubectl get pod quorate-3")).toMatch(/Init:(Error|Crash)/);
-  await shell.run("kubectl apply -f addresses.yaml");
+  // The fourth pod leaves a claim with the old cluster, which must not block later growth.
   await scale(shell, "quorate", 4);
   await scale(shell, "quorate", 3);
 
@@ -103,7 +99,7 @@ async function prepare() {
   await shell.run("kubectl apply --dry-run=server --warnings-as-errors -f nodes.yaml");
   shell.replace("nodes.yaml", /^ {6}affinity:\n(?: {8}.*\n)+/m, "");
   lowerRequests(shell, "nodes.yaml");
-  return { shell, namespace, follow: (script: string) => shell.run(renamed(script)) };
+  return { shell, namespace, renamed, follow: (script: string) => shell.run(renamed(script)) };
 }
 
 async function startWriter({ shell, namespace }: Site): Promise<Writer> {
@@ -119,9 +115,11 @@ async function startWriter({ shell, namespace }: Site): Promise<Writer> {
 }
 
 /** On a starved machine, the single request of `status` can time out. Other failures count. */
-function check({ follow }: Site): Promise<string> {
-  const script = step(guide, "members wait");
-  return follow(script).catch((error: unknown) => {
+async function check({ shell, renamed, follow }: Site): Promise<string> {
+  const command = renamed(step(guide, "port-forward", { " 8101": " :8101" }));
+  using forwarded = await forwardPort(shell, command);
+  const script = step(guide, "members wait", { "8101": forwarded.port });
+  return await follow(script).catch((error: unknown) => {
     if (!String(error).includes("aborted due to timeout")) throw error;
     return follow(script);
   });
@@ -133,13 +131,17 @@ async function startRestored(site: Site): Promise<void> {
   expect(await check(site)).toContain("3 voters");
 }
 
-/** Resolves with the IP addresses to which a client can be redirected. */
-async function advertisedAddresses({ shell }: Site, writer: Writer): Promise<Set<string>> {
+/** Checks that each advertised name resolves, and that the nodes' certificate covers it. */
+async function expectAdvertisedAddressesToWork({ shell }: Site, writer: Writer): Promise<void> {
   const { text } = await writer.request("/v1/status");
   const members: readonly { readonly http: string | null }[] = JSON.parse(text).members;
-  const hosts = members.flatMap(({ http }) => URL.parse(http ?? "")?.hostname ?? []);
-  const lines = await shell.run(`kubectl exec client -- getent hosts ${hosts.join(" ")}`);
-  const addresses = new Set(lines.match(/^\S+/gm));
-  expect(addresses.size).toBe(3);
-  return addresses;
+  const urls = new Set(members.flatMap(({ http }) => http ?? []));
+  expect(urls.size).toBe(3);
+  for (const url of urls) {
+    // Poll, because DNS may still have the address of a pod that has just been replaced.
+    const probe = `kubectl exec -i client -- node --eval '
+      tls.setDefaultCACertificates([fs.readFileSync(0, "utf8")]);
+      fetch("${url}/livez").then(({ status }) => console.log(status))' < tls/ca.pem`;
+    await expect.poll(() => shell.run(probe)).toBe("200\n");
+  }
 }

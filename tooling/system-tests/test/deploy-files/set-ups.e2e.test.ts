@@ -50,7 +50,7 @@ test.each([
   ...["n1", "n2", "n3"].map((id) => ({ folder: "systemd", flags: `--id ${id}`, node: id })),
   // The manifests set these as variables.
   { folder: "compose/config", flags: "--data d --advertise-http https://n1:8101" },
-  { folder: "kubernetes", flags: "--advertise-http https://quorate-0.quorate.svc:8101" },
+  { folder: "kubernetes", flags: "--advertise-http https://quorate-0.members.quorate.svc:8101" },
 ])("the configuration in $folder is valid with $flags, without a warning", async (given) => {
   const { folder, flags, node } = { node: "any node", ...given };
   const output = await shell(folder, `quorate-counter config check cluster.json ${flags}`);
@@ -59,9 +59,10 @@ test.each([
   expect(output).toBe(`The configuration is valid for ${node}.\n${bootstrap}`);
 });
 
-test("the certificate for Kubernetes has the name of every pod", () => {
+test("the certificate for Kubernetes has the names of the Service and of every pod", () => {
   const certificate = new X509Certificate(read("kubernetes/tls/server.pem"));
-  expect(certificate.checkHost("quorate-7.quorate.svc")).toBeDefined();
+  expect(certificate.checkHost("quorate.quorate.svc")).toBeDefined();
+  expect(certificate.checkHost("quorate-7.members.quorate.svc")).toBeDefined();
 });
 
 test("the version of each package in the image follows from the version of the service", () => {
