@@ -34,7 +34,7 @@ const startOne = async ([id, { http }]: [string, { http: string }]) => {
 };
 const services = await Promise.all(Object.entries(members).map(startOne));
 
-// You can send a request to any node, because followers redirect it to the leader.
+// You can send a request to any node, because followers forward it to the leader.
 const post = async (path: string, body: object) => {
   const headers = { "content-type": "application/json" };
   const response = await fetch(`${members.a.http}${path}`, {

@@ -75,7 +75,7 @@ async function runNodes(cluster: Cluster, signal: AbortSignal): Promise<never> {
  * Waits until every node knows the leader and every member's current address.
  *
  * Without a leader, a node would answer the first request with a 503. And if `--port` has changed,
- * nodes would redirect to the old addresses until the new ones are in the log.
+ * nodes would advertise the old addresses until the new ones are in the log.
  */
 async function waitUntilReady(cluster: Cluster, signal: AbortSignal): Promise<void> {
   const observer = new Observer(cluster);

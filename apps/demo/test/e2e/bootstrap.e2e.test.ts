@@ -18,36 +18,30 @@ describe.each(transports)("three processes over %s", (transport) => {
     expect(cluster.members).toHaveLength(3);
   });
 
-  test("take writes and reads through each node, which names the leader with 307", async () => {
+  test("serve writes and reads through any node, and only redirect on request", async () => {
     const { cluster, observer } = await startCluster(3, transport);
     const leader = await observer.leader();
+    const leaderUrl = cluster.member(leader.id).url;
+    const path = "/v1/counters/hits/increments";
+    const increment = { method: "POST", body: { by: 2 } };
+    const headers = { prefer: "redirect" };
     for (const id of others(cluster, leader.id)) {
       await observer.applied(1, [id]);
       const { url } = cluster.member(id);
-      const rejected = await ask(url, "/v1/counters/hits/increments", {
-        method: "POST",
-        body: { by: 2 },
-      });
-      expect(rejected.status).toBe(307);
-      expect(rejected.headers.get("raft-leader")).toBe(leader.id);
-      expect(rejected.headers.get("location")).toBe(
-        `${cluster.member(leader.id).url}/v1/counters/hits/increments`,
-      );
-      const followed = await fetch(`${url}/v1/counters/hits/increments`, {
-        method: "POST",
-        headers: { "content-type": "application/json" },
-        body: JSON.stringify({ by: 2 }),
-      });
-      expect(followed.status).toBe(200);
-      const read = await fetch(`${url}/v1/counters/hits`);
-      expect(await read.json()).toMatchObject({ name: "hits" });
+      const written = await ask(url, path, increment);
+      expect(written.status).toBe(200);
+      const read = await ask(url, "/v1/counters/hits");
+      expect(read.body).toMatchObject({ name: "hits", value: written.body["value"] });
+
+      const redirectedWrite = await ask(url, path, { ...increment, headers });
+      expect(redirectedWrite.status).toBe(307);
+      expect(redirectedWrite.headers.get("raft-leader")).toBe(leader.id);
+      expect(redirectedWrite.headers.get("location")).toBe(leaderUrl + path);
       const withQuery = "/v1/counters/hits?max_wait_ms=5000";
-      const redirected = await ask(url, withQuery);
-      expect(redirected.headers.get("location")).toBe(cluster.member(leader.id).url + withQuery);
-      const direct = await ask(url, "/v1/counters/hits?redirect=never");
-      expect(direct.status).toBe(421);
+      const redirectedRead = await ask(url, withQuery, { headers });
+      expect(redirectedRead.headers.get("location")).toBe(leaderUrl + withQuery);
     }
-    const total = await ask(cluster.member(leader.id).url, "/v1/counters/hits");
+    const total = await ask(leaderUrl, "/v1/counters/hits");
     expect(total.body).toMatchObject({ name: "hits", value: 4 });
   });
 

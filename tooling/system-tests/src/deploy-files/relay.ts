@@ -16,12 +16,7 @@ for await (const line of createInterface({ input: process.stdin })) {
   console.log(JSON.stringify(reply));
 }
 
-/**
- * Follows redirects manually, because `fetch` would drop the token when redirected to the leader.
- */
 async function send(url: string, request: RequestInit): Promise<object> {
-  const response = await fetch(url, { ...request, redirect: "manual" });
-  const text = await response.text();
-  const leader = response.status === 307 ? response.headers.get("location") : null;
-  return leader === null ? { status: response.status, text } : send(leader, request);
+  const response = await fetch(url, { ...request, redirect: "error" });
+  return { status: response.status, text: await response.text() };
 }

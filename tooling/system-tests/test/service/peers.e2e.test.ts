@@ -19,7 +19,7 @@ test("nodes bootstrap a cluster, replace a lost disk, and grow from a restored b
   const initialVoters = await instances.settled();
   expect(instances.log).toContain(`"node":"${initialVoters[0]?.name}"`);
 
-  // Each instance redirects to the leader, or passes a change on.
+  // Any instance accepts writes and membership changes, because followers forward them.
   for (const { id, http } of initialVoters) {
     await site.quorate(`counter add hits --endpoints ${http}`);
     const init = { method: "PATCH", body: '{"priority":1}', redirect: "error" } as const;
