@@ -5,15 +5,17 @@ import { setDefaultCACertificates } from "node:tls";
 
 const TIMEOUT_MS = 10_000;
 
+// Requests run concurrently, but their responses are printed in the order of the requests.
+let printed = Promise.resolve();
 for await (const line of createInterface({ input: process.stdin })) {
   const { url, ca, ...request } = JSON.parse(line);
   if (ca !== undefined) setDefaultCACertificates([ca]);
   const sending = send(url, { ...request, signal: AbortSignal.timeout(TIMEOUT_MS) });
-  const reply = await sending.catch((error: Error) => {
+  const reply = sending.catch((error: Error) => {
     const { message } = error.cause instanceof Error ? error.cause : error;
     return { status: 0, text: message };
   });
-  console.log(JSON.stringify(reply));
+  printed = printed.then(async () => console.log(JSON.stringify(await reply)));
 }
 
 async function send(url: string, request: RequestInit): Promise<object> {

@@ -22,6 +22,8 @@ type Target = {
 type Reply = { readonly status: number; readonly text: string };
 
 const WRITE_INTERVAL_MS = 100;
+/** A long test writes thousands of keys, which take minutes to read back one at a time. */
+const CONCURRENT_READS = 16;
 const patience = { timeout: 180_000, interval: 200 };
 
 export class Writer {
@@ -79,10 +81,14 @@ export class Writer {
   async lost(): Promise<string[]> {
     await this.pause();
     const lost: string[] = [];
-    for (const key of this.acknowledged) {
-      const isStored = await vi.waitFor(() => this.#isStored(key), patience);
-      if (!isStored) lost.push(key);
-    }
+    const unread = this.acknowledged.values();
+    const readKeys = async () => {
+      for (const key of unread) {
+        const isStored = await vi.waitFor(() => this.#isStored(key), patience);
+        if (!isStored) lost.push(key);
+      }
+    };
+    await Promise.all(Array.from({ length: CONCURRENT_READS }, readKeys));
     return lost;
   }
 
