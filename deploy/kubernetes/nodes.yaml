@@ -51,8 +51,10 @@ spec:
             # certificate covers that name, but not the pod's IP address.
             - { name: POD, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
             - { name: NAMESPACE, valueFrom: { fieldRef: { fieldPath: metadata.namespace } } }
-            - { name: QUORATE_ADVERTISE_HTTP, value: "https://$(POD).members.$(NAMESPACE).svc:8101" }
-            - { name: QUORATE_ADVERTISE_CLIENT, value: "$(POD).members.$(NAMESPACE).svc:8201" }
+            - name: QUORATE_ADVERTISE_HTTP
+              value: "https://$(POD).members.$(NAMESPACE).svc:8101"
+            - name: QUORATE_ADVERTISE_CLIENT
+              value: "$(POD).members.$(NAMESPACE).svc:8201"
           ports:
             - { name: peer, containerPort: 7101 }
             - { name: https, containerPort: 8101 }

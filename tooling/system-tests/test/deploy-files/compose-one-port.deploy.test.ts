@@ -104,30 +104,26 @@ async function resetExamples({ shell, url }: Host): Promise<void> {
   expect(output).toMatch(/\n200$/);
 }
 
-/** Uses soft assertions, so that one run reports every command that's broken. */
-async function expectToWork(host: Host, { source, script, comment }: Command): Promise<void> {
-  const label = `${source}: ${script}`;
-  if (isStream.test(script)) {
-    const output = await readStream(host, script, new RegExp(exampleKey));
-    expect.soft(output, label).toContain(exampleKey);
-    return;
-  }
-  const result = await host.shell.run(`${script} 2>&1 && code=0 || code=$?; printf "\\n$code"`);
-  const end = result.lastIndexOf("\n");
-  const output = result.slice(0, end);
-  const exitCode = Number(result.slice(end));
-  // The CLI exits with code 5 when a precondition fails.
-  expect.soft(exitCode, `${label}\n${output}`).toBe(comment.startsWith("fails") ? 5 : 0);
+/** Uses a soft assertion, so that one run reports every command that's broken. */
+async function expectToWork(host: Host, command: Command): Promise<void> {
+  const { source, script } = command;
+  const expected = expectedOutput(command);
+  const output = isStream.test(script)
+    ? await readStream(host, script, expected)
+    : await host.shell.run(`set +e; ${script} 2>&1; printf "\\nexit $?"`);
+  expect.soft(output, `${source}: ${script}`).toMatch(expected);
+}
 
-  if (script.includes("Prefer: redirect")) {
-    expect.soft(output, label).toMatch(/^location: https:\/\/n[13]:8101\/.*\n307$/ims);
-  } else if (script.startsWith("curl")) {
-    expect.soft(output, label).toMatch(/\n20\d$/);
-  } else if (script.endsWith(" status")) {
-    expect.soft(output, label).toContain("tolerates 1 more failure");
-  } else if (/^(\d+|"\w+")$/.test(comment) && !script.includes(" ttl ")) {
-    expect.soft(output, label).toBe(`${comment}\n`);
-  }
+/** Unless it's a stream, a command's output ends with curl's HTTP status and the exit code. */
+function expectedOutput({ script, comment }: Command): RegExp {
+  if (isStream.test(script)) return new RegExp(exampleKey);
+  if (script.includes("Prefer: redirect")) return /location: https:\/\/n[13]:.*\n307\nexit 0$/is;
+  if (script.startsWith("curl")) return /\n20\d\nexit 0$/;
+  if (script.endsWith(" status")) return /tolerates 1 more failure.*\nexit 0$/s;
+  // The CLI exits with code 5 when a precondition fails.
+  if (comment.startsWith("fails")) return /\nexit 5$/;
+  const showsExactOutput = /^(\d+|"\w+")$/.test(comment) && !script.includes(" ttl ");
+  return showsExactOutput ? new RegExp(`^${comment}\n\nexit 0$`) : /\nexit 0$/;
 }
 
 /** Runs a watch or change feed until it exits or its output matches, and returns the output. */
