@@ -75,6 +75,7 @@ describe.each<Wire>(["tcp", "http"])("over %s", (wire) => {
     const { raft } = stranger.member(stranger.leader).node;
     vi.spyOn(raft, "clusterId", "get").mockReturnValue("another");
     cluster.members.set("stranger", stranger.member(stranger.leader));
+    onTestFinished(() => void cluster.members.delete("stranger"));
     cluster.route = (host) => (host === "balancer" ? follower : "stranger");
     const client = cluster.connect(wire, ["balancer"]);
     const adding = client.call.counters.add(hit);
@@ -84,7 +85,6 @@ describe.each<Wire>(["tcp", "http"])("over %s", (wire) => {
     }
     expect(await cluster.settle(adding)).toBe(1);
     expect(client.clusterId).toBe(cluster.member(follower).node.raft.clusterId);
-    cluster.members.delete("stranger");
   });
 });
 
@@ -100,7 +100,11 @@ test("an advertised address that leads to an unrelated web server doesn't fail t
 
 test.each([
   ["a call", (client: Client) => client.call.counters.add({ name: "hits", by: 0 })],
-  ["a watch", async (client: Client) => (await client.watch.counters.get("hits").next()).value],
+  [
+    "a watch",
+    async (client: Client) =>
+      (await client.watch.counters.get("hits", { timeoutMs: 10_000 }).next()).value,
+  ],
 ])("%s reconnects to get away from a partitioned node", async (_, use) => {
   const { cluster, balancer, follower, other } = await started();
   const client = cluster.connect("tcp", ["balancer"]);

@@ -1,7 +1,8 @@
 // Implements the `write` method that command-context.ts offers to application-defined commands.
 // Each write sends a single call with its own idempotency key.
 
-import type { ClientCallOptions } from "@quorate/client";
+import { hash } from "node:crypto";
+import type { ClientCallOptions, StateClient } from "@quorate/client";
 import { fullCodeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import { type Call, type PlannedCalls, rejectionOf, type State } from "@quorate/state";
@@ -18,11 +19,14 @@ export type WriteResult<Result> = {
   readonly term: number;
   /** True if this is the saved result of an earlier call that used the same idempotency key. */
   readonly replayed: boolean;
+  /** The key to retry the command with. It doesn't depend on the write's `step`. */
   readonly idempotencyKey: string;
 };
 
 type WriteOptions = Pick<ServiceDefinition<State>, "describeRejection"> & {
   readonly idempotencyKey: string;
+  /** Distinguishes this call from others that share the same `idempotencyKey`. */
+  readonly step: string | undefined;
   /** True if the CLI command supports `--idempotency-key`. */
   readonly hasKeyOption: boolean;
 };
@@ -63,22 +67,43 @@ export async function sendCall(
   options: WriteOptions,
 ): Promise<WriteResult<unknown>> {
   const { idempotencyKey, describeRejection } = options;
+  const callKey = keyOfCall(options);
   let position = { index: 0, term: 0, replayed: false };
   const onResult: ClientCallOptions["onResult"] = (reported) => {
     position = reported;
   };
-  await using client = connectClient(cli);
+  const client = writerOf(cli);
   const [definition = "", command = ""] = path.split(".");
   // The client returns a function for any name, so this can't be undefined.
   const call = client.call[definition]?.[command] as Caller;
   try {
-    const result = await cli.change(() => call(input, { idempotencyKey, onResult }));
+    const result = await cli.change(() => call(input, { idempotencyKey: callKey, onResult }));
     cli.clusterId ??= client.clusterId;
     return { result, ...position, idempotencyKey };
   } catch (error) {
     if (isQuorateError(error) && error.outcome === "unknown") throw withHint(error, options);
     throw explainRejection(error, describeRejection) ?? error;
   }
+}
+
+/**
+ * Reuses an earlier write's client if it's pinned to the command's cluster. A new client has to
+ * find the leader again, which can take a second if its advertised address is unreachable.
+ */
+function writerOf(cli: Cli): StateClient<State> {
+  const pinned = cli.writers.find(
+    ({ clusterId }) => clusterId !== undefined && clusterId === cli.clusterId,
+  );
+  if (pinned !== undefined) return pinned;
+  const client = connectClient(cli);
+  cli.writers.push(client);
+  return client;
+}
+
+/** Hashes the key and step together, because appending the step could make the key too long. */
+function keyOfCall({ idempotencyKey, step }: WriteOptions): string {
+  if (step === undefined) return idempotencyKey;
+  return hash("sha256", JSON.stringify([idempotencyKey, step]), "base64url");
 }
 
 /**
