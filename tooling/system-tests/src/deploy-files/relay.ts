@@ -5,23 +5,20 @@ import { setDefaultCACertificates } from "node:tls";
 
 const TIMEOUT_MS = 10_000;
 
+// Requests run concurrently, but their responses are printed in the order of the requests.
+let printed = Promise.resolve();
 for await (const line of createInterface({ input: process.stdin })) {
   const { url, ca, ...request } = JSON.parse(line);
   if (ca !== undefined) setDefaultCACertificates([ca]);
   const sending = send(url, { ...request, signal: AbortSignal.timeout(TIMEOUT_MS) });
-  const reply = await sending.catch((error: Error) => {
+  const reply = sending.catch((error: Error) => {
     const { message } = error.cause instanceof Error ? error.cause : error;
     return { status: 0, text: message };
   });
-  console.log(JSON.stringify(reply));
+  printed = printed.then(async () => console.log(JSON.stringify(await reply)));
 }
 
-/**
- * Follows redirects manually, because `fetch` would drop the token when redirected to the leader.
- */
 async function send(url: string, request: RequestInit): Promise<object> {
-  const response = await fetch(url, { ...request, redirect: "manual" });
-  const text = await response.text();
-  const leader = response.status === 307 ? response.headers.get("location") : null;
-  return leader === null ? { status: response.status, text } : send(leader, request);
+  const response = await fetch(url, { ...request, redirect: "error" });
+  return { status: response.status, text: await response.text() };
 }
