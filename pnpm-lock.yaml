@@ -292,6 +292,9 @@ importers:
 
   apps/counter:
     dependencies:
+      '@hono/node-server':
+        specifier: 'catalog:'
+        version: 2.1.8(hono@4.13.19)
       '@quorate/archive-directory':
         specifier: workspace:*
         version: link:../../packages/archive-directory

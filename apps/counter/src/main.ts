@@ -15,7 +15,7 @@ export { adapters };
  *
  * @internal
  */
-export { useLightweightResponses } from "@quorate/server/internal";
+export { useLightweightResponses } from "./lightweight-responses.ts";
 
 /** The `runCli` options that define `quorate-counter`. */
 export const program: CliOptions<ServiceState> = {

@@ -5,7 +5,6 @@ export { accessMistake, createToken, roles } from "./access/rules.ts";
 
 export { clientLimitOptions } from "./client-port/limits.ts";
 export { checkHttpLimits, httpLimitOptions } from "./http/listener/limits.ts";
-export { useLightweightResponses } from "./http/listener/lightweight-responses.ts";
 export { checkAdminOptions } from "./options.ts";
 
 export { findInexactInteger } from "./json/exact-integers.ts";

@@ -3,6 +3,7 @@
 // It deliberately doesn't run health checks, so requests keep reaching nodes that are paused or
 // partitioned. Those are the nodes most likely to serve a stale read or report the wrong outcome.
 
+import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { connect } from "node:net";
 import { join } from "node:path";
@@ -11,7 +12,6 @@ import type { Cluster } from "@quorate/demo/fixtures";
 import { eventually } from "@quorate/testkit/eventually";
 import { findFreePorts } from "@quorate/testkit/ports";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
-import { expect } from "vitest";
 import { startHaproxy } from "../programs.ts";
 
 const PROXIES = ["http", "client"];
@@ -35,20 +35,20 @@ export class Balancer {
     const file = join(temporaryDirectory(), "haproxy.cfg");
     writeFileSync(file, balancer.#configFor(members));
     await startHaproxy(file);
-    await eventually(async () => expect(await balancer.#run("show info")).toContain("HAProxy"));
+    await eventually(async () => assert.match(await balancer.#run("show info"), /HAProxy/));
     return balancer;
   }
 
   /** Stops sending connections to a node, and closes the ones that it already has. */
   async exclude(id: string): Promise<void> {
     for (const proxy of PROXIES) {
-      expect(await this.#run(`disable server ${proxy}/${id}`)).toBe("");
-      expect(await this.#run(`shutdown sessions server ${proxy}/${id}`)).toBe("");
+      assert.equal(await this.#run(`disable server ${proxy}/${id}`), "");
+      assert.equal(await this.#run(`shutdown sessions server ${proxy}/${id}`), "");
     }
   }
 
   async include(id: string): Promise<void> {
-    for (const proxy of PROXIES) expect(await this.#run(`enable server ${proxy}/${id}`)).toBe("");
+    for (const proxy of PROXIES) assert.equal(await this.#run(`enable server ${proxy}/${id}`), "");
   }
 
   /** Runs a command through HAProxy's runtime API and returns the output. */

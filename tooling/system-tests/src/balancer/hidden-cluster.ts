@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { ask, Cluster, Observer, testedCommand } from "@quorate/demo/fixtures";
 import { eventually } from "@quorate/testkit/eventually";
 import { findFreePorts } from "@quorate/testkit/ports";
-import { expect, onTestFailed, onTestFinished } from "vitest";
+import { onTestFailed, onTestFinished } from "vitest";
 import { PeerNetwork } from "../faults/peer-network.ts";
 import { Balancer } from "./balancer.ts";
 
@@ -42,7 +42,7 @@ export class HiddenCluster {
     });
     onTestFinished(async () => {
       await nodes.close();
-      expect(crashes).toEqual([]);
+      assert.deepEqual(crashes, []);
     });
     onTestFailed(() => {
       for (const id of nodes.ids) console.error(nodes.process(id)?.output);
@@ -58,7 +58,7 @@ export class HiddenCluster {
   /** Waits until every node passes its readiness check. */
   async ready(): Promise<void> {
     for (const url of this.nodes.urls) {
-      await eventually(async () => expect((await ask(url, "/readyz")).status).toBe(200));
+      await eventually(async () => assert.equal((await ask(url, "/readyz")).status, 200));
     }
   }
 

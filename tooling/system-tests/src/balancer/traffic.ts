@@ -5,10 +5,11 @@
 // for another write whose outcome is unknown. The other half therefore get a counter each, whose
 // final value shows exactly how many times that write was applied.
 
+import assert from "node:assert/strict";
 import { setTimeout as delay } from "node:timers/promises";
 import type { HistoryEvent } from "@quorate/linearizability";
 import { eventually } from "@quorate/testkit/eventually";
-import { expect, onTestFinished } from "vitest";
+import { onTestFinished } from "vitest";
 import type { Caller, Result } from "./callers.ts";
 
 const SHARED_COUNTERS = 3;
@@ -84,7 +85,7 @@ export class Traffic {
           .slice(firstPosition)
           .filter((operation) => operation.caller === caller && operation.number >= firstNumber);
         const latest = JSON.stringify(own.at(-1)?.result);
-        expect(isDone(own), `waiting for ${caller.name}; latest result: ${latest}`).toBe(true);
+        assert(isDone(own), `waiting for ${caller.name}; latest result: ${latest}`);
       });
     }
   }

@@ -1,4 +1,4 @@
-// An optimization for processes that only run Quorate's own code.
+// An optimization for the `quorate-counter` executable, whose process only runs our own code.
 
 /**
  * Replaces the global `Request` and `Response` classes with those from Hono's Node.js adapter. Its
