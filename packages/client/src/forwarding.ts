@@ -7,11 +7,19 @@
 // While it's on, we look for a direct route with an occasional empty read. Using real calls for
 // that would stall them whenever the address silently drops packets.
 
-import { isQuorateError, type QuorateError } from "@quorate/contracts";
+import { type Clock, isQuorateError, type QuorateError } from "@quorate/contracts";
 import { decodeResult, emptyQuery, encodeCall } from "@quorate/state/protocol";
-import type { ClientCalls } from "./calls.ts";
-import { baseOf, type Sent } from "./links/link.ts";
-import { type ClientRequest, encodeRequest } from "./protocol/requests.ts";
+import type { Endpoints } from "./endpoints.ts";
+import { baseOf, type Receiver, type Sent } from "./links/link.ts";
+import { type ClientRequest, type EncodedRequest, encodeRequest } from "./protocol/requests.ts";
+
+/** The subset of `ClientCalls` that's needed to look for a direct route. */
+type Calls = {
+  readonly clock: Clock;
+  readonly endpoints: Endpoints;
+  readonly clusterId: string | undefined;
+  send(endpoint: string, request: EncodedRequest, receiver: Receiver): Sent;
+};
 
 const FIRST_PROBE_MS = 1000;
 const MAX_PROBE_INTERVAL_MS = 30_000;
@@ -19,12 +27,12 @@ const PROBE_TIMEOUT_MS = 1000;
 
 export class Forwarding {
   isOn = false;
-  readonly #calls: ClientCalls;
+  readonly #calls: Calls;
   #intervalMs = FIRST_PROBE_MS;
   #nextProbeMs = 0;
   #probe: Sent | undefined;
 
-  constructor(calls: ClientCalls) {
+  constructor(calls: Calls) {
     this.#calls = calls;
   }
 

@@ -59,12 +59,8 @@ test("the same holds when followers forward the requests of clients", async () =
     const { counts } = await simulateLedger(seed, { forwardsClients: true });
     runs.push(counts);
   }
-  for (const name of ["forwarded once", "forwarded retry", "replayed", "outcome unknown"]) {
-    expect(
-      sumOf(runs, (run) => run[name] ?? 0),
-      name,
-    ).toBeGreaterThan(0);
-  }
+  const expected = ["forwarded once", "forwarded retry", "replayed", "outcome unknown"];
+  expect(expected.filter((name) => sumOf(runs, (run) => run[name] ?? 0) === 0)).toEqual([]);
 });
 
 test("a seed repeats its run", async () => {

@@ -22,6 +22,13 @@ export class MemberReports {
     this.#peers = peers;
   }
 
+  /**
+   * Stops Vue from wrapping this object in a proxy, which would break access to its private fields.
+   */
+  get [Symbol.toStringTag](): string {
+    return "MemberReports";
+  }
+
   /** Answers other members' requests with `reporter`, until the returned function is called. */
   serve(reporter: Reporter): () => void {
     this.#reporters.add(reporter);

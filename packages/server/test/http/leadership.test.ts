@@ -1,13 +1,7 @@
 // Moving leadership over HTTP: what is passed on to the node, and how each of its rejections looks.
 
 import { beforeEach, expect, test } from "vitest";
-import {
-  noLeader,
-  notLeader,
-  timedOut,
-  transferAborted,
-  transferRejected,
-} from "../support/errors.ts";
+import { noLeader, timedOut, transferAborted, transferRejected } from "../support/errors.ts";
 import { FakeService } from "../support/fake-service.ts";
 
 const path = "/v1/cluster/leader-transfer";
