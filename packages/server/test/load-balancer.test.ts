@@ -3,7 +3,8 @@
 
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { createToken } from "../src/index.ts";
-import { type Client, Cluster, hit, type Wire } from "./support/cluster.ts";
+import { type Client, Cluster, deaf, hit, type Wire } from "./support/cluster.ts";
+import { pipe } from "./support/pipe.ts";
 
 async function started(...parts: Parameters<typeof Cluster.start>) {
   const cluster = await Cluster.start(...parts);
@@ -113,4 +114,31 @@ test.each([
   balancer.backend = other;
   await cluster.clock.run(1500);
   expect(await cluster.settle(use(client))).toBe(1);
+});
+
+test("a dead node behind the balancer doesn't hide that the majority has been lost", async () => {
+  const { cluster, follower } = await started();
+  cluster.isolate(follower);
+  await cluster.clock.run(2000);
+  let requests = 0;
+  const fetch = (url: string, init: RequestInit) => {
+    requests += 1;
+    if (requests === 1) return cluster.member(follower).handle(new Request(url, init));
+    return Promise.reject(Object.assign(new TypeError("fetch failed"), { code: "ECONNRESET" }));
+  };
+  const client = cluster.connect("http", ["balancer"], { fetch, timeoutMs: 500 });
+  await expect(cluster.settle(client.call.counters.add(hit))).rejects.toMatchObject({
+    code: "QUORATE_NO_LEADER",
+  });
+});
+
+test("closing the client abandons a connection that's still being opened", async () => {
+  const { cluster } = await started();
+  const channel = { ...pipe({ near: () => deaf, far: () => deaf }).near.channel };
+  const destroying = vi.spyOn(channel, "destroy");
+  const client = cluster.connect("tcp", ["nowhere"], { dial: () => channel });
+  const reading = client.read.counters.get("hits").catch(() => undefined);
+  await client.close();
+  await reading;
+  expect(destroying).toHaveBeenCalledOnce();
 });

@@ -79,7 +79,7 @@ export const NOT_REPORTING = {
     "nodes' logs before you restart it.",
 } as const;
 
-const NOT_RESPONDING = {
+export const NOT_RESPONDING = {
   detail: "the node isn't responding to the leader",
   hint: "Check that this node is running and can reach the other nodes.",
 } as const;

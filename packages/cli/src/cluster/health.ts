@@ -301,16 +301,28 @@ function quorumTextOf(health: ClusterHealth): string {
 
 /** Returns a line that names the nodes whose status was relayed, or an empty list if none was. */
 export function relayLinesOf({ reports }: ClusterHealth): readonly string[] {
-  // Leave out nodes that don't advertise an address, since nobody expects to reach them directly.
-  const relayed = reports.filter((report) => report.isRelayed && addressOf(report) !== undefined);
+  const relayed = reports.filter(isRelayedDespiteAddress);
   if (relayed.length === 0) return [];
   const ids = relayed.map(({ id }) => id).join(", ");
-  return [`${ids}: up, but not directly reachable from here (status relayed by another node)`];
+  return [`${ids}: status relayed by another node (advertised address not reachable from here)`];
 }
 
-/** Returns the address at which a node was reached, or its advertised address if it wasn't. */
-export function addressOf({ id, endpoint, status, isRelayed }: NodeReport): string | undefined {
-  if (!isRelayed) return endpoint;
+/**
+ * Returns the address at which a node was reached, or else its advertised address. If others had to
+ * be relayed, the endpoint is probably a load balancer, so it doesn't identify this node either.
+ */
+export function addressOf(report: NodeReport, { reports }: ClusterHealth): string | undefined {
+  if (report.isRelayed) return advertisedAddressOf(report);
+  if (!reports.some(isRelayedDespiteAddress)) return report.endpoint;
+  return advertisedAddressOf(report) ?? report.endpoint;
+}
+
+/** Leaves out nodes that don't advertise an address, since nobody expects to reach them directly. */
+function isRelayedDespiteAddress(report: NodeReport): boolean {
+  return report.isRelayed === true && advertisedAddressOf(report) !== undefined;
+}
+
+function advertisedAddressOf({ id, status }: NodeReport): string | undefined {
   return status?.members.find((member) => member.id === id)?.http ?? undefined;
 }
 

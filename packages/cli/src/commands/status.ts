@@ -5,7 +5,7 @@ import { fullCodeOf } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
 import { archiveLinesOf } from "../cluster/archive.ts";
-import { NOT_REPORTING } from "../cluster/findings.ts";
+import { NOT_REPORTING, NOT_RESPONDING } from "../cluster/findings.ts";
 import {
   ADDRESS_HINT,
   addressOf,
@@ -21,7 +21,12 @@ import {
   withHint,
 } from "../cluster/health.ts";
 import { wrongPortHintOf } from "../cluster/http.ts";
-import { isOutOfReach, livenessOf, stateOf } from "../cluster/liveness.ts";
+import {
+  isOutOfReach,
+  livenessOf,
+  reachesAdvertisedAddresses,
+  stateOf,
+} from "../cluster/liveness.ts";
 import { endpointFaultOf, type NodeReport } from "../cluster/node-reports.ts";
 import { addClusterOptions, milliseconds, wholeNumber } from "../program/options.ts";
 import { durationText, tableText } from "../program/table.ts";
@@ -152,7 +157,7 @@ function textOf(cli: Cli, health: ClusterHealth): string {
       isOwn && health.view?.role === "leader" && health.view.id !== id ? health.view : undefined;
     return [
       cli.nameOf(id ?? "?"),
-      addressOf(report)?.replace(/^https?:\/\//, ""),
+      addressOf(report, health)?.replace(/^https?:\/\//, ""),
       leads ? leaderCell : status && roleOf(status),
       status?.term,
       status?.commitIndex,
@@ -260,8 +265,13 @@ function nodeDetailsOf(report: NodeReport, health: ClusterHealth): readonly stri
   const { endpoint, error, status } = report;
   if (status === undefined) {
     const failure = `${endpoint}: ${fullCodeOf(error)}: ${error?.message}`;
-    if (isOutOfReach(report, health) && livenessOf(health, report.id) === "up") {
+    const liveness = isOutOfReach(report, health) ? livenessOf(health, report.id) : undefined;
+    if (liveness === "up") {
       return [failure, `${report.id}: ${NOT_REPORTING.detail}. Hint: ${NOT_REPORTING.hint}`];
+    }
+    // The CLI's own error explains nothing if it can't reach the healthy nodes' addresses either.
+    if (liveness === "down" && !reachesAdvertisedAddresses(health)) {
+      return [`${report.id}: ${NOT_RESPONDING.detail}. Hint: ${NOT_RESPONDING.hint}`];
     }
     const hint = wrongPortHintOf(endpoint, error?.cause);
     return hint === undefined ? [failure] : [failure, `  ${hint}`];

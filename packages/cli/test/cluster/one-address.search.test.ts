@@ -63,9 +63,11 @@ test.each([
 
   const status = await cli("status");
   expect(status.exitCode).toBe(0);
-  expect(status.stdout).toMatch(/^n1 +n1\.test +LEADER .*\nn2 .* follower .*\nn3 .* follower /m);
+  expect(status.stdout).toMatch(
+    /^n1 +n1\.test +LEADER .*\nn2 +n2\.test +follower .*\nn3 .* follower /m,
+  );
   expect(status.stdout).toContain("tolerates 1 more failure  id");
-  expect(status.stderr).toMatch(/^n1, n3: up, but not directly reachable from here.*\n$/);
+  expect(status.stderr).toMatch(/^n1, n3: status relayed by another node .*\n$/);
   expect(await cli("doctor")).toMatchObject({ exitCode: 0, stderr: "" });
   expect(await cli("leader show")).toMatchObject({ exitCode: 0, stderr: "" });
   expect(await cli("status --watch --count 2 --interval-ms 1")).toMatchObject({ exitCode: 0 });
@@ -94,6 +96,7 @@ test("a stopped node is down, even if the balancer and another cluster stand in 
   const status = await cli("status");
   expect(status.exitCode).toBe(0);
   expect(status.stdout).toContain("tolerates 0 more failures (1 down)");
+  expect(status.stderr).toMatch(/^n3: the node isn't responding to the leader/m);
   const { members, nodes } = JSON.parse((await cli("status -o json")).stdout);
   expect(members).toMatchObject([{ liveness: "up" }, { liveness: "up" }, { liveness: "down" }]);
   expect(nodes).toMatchObject([{ reachable: false }, { reachable: true }, { reachable: false }]);

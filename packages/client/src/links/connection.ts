@@ -169,9 +169,12 @@ export class Connection {
    * waiting for their responses.
    */
   close(): void {
-    if (this.#state === "ready") this.#flush();
+    const isReady = this.#state === "ready";
+    if (isReady) this.#flush();
     this.#stop();
-    this.#channel.end();
+    // Ending a socket that's still connecting would keep the process alive until it timed out.
+    if (isReady) this.#channel.end();
+    else this.#channel.destroy();
   }
 
   /** Closes the connection, unless it's in use or was only just opened. */

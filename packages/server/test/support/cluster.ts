@@ -83,7 +83,8 @@ type Connection = {
 /** How clients reach the members. */
 export type Wire = "tcp" | "http";
 
-const deaf: ByteChannelEvents = { onData() {}, onDrain() {}, onClose() {} };
+/** The end of a connection that ignores everything. */
+export const deaf: ByteChannelEvents = { onData() {}, onDrain() {}, onClose() {} };
 
 export class Cluster {
   readonly clock = new VirtualClock({ idleTurns: 12 });
