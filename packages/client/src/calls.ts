@@ -68,6 +68,8 @@ export class ClientCalls {
   readonly #closing = new AbortController();
   /** Connections, keyed by endpoint and opened on first use. */
   readonly #connections = new Map<string, Connection>();
+  /** Connections that have been replaced, but are still waiting for responses. */
+  readonly #retired = new Set<Connection>();
   readonly #pending = new RecentMap<TrackedCall>();
   #nextNumber = 0;
   #searches = 0;
@@ -124,21 +126,25 @@ export class ClientCalls {
         ? this.watchStream.add(endpoint, request.content, receiver)
         : this.#post(endpoint, request, receiver);
     }
-    const connection = new Connection(this.#settings, endpoint, () =>
-      this.#connections.delete(endpoint),
-    );
+    const connection: Connection = new Connection(this.#settings, endpoint, () => {
+      const wasRetired = this.#retired.delete(connection);
+      if (!wasRetired) this.#connections.delete(endpoint);
+    });
     this.#connections.set(endpoint, connection);
     if (clusterId !== undefined) connection.requireCluster(clusterId);
     return connection.send(request, receiver);
   }
 
   /**
-   * Called when the node at `endpoint` keeps saying that it has lost touch with the cluster. If the
+   * Called when the node at `endpoint` seems to have lost touch with the cluster. If the
    * endpoint is a load balancer, a new connection may lead to a healthier node. Over HTTP, the node
    * closes the connection itself.
    */
   tryOtherConnection(endpoint: string): void {
-    this.#connections.get(endpoint)?.closeIfIdle();
+    const connection = this.#connections.get(endpoint);
+    if (connection?.retire() !== true) return;
+    this.#connections.delete(endpoint);
+    this.#retired.add(connection);
   }
 
   /**
@@ -198,6 +204,7 @@ export class ClientCalls {
     this.watchStream.close();
     this.forwarding.close();
     for (const connection of this.#connections.values()) connection.close();
+    for (const connection of this.#retired) connection.close();
     for (const call of this.#pending.values()) call.onClientClosed();
     this.#cancelTick?.();
   }

@@ -121,6 +121,8 @@ const FORWARD_AFTER_MS = 1000;
 
 /** Error codes that mean the node is reachable but isn't the leader. */
 const aboutLeader = new Set(["QUORATE_NO_LEADER", "QUORATE_NOT_LEADER", "QUORATE_CLOSED"]);
+/** Error codes that mean the node gave up waiting for the other nodes. */
+const timedOutAtNode = new Set(["QUORATE_PROPOSAL_TIMEOUT", "QUORATE_READ_TIMEOUT"]);
 /**
  * Error codes that mean the node is overloaded. No other node could serve the call, so it backs off
  * instead of moving on.
@@ -224,6 +226,8 @@ export class PendingCall {
     // interfere.
     if (this.waitsFor?.isOver === true) return;
     if (nowMs >= this.deadlineMs) {
+      // A short timeout can expire before the round ends, so make sure that the next call benefits.
+      this.#forwardIfRedirected(nowMs);
       const waiting = this.waitsFor ?? this;
       this.end(waiting.#timeoutError(nowMs));
       return;
@@ -382,12 +386,16 @@ export class PendingCall {
     // found its successor.
     if (this.#endpoints.leader === endpoint) this.#endpoints.leader = undefined;
     if (error.code === "QUORATE_UNREACHABLE") this.#endpoints.putLast(endpoint);
-    if (aboutLeader.has(error.code) && this.#rounds >= ROUNDS_PER_ELECTION) {
-      this.#calls.tryOtherConnection(endpoint);
-    }
+    if (this.#seemsCutOff(error)) this.#calls.tryOtherConnection(endpoint);
     const leader = this.#leaderToTry(error, endpoint);
     if (leader !== undefined && !this.#hasTried(leader)) this.#ask(leader);
     else this.#askNext({ isHedge: false });
+  }
+
+  /** Returns true if a node's error suggests that it can't reach the leader. */
+  #seemsCutOff({ code }: QuorateError): boolean {
+    if (timedOutAtNode.has(code)) return true;
+    return aboutLeader.has(code) && this.#rounds >= ROUNDS_PER_ELECTION;
   }
 
   /**
@@ -405,6 +413,10 @@ export class PendingCall {
     const isConfigured = leader !== asked && this.#endpoints.order.includes(leader ?? "");
     this.#forwardFromMs = this.startedAtMs + (isConfigured ? FORWARD_AFTER_MS : 0);
     return leader;
+  }
+
+  #forwardIfRedirected(nowMs: number): void {
+    if (nowMs >= this.#forwardFromMs) this.#calls.forwarding.turnOn();
   }
 
   /** True if an unanswered attempt may have taken effect. */
@@ -545,7 +557,7 @@ export class PendingCall {
     }
     const next = this.#endpoints.order.find((endpoint) => !this.#hasTried(endpoint));
     if (next === undefined) {
-      if (this.#calls.clock.now() >= this.#forwardFromMs) this.#calls.forwarding.turnOn();
+      this.#forwardIfRedirected(this.#calls.clock.now());
       this.#pause();
       return;
     }

@@ -10,6 +10,12 @@ import type { LeaderChanges } from "./leader-changes.ts";
 /** The timeout for the first attempt. It doubles each time an attempt times out. */
 export const FIRST_ATTEMPT_MS = 500;
 /**
+ * The timeout for the first attempt at a client's call. It's longer because clients can overload
+ * the leader, and resending every slow call would make that worse. A new leader still triggers a
+ * retry at once, so this only delays recovery from a lost message.
+ */
+export const FIRST_CLIENT_ATTEMPT_MS = 2500;
+/**
  * The maximum timeout for a single attempt, which bounds how long one lost message can delay a
  * call.
  */

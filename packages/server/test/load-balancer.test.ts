@@ -116,6 +116,32 @@ test.each([
   expect(await cluster.settle(use(client))).toBe(1);
 });
 
+test.each([
+  ["in both directions", (cluster: Cluster, id: string) => cluster.isolate(id)],
+  ["in one direction", (cluster: Cluster, id: string) => cluster.mute(id)],
+])("a busy client gets away from a node that's partitioned %s", async (_, partition) => {
+  const { cluster, balancer, follower, other } = await started();
+  const client = cluster.connect("tcp", ["balancer"]);
+  await cluster.settle(client.call.counters.add(hit));
+  // A read that never finishes keeps the connection busy.
+  const waiting = { consistency: "stale", minIndex: 1000, timeoutMs: 60_000 } as const;
+  client.read.counters.get("hits", waiting).catch(() => {});
+  await cluster.clock.run(10);
+  partition(cluster, follower);
+  balancer.backend = other;
+  await cluster.clock.run(1500);
+  expect(await cluster.settle(client.call.counters.add(hit))).toBe(2);
+});
+
+test("a client with a short timeout starts forwarding after its first failure", async () => {
+  const { cluster } = await started();
+  const client = cluster.connect("tcp", ["balancer"], { timeoutMs: 150 });
+  await expect(cluster.settle(client.call.counters.add(hit))).rejects.toMatchObject({
+    outcome: "none",
+  });
+  expect(await cluster.settle(client.call.counters.add(hit))).toBe(1);
+});
+
 test("a dead node behind the balancer doesn't hide that the majority has been lost", async () => {
   const { cluster, follower } = await started();
   cluster.isolate(follower);

@@ -36,7 +36,17 @@ export function livenessOf(evidence: Evidence, id: string | undefined): Liveness
   }
   // Without a leader, the nodes that answered may be the ones that are cut off, so their word isn't
   // enough. It takes a failure at an address that the CLI would normally be able to reach.
-  return reachesAdvertisedAddresses(evidence) && !unlocated.includes(id) ? "down" : "unknown";
+  return shouldBeReachable(evidence, id) && !unlocated.includes(id) ? "down" : "unknown";
+}
+
+/**
+ * Returns true if the operator listed the node's address, or if an address that they didn't list
+ * works. Their own endpoint proves nothing, because a firewall may only let that one through.
+ */
+function shouldBeReachable({ reports }: Evidence, id: string): boolean {
+  const isListed = reports.some((report) => report.id === id && report.isDiscovered !== true);
+  const discovered = reports.filter(({ isDiscovered }) => isDiscovered);
+  return isListed || reachesAdvertisedAddresses({ reports: discovered });
 }
 
 /**

@@ -17,6 +17,8 @@ export type NodeReport = {
   readonly error?: QuorateError;
   /** True if another node fetched the status, because the CLI couldn't reach this one directly. */
   readonly isRelayed?: boolean;
+  /** True if the CLI found the node in a member list, rather than among its own endpoints. */
+  readonly isDiscovered?: boolean;
   /** For a relayed status, the error from this node's address if it's one of the endpoints. */
   readonly endpointError?: QuorateError | undefined;
   /**
@@ -48,7 +50,13 @@ export async function collectReports(
   const rejected = ofEndpoints.find(({ error }) => credentialCodes.test(fullCodeOf(error)));
   if (rejected !== undefined && !ofEndpoints.some(isAnswered)) throw rejected.error;
   const ofOthers = await askOtherMembers(survey, ofEndpoints);
-  const reports = withoutDuplicates([...withIds(ofEndpoints), ...ofOthers]);
+  const marked = ofOthers.map((report) => {
+    return {
+      ...report,
+      isDiscovered: report.isRelayed === true || !endpoints.includes(report.endpoint),
+    };
+  });
+  const reports = withoutDuplicates([...withIds(ofEndpoints), ...marked]);
   const statuses = reports.flatMap(({ status }) => status ?? []);
   // Process the most up-to-date node last, so that its display names override any stale ones.
   for (const status of statuses.toSorted((a, b) => a.commitIndex - b.commitIndex)) {

@@ -76,7 +76,7 @@ const afterWelcome: FrameLimits = {
   alive: 0,
   rejection: maxHandshakeBytes,
 };
-/** Keeps `closeIfIdle` from making a client reconnect constantly during an outage. */
+/** Keeps `retire` from making a client reconnect constantly during an outage. */
 const MIN_AGE_MS = 1000;
 const cancellation = encodeRequest({ type: "cancel" });
 
@@ -94,6 +94,7 @@ export class Connection {
   /** Requests that haven't been sent yet, oldest first. */
   #queue: OpenRequest[] = [];
   #state: "greeting" | "ready" | "ended" = "greeting";
+  #isRetired = false;
   #isFull = false;
   #isFlushScheduled = false;
   #maxInFlight = 1;
@@ -177,11 +178,15 @@ export class Connection {
     else this.#channel.destroy();
   }
 
-  /** Closes the connection, unless it's in use or was only just opened. */
-  closeIfIdle(): void {
-    const isIdle = this.#open.size === 0 && this.#queue.length === 0;
-    const ageMs = this.#settings.clock.now() - this.#openedAtMs;
-    if (isIdle && ageMs >= MIN_AGE_MS) this.close();
+  /**
+   * Makes the connection close once its pending requests have finished. Returns false, and does
+   * nothing, if it was only just opened. Otherwise, the caller must stop sending requests on it.
+   */
+  retire(): boolean {
+    if (this.#settings.clock.now() - this.#openedAtMs < MIN_AGE_MS) return false;
+    this.#isRetired = true;
+    this.#scheduleFlush();
+    return true;
   }
 
   /** Closes the connection immediately and fails all of its requests with `error`. */
@@ -190,6 +195,10 @@ export class Connection {
     this.#stop();
     this.#channel.destroy();
     for (const { receiver } of pending) receiver?.onLost(error);
+  }
+
+  get #isDrained(): boolean {
+    return this.#isRetired && this.#open.size === 0 && this.#queue.length === 0;
   }
 
   #sendHello(): void {
@@ -202,10 +211,11 @@ export class Connection {
 
   #scheduleFlush(): void {
     if (this.#isFlushScheduled || this.#state !== "ready") return;
-    if (this.#queue.length === 0 && this.#frames.isEmpty) return;
+    if (this.#queue.length === 0 && this.#frames.isEmpty && !this.#isDrained) return;
     this.#settings.clock.defer(() => {
       this.#isFlushScheduled = false;
       if (this.#state === "ready") this.#flush();
+      if (this.#state === "ready" && this.#isDrained) this.close();
     });
     this.#isFlushScheduled = true;
   }

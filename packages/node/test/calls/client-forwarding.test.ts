@@ -130,7 +130,7 @@ test("a client is told that the leader didn't respond, so that it can report a l
   const startMs = cluster.clock.now();
   const error = await cluster.settle(errorOf(add(follower, "once", { key: "k" })));
   expect(error).toMatchObject({ outcome: "unknown", retryable: true, details: { isLost: true } });
-  expect(cluster.clock.now() - startMs).toBeLessThan(1100);
+  expect(cluster.clock.now() - startMs).toBeLessThan(2600);
 });
 
 test.each([
@@ -205,6 +205,38 @@ test.each(["once", "retry"] as const)(
     expect(await cluster.settle(other.read.tally.get())).toBe(203 - errors.length);
   },
 );
+
+/** Starts a cluster whose leader takes `latencyMs` to accept each forwarded request. */
+async function congested(latencyMs: number) {
+  const limits = { maxCommandBytes: 16 * 1024, maxUncommittedBytes: 64 * 1024 };
+  const nodes = await started({ limits });
+  const { cluster, leader, follower } = nodes;
+  await cluster.settle(add(follower, "retry"));
+  const { layer } = leader.machine;
+  const submit = layer.submit.bind(layer);
+  const submitting = vi.spyOn(layer, "submit").mockImplementation((submission) => {
+    cluster.clock.schedule(cluster.clock.now() + latencyMs, () => submit(submission));
+  });
+  const input = { padding: "x".repeat(8200) };
+  const bulk = Array.from({ length: 8 }, () => errorOf(add(follower, "retry", {}, input)));
+  await cluster.clock.run(10);
+  return { ...nodes, submitting, bulk: Promise.all(bulk) };
+}
+
+test("a client's lock renewal doesn't wait behind bulk writes", async () => {
+  const { cluster, follower, bulk } = await congested(300);
+  const renewal = await cluster.settle(add(follower, "once", { key: "renewal" }));
+  expect(renewal).toMatchObject({ value: { count: 3 } });
+  await cluster.settle(bulk);
+});
+
+test("with a slow leader, writes are sent once or rejected, and never time out", async () => {
+  const { cluster, bulk, submitting } = await congested(900);
+  const busy = { code: "QUORATE_BUSY", outcome: "none" };
+  const expected = [undefined, undefined, undefined, busy, busy, busy, busy, busy];
+  expect(await cluster.settle(bulk)).toMatchObject(expected);
+  expect(submitting).toHaveBeenCalledTimes(3);
+});
 
 test.each(["once", "retry"] as const)(
   "a departed client's write isn't sent (%s)",

@@ -41,9 +41,11 @@ type WriteRequest = Extract<ClientRequest, { type: "write" }>;
 
 export type WatchRequest = Pick<Extract<ClientRequest, { type: "watch" }>, "call" | "minIndex">;
 
-type HandleOptions = {
+export type HandleOptions = {
   readonly caller?: Caller | undefined;
   readonly audit?: Audit | undefined;
+  /** Called with the error if the request fails, before the error is encoded. */
+  readonly onFailure?: ((error: unknown) => void) | undefined;
   /**
    * Returns true once the client has stopped waiting, in which case its queued command is dropped.
    */
@@ -142,7 +144,7 @@ export class RequestHandler {
    */
   async handle(
     asked: SingleRequest | Promise<SingleRequest>,
-    { caller, audit, hasLeft }: HandleOptions = {},
+    { caller, audit, hasLeft, onFailure }: HandleOptions = {},
   ): Promise<Uint8Array> {
     let stage: Stage = "denied";
     try {
@@ -167,6 +169,7 @@ export class RequestHandler {
       return encodeResult(result);
     } catch (error) {
       audit?.(codeOf(error) ?? "QUORATE_INTERNAL", stage);
+      onFailure?.(error);
       return this.#failure(error);
     }
   }

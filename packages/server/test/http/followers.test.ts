@@ -59,6 +59,13 @@ test("a partitioned follower closes the connection, so that a retry can go elsew
   expect((await second(ADD, hit)).headers).not.toHaveProperty("connection");
 });
 
+test("a follower that can only hear the leader closes the connection too", async () => {
+  const { cluster, first } = await started();
+  await first(ADD, hit);
+  cluster.mute(cluster.followers[0] ?? "");
+  expect(await first(ADD, hit)).toMatchObject({ status: 504, headers: { connection: "close" } });
+});
+
 test("roles and rate limits apply, and each follower counts its own requests", async () => {
   const limits = { requestsPerSecond: 3 };
   const tokens = [{ name: "ann", role: "write", hash: hashToken("ann"), limits }] as const;

@@ -176,6 +176,11 @@ export class Cluster {
     }
   }
 
+  /** Drops the messages that a member sends to the others. It still hears from them. */
+  mute(id: string): void {
+    for (const other of this.#ids) this.#network.cut({ from: id, to: other });
+  }
+
   /** Returns a copy of a member's disk. */
   backUp(id: string): Disk {
     return structuredClone(this.member(id).disk);

@@ -6,6 +6,7 @@ import { aborted, copyError } from "@quorate/contracts/internal";
 import type { Proposed } from "@quorate/raft";
 import { busy, outcomeUnknown, type Waiting } from "@quorate/raft/internal";
 import { type CallResult, decodeCompletion, type Request, resultOf } from "@quorate/state/protocol";
+import { FIRST_CLIENT_ATTEMPT_MS } from "../../retry.ts";
 import type { Destination, EncodedResult } from "../submission.ts";
 import type { ForwardedSubmission } from "./forwarding.ts";
 import type { SharedTimer, Wakeable } from "./shared-timer.ts";
@@ -15,12 +16,6 @@ type RequestParts = {
   readonly timer: SharedTimer<ClientRequest>;
   readonly hasLeft: (() => boolean) | undefined;
 };
-
-/**
- * How long a follower waits for the leader to answer a client's first attempt at a call. The client
- * can't retry until it hears back, so one lost message would otherwise use up its whole timeout.
- */
-const FIRST_FORWARD_MS = 1000;
 
 export class ClientRequest implements ForwardedSubmission, Wakeable {
   readonly request: Request;
@@ -54,7 +49,7 @@ export class ClientRequest implements ForwardedSubmission, Wakeable {
 
   get timeoutMs(): number {
     const isFirstAttempt = this.request.type === "call" && this.request.isRetry !== true;
-    return isFirstAttempt ? FIRST_FORWARD_MS : this.#caller.timeoutMs;
+    return isFirstAttempt ? FIRST_CLIENT_ATTEMPT_MS : this.#caller.timeoutMs;
   }
 
   onDropped(): void {

@@ -4,74 +4,149 @@
 // as lock renewals. Without a limit, a burst of client writes would fill both, and the renewals
 // would be dropped or rejected. Client requests therefore wait here, while the node's own calls go
 // straight past them.
+//
+// Clients renew locks too. So that they don't wait behind bulk writes, small requests switch to a
+// second lane whenever the first one is full.
 
-import { sizeOf, type Submission, SubmissionQueue } from "../submission.ts";
+import type { Clock } from "@quorate/contracts";
+import { busy } from "@quorate/raft/internal";
+import { sizeOf, type Submission } from "../submission.ts";
 
 /** A quarter of the TCP transport's default send queue. */
 const MAX_WINDOW_BYTES = 4 * 1024 * 1024;
-/** The number of followers that can use their whole window without filling the leader's queue. */
-const FOLLOWERS = 8;
+/** The number of lanes that can be full, across all followers, without filling the leader's queue. */
+const LANES = 8;
+const MAX_SMALL_BYTES = 2048;
+/**
+ * Requests that have waited this long are rejected. If we sent one close to its deadline, it would
+ * time out with an unknown outcome, which is much harder for a client to handle.
+ */
+const MAX_WAIT_MS = 2000;
 
 export class ClientWindow<Item extends Submission> {
-  readonly #queue = new SubmissionQueue();
-  readonly #maxQueuedBytes: number;
-  readonly #windowBytes: number;
-  readonly #inFlight = new Set<Submission>();
-  #inFlightBytes = 0;
+  readonly #main: Lane<Item>;
+  readonly #small: Lane<Item>;
   /** The term of the leader that the requests in flight were sent to. */
   #term = 0;
 
-  /** `maxQueuedBytes` is the leader's limit for its own queue, which this queue mirrors. */
-  constructor(maxQueuedBytes: number) {
+  /** `maxQueuedBytes` is the leader's limit for its own queue, which each lane mirrors. */
+  constructor(clock: Clock, maxQueuedBytes: number) {
+    this.#main = new Lane(clock, maxQueuedBytes);
+    this.#small = new Lane(clock, maxQueuedBytes);
+  }
+
+  get hasQueued(): boolean {
+    return this.#main.hasQueued || this.#small.hasQueued;
+  }
+
+  /** Queues a request, or fails it with `QUORATE_BUSY` if the queue is full. */
+  add(submission: Item): void {
+    const mayOvertake = this.#main.isFull && sizeOf(submission) <= MAX_SMALL_BYTES;
+    const lane = mayOvertake ? this.#small : this.#main;
+    lane.add(submission);
+  }
+
+  /** See `Destination.withdraw`. */
+  remove(submission: Item): boolean {
+    return this.#main.remove(submission) || this.#small.remove(submission);
+  }
+
+  /** Takes the requests that can be sent to the leader of `term` right now. */
+  take(term: number): Item[] {
+    // A paused leader never responds, so don't let its requests hold up those to its successor.
+    if (term !== this.#term) {
+      this.#term = term;
+      this.#main.releaseAll();
+      this.#small.releaseAll();
+    }
+    return [...this.#small.take(), ...this.#main.take()];
+  }
+
+  takeAll(): Item[] {
+    return [...this.#small.takeAll(), ...this.#main.takeAll()];
+  }
+
+  /** Makes room for more requests once the leader has responded, or has failed to. */
+  release(submission: Item): void {
+    this.#main.release(submission);
+    this.#small.release(submission);
+  }
+}
+
+/** A FIFO queue with a limit on the number of bytes that have been taken but not released. */
+class Lane<Item extends Submission> {
+  readonly #clock: Clock;
+  readonly #maxQueuedBytes: number;
+  readonly #windowBytes: number;
+  /** Maps each queued request to the time it arrived, oldest first. */
+  readonly #queue = new Map<Item, number>();
+  #queuedBytes = 0;
+  readonly #inFlight = new Set<Item>();
+  #inFlightBytes = 0;
+
+  constructor(clock: Clock, maxQueuedBytes: number) {
+    this.#clock = clock;
     this.#maxQueuedBytes = maxQueuedBytes;
-    this.#windowBytes = Math.min(MAX_WINDOW_BYTES, maxQueuedBytes / FOLLOWERS);
+    this.#windowBytes = Math.min(MAX_WINDOW_BYTES, maxQueuedBytes / LANES);
   }
 
   get hasQueued(): boolean {
     return this.#queue.size > 0;
   }
 
-  /** Queues a request, or returns false if the queue is full. */
-  add(submission: Item): boolean {
-    if (this.#queue.sizeBytes >= this.#maxQueuedBytes) return false;
-    this.#queue.add(submission);
-    return true;
+  get isFull(): boolean {
+    return this.#inFlightBytes >= this.#windowBytes;
   }
 
-  /** See `Destination.withdraw`. */
-  remove(submission: Item): boolean {
-    return this.#queue.remove(submission);
-  }
-
-  /** Takes the oldest requests that can be sent to the leader of `term` right now. */
-  take(term: number): Item[] {
-    // A paused leader never responds, so don't let its requests hold up those to its successor.
-    if (term !== this.#term) {
-      this.#term = term;
-      this.#inFlight.clear();
-      this.#inFlightBytes = 0;
+  add(submission: Item): void {
+    if (this.#queuedBytes >= this.#maxQueuedBytes) {
+      submission.onFailure(busy("calls"));
+      return;
     }
+    this.#queue.set(submission, this.#clock.now());
+    this.#queuedBytes += sizeOf(submission);
+  }
+
+  remove(submission: Item): boolean {
+    const wasQueued = this.#queue.delete(submission);
+    if (wasQueued) this.#queuedBytes -= sizeOf(submission);
+    return wasQueued;
+  }
+
+  take(): Item[] {
     const taken: Item[] = [];
-    while (this.#inFlightBytes < this.#windowBytes) {
-      const submission = this.#queue.take() as Item | undefined; // `add` only accepts items
-      if (submission === undefined) break;
+    if (!this.hasQueued) return taken;
+    const nowMs = this.#clock.now();
+    for (const [submission, arrivedAtMs] of this.#queue) {
+      const hasExpired = nowMs - arrivedAtMs >= MAX_WAIT_MS;
+      if (this.isFull && !hasExpired) break;
+      this.remove(submission);
       if (submission.isCancelled) {
         submission.onDropped?.();
-        continue;
+      } else if (hasExpired) {
+        submission.onFailure(busy("calls"));
+      } else {
+        this.#inFlight.add(submission);
+        this.#inFlightBytes += sizeOf(submission);
+        taken.push(submission);
       }
-      this.#inFlight.add(submission);
-      this.#inFlightBytes += sizeOf(submission);
-      taken.push(submission);
     }
     return taken;
   }
 
-  takeAll(): Submission[] {
-    return this.#queue.takeAll();
+  takeAll(): Item[] {
+    const all = [...this.#queue.keys()];
+    this.#queue.clear();
+    this.#queuedBytes = 0;
+    return all;
   }
 
-  /** Makes room for more requests once the leader has responded, or has failed to. */
-  release(submission: Submission): void {
+  release(submission: Item): void {
     if (this.#inFlight.delete(submission)) this.#inFlightBytes -= sizeOf(submission);
+  }
+
+  releaseAll(): void {
+    this.#inFlight.clear();
+    this.#inFlightBytes = 0;
   }
 }

@@ -7,7 +7,7 @@
 
 import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
-import { busy, failureOf, outcomeUnknown } from "@quorate/raft/internal";
+import { failureOf, outcomeUnknown } from "@quorate/raft/internal";
 import { Decoder, Encoder, type TracedNode } from "@quorate/state/internal";
 import {
   decodeRequest,
@@ -119,7 +119,7 @@ export class Forwarder {
 
   constructor(dependencies: ForwarderDependencies) {
     this.#dependencies = dependencies;
-    this.#clients = new ClientWindow(dependencies.maxQueuedBytes);
+    this.#clients = new ClientWindow(dependencies.clock, dependencies.maxQueuedBytes);
     this.#keepAlives = new KeepAlives({
       clock: dependencies.clock,
       payloadBytes: dependencies.limits.payloadBytes,
@@ -130,12 +130,8 @@ export class Forwarder {
 
   submit(submission: ForwardedSubmission): void {
     this.#scheduleFlush();
-    if (submission.isFromNode) {
-      this.#unsent.add(submission);
-      return;
-    }
-    const isQueued = this.#clients.add(submission);
-    if (!isQueued) submission.onFailure(busy("calls"));
+    if (submission.isFromNode) this.#unsent.add(submission);
+    else this.#clients.add(submission);
   }
 
   /** See `Destination.withdraw`. */

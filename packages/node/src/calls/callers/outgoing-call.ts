@@ -8,7 +8,7 @@ import { Attempts, type CallerSession, type CallStart } from "@quorate/state/int
 import type { CallRequest, CallResult, RequestId, Request } from "@quorate/state/protocol";
 import type { Destination, EncodedResult } from "../submission.ts";
 import type { ForwardedSubmission } from "./forwarding.ts";
-import { FIRST_ATTEMPT_MS, MAX_ATTEMPT_MS } from "../../retry.ts";
+import { FIRST_ATTEMPT_MS, FIRST_CLIENT_ATTEMPT_MS, MAX_ATTEMPT_MS } from "../../retry.ts";
 import type { Wakeable } from "./shared-timer.ts";
 
 /** A request that hasn't been assigned a session and sequence number yet. */
@@ -72,7 +72,7 @@ export class OutgoingCall implements Wakeable {
    * or end the call.
    */
   #current: Attempt | undefined;
-  #attemptMs = FIRST_ATTEMPT_MS;
+  #attemptMs: number;
 
   constructor(
     task: Task,
@@ -87,6 +87,7 @@ export class OutgoingCall implements Wakeable {
     this.deadlineMs = bounds.startMs + bounds.timeoutMs;
     this.wakeAtMs = this.deadlineMs;
     this.#owner = owner;
+    this.#attemptMs = owner.isForClients ? FIRST_CLIENT_ATTEMPT_MS : FIRST_ATTEMPT_MS;
     this.#resolve = resolve;
     this.#reject = reject;
     this.#signal = bounds.signal;

@@ -2,8 +2,7 @@
 // errors. It doesn't see responses that the listener sends itself, such as those for malformed HTTP
 // (see ../responses/early-problems.ts).
 
-import { clientPath } from "@quorate/client/protocol";
-import type { Context, MiddlewareHandler } from "hono";
+import type { MiddlewareHandler } from "hono";
 import { replaceResponse } from "../responses/success.ts";
 import { findScope } from "../context.ts";
 import { errorResponse, settleOutcome } from "../responses/errors.ts";
@@ -21,19 +20,9 @@ export function finishResponse(service: Service): MiddlewareHandler {
     const scope = findScope(c);
     if (scope !== undefined) scope.hasResponded = true;
     // Disable keep-alive while draining, because open connections would delay shutdown.
-    if (service.isDraining() || isCutOff(c, service)) c.header("connection", "close");
+    if (service.isDraining()) c.header("connection", "close");
     // Hono discards the body of a HEAD response without cancelling it, which would leave a watch
     // open.
     if (c.req.method === "HEAD") c.res.body?.cancel().catch(() => {});
   };
-}
-
-/**
- * Returns true if the request may have failed because this node has no leader. Behind a TCP load
- * balancer, a client that kept its connection would send every retry to this same node.
- */
-function isCutOff(c: Context, { node }: Service): boolean {
-  // The client protocol reports its failures inside a 200 response.
-  const mayHaveFailed = c.res.status >= 503 || c.req.path === clientPath;
-  return mayHaveFailed && node.raft.currentStatus().leaderId === undefined;
 }

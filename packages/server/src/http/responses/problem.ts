@@ -7,6 +7,7 @@ import { copyError, withServiceHint } from "@quorate/contracts/internal";
 import { withRemoval } from "@quorate/raft/internal";
 import type { Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
+import { needsNewConnection } from "../../node/cut-off.ts";
 import { clusterHeaderOf } from "../../node/expected-cluster.ts";
 import { findScope } from "../context.ts";
 import type { Service } from "../service.ts";
@@ -73,6 +74,7 @@ export function problemResponse(
     ...(isAuthenticated ? clusterHeaderOf(service.node.raft) : {}),
     ...options.headers,
   };
+  if (needsNewConnection(failure)) headers["connection"] = "close";
   if (status === 503 || status === 429) headers["retry-after"] = "1";
   // Accept-Encoding tells the client that its content encoding was rejected rather than its media
   // type (RFC 9110, section 12.5.3).

@@ -14,8 +14,14 @@ import { encodeFailure } from "@quorate/state/protocol";
 import { type Context, Hono } from "hono";
 import type { Caller } from "../../access/access-control.ts";
 import { defaultClientLimits } from "../../client-port/limits.ts";
-import { checkRole, type RequestHandler, type SingleRequest } from "../../node/request-handler.ts";
+import {
+  checkRole,
+  type HandleOptions,
+  type RequestHandler,
+  type SingleRequest,
+} from "../../node/request-handler.ts";
 import { permitted } from "../../client-port/permitted-requests.ts";
+import { needsNewConnection } from "../../node/cut-off.ts";
 import { clusterHeaderOf, expectedClusterOf } from "../../node/expected-cluster.ts";
 import { hasClientLeft, scopeOf } from "../context.ts";
 import { requireRole } from "../middleware/roles.ts";
@@ -65,6 +71,9 @@ export async function handleClientRequest(
 ): Promise<Response> {
   const request = await readRequest(c);
   const sender = { caller, expectedClusterId: expectedClusterOf(c.req.raw) };
+  const onFailure = (error: unknown): void => {
+    if (needsNewConnection(error)) c.header("connection", "close");
+  };
   switch (request.type) {
     case "open": {
       const stream = endingWithRequest(c, streams.open(request, sender));
@@ -88,7 +97,7 @@ export async function handleClientRequest(
       );
     case "write":
     case "transfer": {
-      const writer = { ...sender, hasLeft: () => hasClientLeft(c) };
+      const writer = { ...sender, onFailure, hasLeft: () => hasClientLeft(c) };
       // Failures are encoded in the response bytes rather than thrown, so even a failed write is
       // counted as possibly having taken effect.
       const bytes = await writes.track(() => handleSingle(handler, request, writer));
@@ -96,7 +105,7 @@ export async function handleClientRequest(
     }
     case "query":
     case "status": {
-      const bytes = await handleSingle(handler, request, sender);
+      const bytes = await handleSingle(handler, request, { ...sender, onFailure });
       return c.body(new Uint8Array(bytes), 200, headersOf(handler));
     }
   }
@@ -105,7 +114,7 @@ export async function handleClientRequest(
 async function handleSingle(
   handler: RequestHandler,
   request: SingleRequest,
-  { caller, expectedClusterId, hasLeft }: Sender & { readonly hasLeft?: () => boolean },
+  { caller, expectedClusterId, hasLeft, onFailure }: Sender & HandleOptions,
 ): Promise<Uint8Array> {
   try {
     handler.checkCluster(request, expectedClusterId);
@@ -115,7 +124,7 @@ async function handleSingle(
   const audit = checkRole(caller, request);
   const { permissions } = caller;
   const allowed = permissions === undefined ? request : permitted(permissions, request);
-  return handler.handle(allowed, { caller, audit, hasLeft });
+  return handler.handle(allowed, { caller, audit, hasLeft, onFailure });
 }
 
 async function readRequest(c: Context): Promise<ClientRequest | StreamRequest> {

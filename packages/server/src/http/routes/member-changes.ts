@@ -3,7 +3,7 @@
 import { codeOf, reasonOf } from "@quorate/contracts";
 import type { MembershipChange } from "@quorate/raft";
 import type { Context } from "hono";
-import { catchUp } from "../../node/catch-up.ts";
+import { catchUp, catchUpForRead } from "../../node/catch-up.ts";
 import { checkCluster } from "../../node/expected-cluster.ts";
 import { scopeOf } from "../context.ts";
 import { parseClusterIndex } from "../requests/cluster-index.ts";
@@ -41,7 +41,8 @@ export async function commitChanges(
   try {
     // Make a follower catch up first, so that the result is the same whichever node handles the
     // request.
-    if (raft.currentStatus().role !== "leader") await catchUp(raft, { forward: true });
+    if (raft.currentStatus().role !== "leader")
+      await catchUpForRead(service.node, { forward: true });
     const changes = await planChanges();
     const expected = checkConditions(service, conditions);
     if (changes.length > 0) {
