@@ -8,7 +8,7 @@ import { createServer as createTlsServer } from "node:tls";
 import { connect } from "@quorate/client";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
 import { Authority } from "@quorate/testkit/certificates";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { startSample } from "../support/sample-service.ts";
 import type { SampleState } from "../support/sample-state.ts";
 
@@ -53,7 +53,7 @@ async function startNodes() {
   return Promise.all(ids.map(start));
 }
 
-test("a client of an https:// endpoint does not follow it to a leader with plain HTTP", async () => {
+test("a client of an https:// endpoint goes through the follower if the leader only has plain HTTP", async () => {
   // Making certificates blocks the event loop. Running nodes could elect another leader meanwhile.
   const authority = new Authority();
   const proxy = createTlsServer(authority.issue({ name: "proxy", ips: ["127.0.0.1"] }));
@@ -65,10 +65,9 @@ test("a client of an https:// endpoint does not follow it to a leader with plain
   await using client = connect<SampleState>({ endpoints, tls: { ca: authority.pem } });
   expect(await client.read.registers.get("secret", { forward: true })).toBeUndefined();
 
-  const written = client.call.registers.set(
-    { key: "secret", value: "card number" },
-    { timeoutMs: 1000 },
-  );
-  await expect(written).rejects.toMatchObject({ code: expect.stringMatching(/^QUORATE_/) });
-  expect(await follower?.node.read.registers.get("secret")).toBeUndefined();
+  const others = nodes.filter((each) => each !== follower);
+  const direct = others.map(({ node }) => vi.spyOn(node, "runRequest"));
+  await client.call.registers.set({ key: "secret", value: "card number" });
+  expect(direct.flatMap(({ mock }) => mock.calls)).toEqual([]);
+  expect(await follower?.node.read.registers.get("secret")).toBe("card number");
 });
