@@ -126,6 +126,11 @@ test("a node that's cut off can't tell whether the others are down, but a balanc
   const stdout = expect.stringContaining("NO LEADER (2 unknown)");
   expect(await forwarded("status")).toMatchObject({ exitCode: 3, stdout });
   expect((await forwarded("doctor")).stdout).toMatch(/^Cause: .*n1, n2\. They may be down, or /);
+  // Reaching the one address that the operator listed doesn't show that the others should work.
+  const toNode = inTurns(cluster);
+  const fetch: Fetch = (url, init) => (url.includes("n3.test") ? toNode : refused)(url, init);
+  const firewalled = await run(["status"], {}, { env: { QUORATE_ENDPOINTS: "n3.test" }, fetch });
+  expect(firewalled).toMatchObject({ exitCode: 3, stdout });
   const balanced = await behindBalancer(inTurns(cluster), ["n3", "n2"])("status");
   expect(balanced.exitCode).toBe(0);
   expect(balanced.stdout).toContain("tolerates 0 more failures (1 impaired)");

@@ -115,7 +115,7 @@ test("every query of the Grafana board has data", async (context) => {
     ),
   );
   const series = await record((cluster) =>
-    Promise.all([cluster.write(), cluster.get("n2", "/v1/registers/key")]),
+    Promise.all([cluster.write(), cluster.get("n2", "/v1/registers/key", { prefer: "redirect" })]),
   );
   expect(
     evaluate(
