@@ -365,8 +365,8 @@ export class PendingCall {
     this.#failed ??= new Set();
     this.#failed.add(endpoint);
     this.#errors ??= new Map();
-    // A load balancer may send the next attempt to a dead node. That mustn't hide an earlier answer,
-    // or a cluster that has lost its majority would be reported as unreachable.
+    // A load balancer may send the next attempt to a dead node. That mustn't hide an earlier
+    // answer, or a cluster that has lost its majority would be reported as unreachable.
     const hasAnswered = aboutLeader.has(this.#errors.get(endpoint)?.code ?? "");
     if (!hasAnswered || error.code !== "QUORATE_UNREACHABLE") this.#errors.set(endpoint, error);
     if (error.code === "QUORATE_CLUSTER_CHANGED") this.#calls.onClusterChanged(error, endpoint);

@@ -317,7 +317,7 @@ export function addressOf(report: NodeReport, { reports }: ClusterHealth): strin
   return advertisedAddressOf(report) ?? report.endpoint;
 }
 
-/** Leaves out nodes that don't advertise an address, since nobody expects to reach them directly. */
+/** Leaves out nodes without an advertised address, which nobody expects to reach directly. */
 function isRelayedDespiteAddress(report: NodeReport): boolean {
   return report.isRelayed === true && advertisedAddressOf(report) !== undefined;
 }

@@ -206,7 +206,7 @@ export class RequestHandler {
 
   #query(call: Call, options: QueryOptions): Promise<Queried<unknown>> {
     const { raft } = this.#node;
-    // Don't wait out an election here, because the client retries by itself and may know other nodes.
+    // Don't wait out an election here, because the client retries and may know other nodes.
     const query = () => countedQuery(raft, call, () => raft.query(call, options));
     if (call.traceparent === undefined) return query();
     return callSpan(call, this.#node, call.traceparent).around(query);

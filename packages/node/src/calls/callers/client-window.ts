@@ -14,7 +14,7 @@ import { sizeOf, type Submission } from "../submission.ts";
 
 /** A quarter of the TCP transport's default send queue. */
 const MAX_WINDOW_BYTES = 4 * 1024 * 1024;
-/** The number of lanes that can be full, across all followers, without filling the leader's queue. */
+/** How many lanes can be full, across all followers, without filling the leader's queue. */
 const LANES = 8;
 const MAX_SMALL_BYTES = 2048;
 /**

@@ -1,4 +1,4 @@
-// Honors `Prefer: redirect` on admin routes, whose operations would otherwise be forwarded.
+// Honours `Prefer: redirect` on admin routes, whose operations would otherwise be forwarded.
 
 import type { Context } from "hono";
 import { scopeOf } from "../context.ts";

@@ -41,8 +41,8 @@ export async function commitChanges(
   try {
     // Make a follower catch up first, so that the result is the same whichever node handles the
     // request.
-    if (raft.currentStatus().role !== "leader")
-      await catchUpForRead(service.node, { forward: true });
+    const isFollower = raft.currentStatus().role !== "leader";
+    if (isFollower) await catchUpForRead(service.node, { forward: true });
     const changes = await planChanges();
     const expected = checkConditions(service, conditions);
     if (changes.length > 0) {
