@@ -134,6 +134,23 @@ test("a client is told that the leader didn't respond, so that it can report a l
 });
 
 test.each([
+  { respondsAfterMs: 500, details: { clearedStarts: 1 } },
+  { respondsAfterMs: 1500, details: { isLost: true } },
+])("a retry gives a former leader time to respond: %j", async ({ respondsAfterMs, details }) => {
+  const { cluster, leader, follower, other } = await started();
+  const fields = { message: "deposed", details: { clearedStarts: 1 } };
+  const cleared = new QuorateError({ code: "QUORATE_NO_LEADER", ...fields });
+  vi.spyOn(leader.machine.layer, "submit").mockImplementation((submission) => {
+    const atMs = cluster.clock.now() + respondsAfterMs;
+    cluster.clock.schedule(atMs, () => submission.onFailure(cleared));
+  });
+  const failing = errorOf(add(follower, "once", { key: "k", isRetry: true }));
+  await cluster.clock.run(10);
+  await cluster.settle(leader.raft.transferLeadership(other.id));
+  expect(await cluster.settle(failing)).toMatchObject({ details });
+});
+
+test.each([
   ["once", "QUORATE_BUSY"],
   ["retry", "QUORATE_BUSY"],
   ["retry", "QUORATE_STORAGE_FULL"],

@@ -7,6 +7,7 @@ import type { Proposed } from "@quorate/raft";
 import { busy, outcomeUnknown, type Waiting } from "@quorate/raft/internal";
 import { type CallResult, decodeCompletion, type Request, resultOf } from "@quorate/state/protocol";
 import { FIRST_CLIENT_ATTEMPT_MS } from "../../retry.ts";
+import { CLEARING_MS } from "../poison-guard/verdict.ts";
 import type { Destination, EncodedResult } from "../submission.ts";
 import type { ForwardedSubmission } from "./forwarding.ts";
 import type { SharedTimer, Wakeable } from "./shared-timer.ts";
@@ -20,7 +21,7 @@ type RequestParts = {
 export class ClientRequest implements ForwardedSubmission, Wakeable {
   readonly request: Request;
   readonly isFromNode = false;
-  readonly wakeAtMs: number;
+  wakeAtMs: number;
   readonly destination: Destination<ForwardedSubmission>;
   readonly #caller: Waiting<Proposed<CallResult>>;
   readonly #timer: SharedTimer<ClientRequest>;
@@ -76,10 +77,30 @@ export class ClientRequest implements ForwardedSubmission, Wakeable {
   }
 
   /**
+   * Stops waiting for a leader that has been replaced, since it may never respond.
+   *
+   * A retry waits a little longer. The former leader may have logged its start, in which case only
+   * that leader's response can stop the next one from rejecting the call as poison.
+   */
+  onLeaderReplaced(nowMs: number): void {
+    const isRetry = this.request.type === "call" && this.request.isRetry === true;
+    if (!isRetry) {
+      this.onNoResponse(leaderReplaced());
+      return;
+    }
+    this.wakeAtMs = Math.min(this.wakeAtMs, nowMs + CLEARING_MS);
+    this.#timer.schedule(this.wakeAtMs);
+  }
+
+  /**
    * Times out the request. If it's still queued, it's withdrawn and is guaranteed to have no
    * effect.
    */
-  wake(): void {
+  wake(nowMs: number): void {
+    if (nowMs < this.#caller.deadlineMs) {
+      this.onNoResponse(leaderReplaced());
+      return;
+    }
     const message = `the call was not committed within ${this.#caller.timeoutMs} ms`;
     const isWithdrawn = this.destination.withdraw(this);
     this.onFailure(isWithdrawn ? busy("calls") : outcomeUnknown(message));
@@ -88,4 +109,8 @@ export class ClientRequest implements ForwardedSubmission, Wakeable {
 
 export function proposed(result: CallResult): Proposed<CallResult> {
   return { index: result.index, term: result.term, result };
+}
+
+function leaderReplaced(): QuorateError {
+  return outcomeUnknown("the leader changed before it responded");
 }

@@ -10,12 +10,7 @@
 import { type Clock, isQuorateError, type Outcome, QuorateError } from "@quorate/contracts";
 import { aborted } from "@quorate/contracts/internal";
 import type { CallOptions, Proposed } from "@quorate/raft";
-import {
-  DEFAULT_TIMEOUT_MS,
-  type Operation,
-  outcomeUnknown,
-  Waiting,
-} from "@quorate/raft/internal";
+import { DEFAULT_TIMEOUT_MS, type Operation, Waiting } from "@quorate/raft/internal";
 import type { TracedNode } from "@quorate/state/internal";
 import { type CallRequest, type CallResult, type Request, TABLES } from "@quorate/state/protocol";
 import { isLeaderChange } from "../../retry.ts";
@@ -77,17 +72,14 @@ export class ClientRequests {
     });
   }
 
-  /**
-   * Fails the requests that were forwarded to the previous leader, which may never respond, so that
-   * their clients retry straight away.
-   */
+  /** Fails the requests that were meant for the previous leader, so that their clients retry. */
   onNewLeader(): void {
-    const { forwarder } = this.#dependencies;
+    const { forwarder, clock } = this.#dependencies;
     const forwarded = this.#waiting.all().filter(({ destination }) => destination === forwarder);
     for (const request of forwarded) {
       const wasQueued = forwarder.withdraw(request);
       if (wasQueued) request.onFailure(notSent());
-      else request.onNoResponse(outcomeUnknown("the leader changed before it responded"));
+      else request.onLeaderReplaced(clock.now());
     }
   }
 
