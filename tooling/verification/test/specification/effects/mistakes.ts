@@ -37,9 +37,9 @@ export const mistakesInCode: Readonly<Record<string, Mistake>> = {
   },
   "the duplicate of a pending call is not held": {
     file: `${CALLS}/leader/pipeline.ts`,
-    correct: "return this.#hold(submission, completion, result);",
+    correct: "return this.#hold(submission, completion, lookup);",
     wrong: `if (result.index === 0) ${RESPOND_AT_ONCE}
-      return this.#hold(submission, completion, result);`,
+      return this.#hold(submission, completion, lookup);`,
   },
   "a rejection is not recorded": {
     file: `${CALLS}/leader/pipeline.ts`,
