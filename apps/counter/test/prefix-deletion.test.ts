@@ -213,6 +213,7 @@ test("a read-only token can't delete keys", async () => {
 test("a user who is limited to a prefix can't delete or discover other keys", async () => {
   const authorize: Settings["authorize"] = {
     allow: ({ input }) => String(Object(input).key ?? Object(input).prefix).startsWith("a/"),
+    checksPrefixes: true,
   };
   const { service, remove, clientOf, keysOf } = await start(everything, { authorize, client: 0 });
   for (const query of ["prefix=a", "prefix=b/", "prefix=absent", "all=true"]) {
@@ -232,4 +233,23 @@ test("a user who is limited to a prefix can't delete or discover other keys", as
   const { json } = await remove("registers?prefix=a/&after=0&limit=5");
   expect(json).toMatchObject({ deleted: 5, next: null });
   expect(await keysOf("registers")).toEqual(others);
+});
+
+test("a prefix deletion can't bypass a callback that only checks individual keys", async () => {
+  const authorize: Settings["authorize"] = {
+    allow: ({ input }) => (Object(input).key ?? Object(input).name) !== "a/1",
+  };
+  const { service, remove, clientOf, keysOf } = await start(everything, { authorize, client: 0 });
+  for (const kind of ["counters", "registers"] as const) {
+    expect(await remove(`${kind}?prefix=a/`)).toMatchObject({ status: 403 });
+    for (const client of [clientOf(), clientOf(undefined, service.clientUrl)]) {
+      const attempts = await Promise.allSettled([
+        client.call[kind].deletePrefix({ all: true }),
+        client.batch((call) => [call[kind].deletePrefix({ prefix: "a/" })]),
+      ]);
+      const forbidden = { reason: { code: "QUORATE_FORBIDDEN" } };
+      expect(attempts).toMatchObject([forbidden, forbidden]);
+    }
+    expect(await keysOf(kind)).toContain("a/1");
+  }
 });

@@ -1,14 +1,8 @@
 // The parameters and response that `DELETE /v1/counters` and `DELETE /v1/registers` share.
 
-import { optional, pageQuery, responseSchema } from "@quorate/server/http";
+import { flag, optional, pageQuery, responseSchema } from "@quorate/server/http";
 import * as v from "valibot";
 import type { Deletion } from "../state/prefix-deletion.ts";
-
-const flag = v.pipe(
-  v.picklist(["true", "false"], "must be true or false"),
-  v.transform((text) => text === "true"),
-  v.boolean(),
-);
 
 /** The command checks that exactly one of `prefix` and `all` is given. */
 export const deletionQuery = {

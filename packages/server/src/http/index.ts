@@ -26,7 +26,7 @@ export { conditionsOf } from "./requests/conditions.ts";
 export type { Conditions, Tags } from "./requests/conditions.ts";
 export { checkName, nameParam } from "./requests/names.ts";
 export { changesQuery, pageQuery } from "./requests/parameters.ts";
-export { decimal, optional } from "./requests/schemas.ts";
+export { decimal, flag, optional } from "./requests/schemas.ts";
 export { validateJson, validateQuery } from "./requests/validators.ts";
 export type { JsonValue } from "../json/json-value.ts";
 
