@@ -32,6 +32,7 @@ catalog:
   "@valibot/to-json-schema": ^1.8.1
   "@vitest/coverage-v8": 5.1.1
   "@types/node-forge": ^1.3.14
+  age-encryption: ^0.3.1
   astro: 7.5.1
   axe-core: 4.14.1
   better-sqlite3: 13.2.0

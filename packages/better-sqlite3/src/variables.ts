@@ -19,7 +19,13 @@ const REPLICATION_VARIABLES = [
   "QUORATE_ARCHIVE",
   "QUORATE_WITNESS",
 ];
-const PATHS = ["QUORATE_DATABASE", "QUORATE_DATA", "QUORATE_OPTIONS_FILE", "QUORATE_ARCHIVE"];
+const PATHS = [
+  "QUORATE_DATABASE",
+  "QUORATE_DATA",
+  "QUORATE_OPTIONS_FILE",
+  "QUORATE_ARCHIVE",
+  "QUORATE_ARCHIVE_KEY_FILE",
+];
 
 const DEFAULT_HANG_MS = 30_000;
 /** Anything shorter would kill healthy applications, and was probably meant as seconds. */

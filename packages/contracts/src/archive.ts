@@ -45,8 +45,8 @@ export type Archive = {
   readonly whyNoWitness?: string | undefined;
   /**
    * Stores an object and resolves once it's durable. A partially written object must never be
-   * visible to `get` or `list`. Putting an existing key again must succeed; the content will be the
-   * same.
+   * visible to `get` or `list`. Putting an existing key again must succeed. You can keep either
+   * version, but don't mix them, because encrypting the same data twice gives different bytes.
    *
    * Objects may not fit in memory, so only consume `chunks` as fast as you can store them. If
    * `chunks` throws, store nothing and reject with the same error.

@@ -82,6 +82,11 @@ export type OwnOptions = {
    * archive if that isn't set.
    */
   readonly archive?: string | Archive | AdapterModule | undefined;
+  /**
+   * The path of a file to read `archiveKey` from, such as one written by `age-keygen`. It's read
+   * once, at startup. Defaults to `QUORATE_ARCHIVE_KEY_FILE`.
+   */
+  readonly archiveKeyFile?: string | undefined;
   /** This node's ID, which is its key in `members`. */
   readonly id?: string | undefined;
   /** A fixed set of member IDs and addresses, as an alternative to `peers`. */
@@ -180,6 +185,11 @@ export const startOptions: OptionTable<keyof StartOptions<State>> = {
     // Reject an empty value. Otherwise nobody would notice that backups were off until they needed
     // to restore one.
     variable: { name: "QUORATE_ARCHIVE", rejectsEmpty: true },
+  },
+  archiveKeyFile: {
+    ...row.text("file"),
+    description: "file containing the age keys that encrypt the archive",
+    variable: { name: "QUORATE_ARCHIVE_KEY_FILE", unless: ["archiveKey"], rejectsEmpty: true },
   },
   // In worker mode, an adapter can also be given as a module reference. `startNode` validates both
   // forms.

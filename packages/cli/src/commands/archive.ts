@@ -2,7 +2,7 @@
 // running node.
 
 import { type Archive, codeOf, messageOf } from "@quorate/contracts";
-import type { ArchivedCluster } from "@quorate/raft";
+import type { ArchivedCluster, ArchiveKey } from "@quorate/raft";
 import type { Adapters } from "../adapters.ts";
 import { type Cli, UsageError } from "../program/cli.ts";
 import { exitCodes } from "../program/exit-codes.ts";
@@ -10,9 +10,11 @@ import { addOutputOption } from "../program/options.ts";
 import { progressPrinter } from "../program/progress.ts";
 import { bytesText, countText, tableText } from "../program/table.ts";
 import { pointText, timeText } from "../program/time.ts";
+import { addArchiveKeyOption, type ArchiveKeyFlags, archiveKeyOf } from "./archive-key.ts";
 
-type Flags = { readonly clusterId?: string };
+type Flags = ArchiveKeyFlags & { readonly clusterId?: string };
 type Settings = Flags & { readonly adapters: Adapters };
+type KeyedArchive = { readonly archive: Archive; readonly archiveKey: ArchiveKey | undefined };
 
 const PROBLEM_HINT =
   "Replace the affected objects with intact copies, or move corrupted ones out of the archive. " +
@@ -26,7 +28,7 @@ const FORK_HINT =
 export function addArchiveCommands(cli: Cli, adapters: Adapters): void {
   const parent = cli.program.command("archive").description("list and verify an archive");
   const define = (name: string) =>
-    addOutputOption(parent.command(name))
+    addArchiveKeyOption(addOutputOption(parent.command(name)))
       .argument("[url]", "s3://BUCKET/PREFIX, or a directory (default: QUORATE_ARCHIVE)")
       .option("--cluster-id <id>", "only include the cluster with this ID");
   define("list")
@@ -51,11 +53,13 @@ export function defaultArchive({ io }: Cli): string {
   throw new UsageError("no archive or backup was specified", hint);
 }
 
-async function list(cli: Cli, url: string, { clusterId, adapters }: Settings): Promise<void> {
+async function list(cli: Cli, url: string, flags: Settings): Promise<void> {
+  const { clusterId, adapters } = flags;
   const { openArchive } = await import("../offline/archive.ts");
   const { listArchive } = await import("@quorate/raft");
+  const archiveKey = await archiveKeyOf(cli, flags);
   const archive = await openArchive(url, adapters);
-  const clusters = await listArchive(archive, { clusterId });
+  const clusters = await listArchive(archive, { archiveKey, clusterId });
   const missing = clusterId === undefined ? "cluster" : `cluster with ID ${clusterId}`;
   const none =
     `No ${missing} found in ${archive.name}.\nUse the same URL as the nodes, including the ` +
@@ -64,13 +68,18 @@ async function list(cli: Cli, url: string, { clusterId, adapters }: Settings): P
   cli.report({ archive: archive.name, clusters }, text);
 }
 
-async function verify(cli: Cli, url: string, { clusterId, adapters }: Settings): Promise<void> {
+async function verify(cli: Cli, url: string, flags: Settings): Promise<void> {
+  const { clusterId, adapters } = flags;
   const { openArchive } = await import("../offline/archive.ts");
   const { verifyArchive } = await import("@quorate/raft");
+  const archiveKey = await archiveKeyOf(cli, flags);
   const archive = await openArchive(url, adapters);
-  const verified = await verifyArchive(archive, { clusterId, onProgress: progressPrinter(cli) });
+  const onProgress = progressPrinter(cli);
+  const verified = await verifyArchive(archive, { archiveKey, clusterId, onProgress });
   const clusters: ArchivedCluster[] = [];
-  for (const cluster of verified) clusters.push(await rehearse(cli, archive, cluster));
+  for (const cluster of verified) {
+    clusters.push(await rehearse(cli, { archive, archiveKey }, cluster));
+  }
   const isIntact = clusters.every(({ problems, forks }) => problems.length + forks.length === 0);
   const texts = clusters.map((cluster) => describeCluster(cluster) + describeVerdict(cluster));
   cli.report({ archive: archive.name, isIntact, clusters }, texts.join("\n"));
@@ -81,14 +90,15 @@ async function verify(cli: Cli, url: string, { clusterId, adapters }: Settings):
  * Does a dry run of a restore, because objects that are individually intact can still be
  * inconsistent with each other.
  */
-async function rehearse(cli: Cli, archive: Archive, cluster: ArchivedCluster) {
+async function rehearse(cli: Cli, { archive, archiveKey }: KeyedArchive, cluster: ArchivedCluster) {
   const { clusterId, periods, problems } = cluster;
   if (problems.length > 0) return cluster;
   const { readArchive } = await import("@quorate/raft");
   const at = periods.at(-1)?.to.index;
   cli.io.stderr(`Testing a restore of cluster ${clusterId} (dry run).\n`);
   try {
-    const data = await readArchive(archive, { clusterId, at, onProgress: progressPrinter(cli) });
+    const onProgress = progressPrinter(cli);
+    const data = await readArchive(archive, { archiveKey, clusterId, at, onProgress });
     for await (const _ of data.entries()) continue;
     return cluster;
   } catch (error) {

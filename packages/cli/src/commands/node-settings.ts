@@ -1,9 +1,10 @@
 // Determines which data directory and storage adapter `restore` and `recover` should use. They're
-// read from the same flags, environment variables and config file as for `start`, but all other
-// config keys are ignored.
+// read from the same flags, environment variables and config file as for `start`. Apart from the
+// archive's encryption key, all other config keys are ignored.
 
 import { existsSync } from "node:fs";
 import type { Command } from "commander";
+import type { ArchiveKeyOptions } from "quorate/internal";
 import { override, variablesOf } from "../config/flags.ts";
 import { isObject, type Unchecked } from "../config/json.ts";
 import { configKeys } from "../config/keys.ts";
@@ -16,6 +17,12 @@ export type SettingsFlags = {
   readonly data?: string;
   readonly storageType?: string;
   readonly id?: string;
+};
+
+type NodeSettings = {
+  readonly directory: string;
+  readonly section: StorageSection;
+  readonly configuredKey: ArchiveKeyOptions;
 };
 
 const VARIABLES = configKeys
@@ -33,7 +40,7 @@ export function addSettingsOptions(
   return command
     .option(
       "--config <file>",
-      "config file to read the `data` and `storage` keys from (default: QUORATE_CONFIG)",
+      "config file to read `data`, `storage` and the archive key from (default: QUORATE_CONFIG)",
     )
     .option("--data <directory>", `${help.data} (default: QUORATE_DATA, \`--config\`, or ./data)`)
     .option("--storage, --storage-type <type>", help.storage);
@@ -42,11 +49,17 @@ export function addSettingsOptions(
 export function readSettings(
   cli: Cli,
   { config, data, storageType, id }: SettingsFlags,
-): { readonly directory: string; readonly section: StorageSection } {
+): NodeSettings {
   const file = loadRaw(config ?? fileOfVariable(cli));
   const env = Object.fromEntries(VARIABLES.map((name) => [name, cli.io.env[name]]));
   const merged = override(file, env, { data, storageType });
-  return { directory: directoryOf(merged, id), section: storageSectionOf(merged) };
+  // The cast is safe because these values are validated if they're used.
+  const { archiveKey, archiveKeyFile } = file as ArchiveKeyOptions;
+  return {
+    directory: directoryOf(merged, id),
+    section: storageSectionOf(merged),
+    configuredKey: { archiveKey, archiveKeyFile },
+  };
 }
 
 export function storageSectionOf({ storage = {} }: Unchecked): StorageSection {

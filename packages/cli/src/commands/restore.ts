@@ -5,7 +5,7 @@ import { existsSync, statSync } from "node:fs";
 import { resolve } from "node:path";
 import { checkDataOwner, DEFAULT_CLUSTER } from "@quorate/raft/internal";
 import { type Command, Option } from "commander";
-import { isUrl } from "quorate/internal";
+import { type ArchiveKeyOptions, isUrl } from "quorate/internal";
 import type { Adapters } from "../adapters.ts";
 import type { Source } from "../offline/source.ts";
 import { type Cli, UsageError } from "../program/cli.ts";
@@ -14,6 +14,7 @@ import { progressPrinter } from "../program/progress.ts";
 import { bytesText } from "../program/table.ts";
 import { parseTime, pointText } from "../program/time.ts";
 import { defaultArchive } from "./archive.ts";
+import { addArchiveKeyOption, type ArchiveKeyFlags, archiveKeyOf } from "./archive-key.ts";
 import {
   addInitialVoterOptions,
   firstNodeOf,
@@ -23,14 +24,19 @@ import {
 } from "./first-node.ts";
 import { addSettingsOptions, readSettings } from "./node-settings.ts";
 
-type Flags = NodeFlags & {
-  readonly at?: Date;
-  readonly index?: number;
-  readonly clusterId?: string;
-  readonly to?: string;
-};
+type Flags = NodeFlags &
+  ArchiveKeyFlags & {
+    readonly at?: Date;
+    readonly index?: number;
+    readonly clusterId?: string;
+    readonly to?: string;
+  };
 
-type Settings = Flags & { readonly adapters: Adapters };
+type Settings = Flags & {
+  readonly adapters: Adapters;
+  /** The archive key settings in the config file, if there is one. */
+  readonly configuredKey?: ArchiveKeyOptions;
+};
 
 const flagsOfNode = ["config", "data", "storageType", "id", "cluster", "peer", "http", "client"];
 
@@ -61,6 +67,7 @@ function defineRestore(cli: Cli, command: Command, adapters: Adapters): void {
     )
     .option("--cluster-id <id>", "which cluster to restore if the archive has forked")
     .addOption(to.conflicts(flagsOfNode));
+  addArchiveKeyOption(command);
   addSettingsOptions(command, {
     data: "data directory to create; must not contain any data",
     storage: "the new node's storage type (default: QUORATE_STORAGE, `--config`, or `file`)",
@@ -75,14 +82,14 @@ function defineRestore(cli: Cli, command: Command, adapters: Adapters): void {
 
 async function restoreCluster(cli: Cli, location: string, flags: Settings) {
   const node = await firstNodeOf(flags);
-  const { directory, section } = readSettings(cli, flags);
+  const { directory, section, configuredKey } = readSettings(cli, flags);
   const { selectStorage } = await import("../offline/selected-storage.ts");
   const into = { directory, storage: selectStorage(flags.adapters, section) };
   const { rejectUsed } = await import("../offline/new-directory.ts");
   const { restoreInto, restoreSqliteFile } = await import("../offline/new-cluster.ts");
   // Check the target directory first, because listing an archive can take minutes.
   await rejectUsed(resolve(directory));
-  const source = await openSource(cli, location, flags);
+  const source = await openSource(cli, location, { ...flags, configuredKey });
   noteRandomId(cli, flags);
   const cluster = flags.cluster ?? source?.cluster ?? DEFAULT_CLUSTER;
   const initialVoter = { ...node, cluster };
@@ -144,9 +151,11 @@ async function openSource(
 async function readPoint(cli: Cli, location: string, flags: Settings): Promise<Source> {
   const { openArchive } = await import("../offline/archive.ts");
   const { readArchive } = await import("@quorate/raft");
+  const archiveKey = await archiveKeyOf(cli, flags, flags.configuredKey);
   const archive = await openArchive(location, flags.adapters);
   const signal = cli.io.catchInterrupt?.();
   const data = await readArchive(archive, {
+    archiveKey,
     at: flags.at ?? flags.index,
     clusterId: flags.clusterId,
     onProgress: progressPrinter(cli),

@@ -22,6 +22,9 @@ const specialParsers: Readonly<Record<string, Parser>> = {
   access: parseAccess,
 };
 
+/** Treating these keys as unset when their variables are empty would turn off encryption. */
+const KEYS_THAT_KEEP_EMPTY = ["archiveKey", "archiveKeyFile"];
+
 /** Maps nested config keys to the top-level names that `start` uses for the same options. */
 const namesOfStart: Readonly<Record<string, string>> = {
   "listen.peer": "listen",
@@ -152,11 +155,13 @@ function variableOf(flagName: string): string {
 }
 
 /**
- * Reads a key from the environment. Empty variables are treated as unset, because templates often
- * produce them.
+ * Reads a key from the environment. Empty variables are usually treated as unset, because templates
+ * often produce them.
  */
 function readVariable(key: ConfigKey, env: Environment, problems: Problems): unknown {
-  const variable = variablesOf(key).findLast((name) => (env[name] ?? "") !== "");
+  const keepsEmpty = KEYS_THAT_KEEP_EMPTY.includes(key.name);
+  const isSet = (name: string) => env[name] !== undefined && (env[name] !== "" || keepsEmpty);
+  const variable = variablesOf(key).findLast(isSet);
   if (variable === undefined) return undefined;
   try {
     return parseVariable(key, env[variable] ?? "");

@@ -10,8 +10,8 @@ import {
 } from "@quorate/contracts";
 import { check, schema } from "@quorate/contracts/adapter-kit";
 import type { NodeStores } from "@quorate/raft";
-import { checkWitness } from "@quorate/raft/internal";
-import { archiveAt } from "quorate/internal";
+import { checkWitness, loadKeyring } from "@quorate/raft/internal";
+import { archiveAt, readArchiveKey } from "quorate/internal";
 import type { StorageContext } from "../adapters.ts";
 import type { CheckedConfig, Rows } from "../config/types.ts";
 
@@ -39,7 +39,8 @@ export async function checkAdapters(
 ): Promise<{ readonly warnings: readonly string[]; readonly isRemote: boolean }> {
   await composeStores(checked, { directory: checked.config.data, onEvent: () => {} });
   const { warnings = [], isRemote = false } = await composeTransport(checked);
-  await composeArchive(checked);
+  const archive = await composeArchive(checked);
+  if (archive !== undefined) await loadKeyring(readArchiveKey(checked.config));
   return { warnings: [...checked.warnings, ...warnings], isRemote };
 }
 

@@ -4,19 +4,26 @@
 // Only the archive can answer that, so the node refuses to bootstrap unless a recent listing showed
 // that the archive has no clusters.
 //
-// A node that has data never waits for this check. It only runs it to report bad credentials early,
-// which a follower otherwise wouldn't notice until it became leader. (With the `witness` option, it
-// does wait for a different check. See witness/catch-up.ts.)
+// A node that has data never waits for this check. It only runs it to report bad credentials or a
+// wrong encryption key early, which a follower otherwise wouldn't notice until it became leader.
+// (With the `witness` option, it does wait for a different check. See witness/catch-up.ts.)
 
 import { type Archive, isQuorateError, messageOf } from "@quorate/contracts";
 import type { Loop } from "../loop/loop.ts";
 import type { ArchiveWaitReason } from "../members/bootstrap/bootstrap.ts";
 import { BoundedArchive } from "./bounded-archive.ts";
+import { checkKeyMarker, updateKeyMarker } from "./encryption/key-markers.ts";
+import type { Keyring } from "./encryption/keyring.ts";
 import { clusterIdsIn } from "./format/clusters.ts";
 import { pause } from "./upload/pause.ts";
 import type { Reports } from "./upload/reports.ts";
 
-type Parts = { readonly loop: Loop; readonly archive: Archive; readonly reports: Reports };
+type Parts = {
+  readonly loop: Loop;
+  readonly archive: Archive;
+  readonly keyring: Keyring;
+  readonly reports: Reports;
+};
 
 const REPEAT_MS = 5000;
 /** How long to trust an empty listing, since another cluster could start uploading at any time. */
@@ -29,6 +36,7 @@ export class StartCheck {
    */
   #obstacle: ArchiveWaitReason | undefined;
   #listedAtMs = Number.NEGATIVE_INFINITY;
+  #isComplete = false;
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -43,15 +51,17 @@ export class StartCheck {
   }
 
   /**
-   * Polls the archive until the node has data and a listing has succeeded, or until the signal is
-   * aborted.
+   * Polls the archive until a check that began after the node had data succeeds, or until the
+   * signal is aborted. Earlier checks could have missed a key marker from a peer that started later.
    */
   async run(signal: AbortSignal): Promise<void> {
     const { loop, reports } = this.#parts;
     const archive = new BoundedArchive(this.#parts.archive, { clock: loop.clock, signal });
     while (!signal.aborted && !this.#isComplete) {
       try {
-        this.#obstacle = await this.#list(archive);
+        const hasData = this.#hasData;
+        this.#obstacle = await this.#check(archive, hasData);
+        this.#isComplete = hasData;
         this.#listedAtMs = loop.clock.now();
         reports.end("access");
       } catch (error) {
@@ -69,21 +79,16 @@ export class StartCheck {
     return this.#parts.loop.raft.status().lastIndex > 0;
   }
 
-  get #isComplete(): boolean {
-    const hasAccess = Number.isFinite(this.#listedAtMs) && this.#obstacle?.type !== "archiveFailed";
-    return hasAccess && this.#hasData;
-  }
-
-  async #list(archive: BoundedArchive): Promise<ArchiveWaitReason | undefined> {
-    if (this.#hasData) {
-      // We only need to test access, so list a folder that's always empty to keep the request
-      // cheap.
-      for await (const _ of archive.list("access-check/")) break;
-      return undefined;
-    }
+  async #check(archive: Archive, hasData: boolean): Promise<ArchiveWaitReason | undefined> {
+    const { keyring } = this.#parts;
+    const keyMarker = await checkKeyMarker(archive, keyring);
+    const mayNeedMarker = keyMarker === undefined && keyring.encrypt !== undefined;
+    if (hasData && !mayNeedMarker) return undefined;
     for await (const _ of clusterIdsIn(archive)) {
-      return { type: "archiveUsed", archive: archive.name };
+      return hasData ? undefined : { type: "archiveUsed", archive: archive.name };
     }
+    // Mark an unused archive right away, in case the first leader is a node without the key.
+    if (mayNeedMarker) await updateKeyMarker(archive, keyring, undefined);
     return undefined;
   }
 }

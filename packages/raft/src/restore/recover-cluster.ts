@@ -105,8 +105,8 @@ export async function restoreCluster(options: RestoreClusterOptions): Promise<Re
   const { into } = Object(options);
   return await closingStores([into], async () => {
     checkArgument(restoreSchema, "options", options);
-    const { from, at, clusterId, signal, onProgress, clock } = options;
-    const data = await readArchive(from, { at, clusterId, signal, onProgress, clock });
+    const { from, archiveKey, at, clusterId, signal, onProgress, clock } = options;
+    const data = await readArchive(from, { archiveKey, at, clusterId, signal, onProgress, clock });
     checkDataOwner(data, { owner: "application", operation: "restore" });
     return write(data, data.cluster, options);
   });

@@ -47,6 +47,11 @@ export function keyOf(fields: KeyFields): string {
   return [keyPrefixOf(fields), firstIndex, firstMs, lastMs, elapsedMs, nameOf(writer)].join("-");
 }
 
+/** Returns true for a segment or snapshot, as opposed to a marker. */
+export function isDataKey(key: string): boolean {
+  return /^[^/]+\/(log|snapshots)\//.test(key);
+}
+
 export function nameOf({ term, inheritedIndex, id }: Writer): string {
   return `${term}.${inheritedIndex}.${id}`;
 }

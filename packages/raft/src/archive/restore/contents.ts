@@ -4,6 +4,9 @@ import { type Archive, type Clock, systemClock } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { archiveSchema, clockSchema } from "../../loop/arguments.ts";
 import { BoundedArchive } from "../bounded-archive.ts";
+import { encryptedArchive } from "../encryption/encrypted-archive.ts";
+import { type ArchiveKey, checkKeys } from "../encryption/key-list.ts";
+import { loadKeyring } from "../encryption/keyring.ts";
 import type { Cluster } from "../format/clusters.ts";
 import { findDivergence, type Divergence } from "../format/diverged-histories.ts";
 import { type Listed, objectsFrom } from "../format/keys.ts";
@@ -12,6 +15,11 @@ import { addToRanges, segmentsFrom } from "../format/segment-ranges.ts";
 
 /** Options accepted by every function that reads an archive. */
 export type ArchiveOptions = {
+  /**
+   * The keys that the nodes used to encrypt the archive. If an object needs a key that isn't
+   * listed, the operation rejects with `QUORATE_ARCHIVE_FAILED/denied`. Defaults to `"none"`.
+   */
+  readonly archiveKey?: ArchiveKey | undefined;
   /** Selects a specific cluster in the archive. A restore will ignore that cluster's successors. */
   readonly clusterId?: string | undefined;
   /** Cancels the operation, which then rejects with `QUORATE_ABORTED`. */
@@ -43,6 +51,7 @@ export type Filter = (object: Listed) => boolean;
 const { callback, exactObject, optional, signal, text } = schema;
 
 export const archiveOptionFields: Readonly<Record<keyof ArchiveOptions, schema.Schema>> = {
+  archiveKey: optional(checkKeys),
   clusterId: optional(text),
   signal: optional(signal),
   onProgress: optional(callback),
@@ -50,19 +59,21 @@ export const archiveOptionFields: Readonly<Record<keyof ArchiveOptions, schema.S
 };
 
 /**
- * Validates a public function's arguments and adds timeouts to the archive. `further` holds the
- * schemas for any extra options that the function accepts.
+ * Validates a public function's arguments, and adds decryption and timeouts to the archive.
+ * `further` holds the schemas for any extra options that the function accepts.
  */
-export function openArchive(
+export async function openArchive(
   archive: Archive,
   options: ArchiveOptions,
   further: Readonly<Record<string, schema.Schema>> = {},
-): Archive {
+): Promise<Archive> {
   checkArgument(archiveSchema, "archive", archive);
   const optionsSchema = exactObject({ ...archiveOptionFields, ...further });
   checkArgument(optionsSchema, "options", options);
   const { clock = systemClock } = options;
-  return new BoundedArchive(archive, { clock, signal: options.signal, stallMs: 60_000 });
+  const keyring = await loadKeyring(options.archiveKey);
+  const decrypted = encryptedArchive({ archive, keyring, clock });
+  return new BoundedArchive(decrypted, { clock, signal: options.signal, stallMs: 60_000 });
 }
 
 export async function* objectsOf(archive: Archive, clusterId: string): AsyncIterable<Listed> {

@@ -49,7 +49,7 @@ export async function listArchive(
   archive: Archive,
   options: ArchiveOptions = {},
 ): Promise<readonly ArchivedCluster[]> {
-  const bounded = openArchive(archive, options);
+  const bounded = await openArchive(archive, options);
   const all = { archive: bounded, clusters: await clustersIn(bounded) };
   const clusters: ArchivedCluster[] = [];
   for (const outline of await outlinesOf(all, options)) {
@@ -67,7 +67,7 @@ export async function verifyArchive(
   archive: Archive,
   options: ArchiveOptions = {},
 ): Promise<readonly ArchivedCluster[]> {
-  const bounded = openArchive(archive, options);
+  const bounded = await openArchive(archive, options);
   const all = { archive: bounded, clusters: await clustersIn(bounded) };
   const outlines = await outlinesOf(all, options);
   if (outlines.length === 0) throw await noCluster(all, options.clusterId);

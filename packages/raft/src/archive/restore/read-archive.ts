@@ -44,7 +44,7 @@ export async function readArchive(
   archive: Archive,
   options: ReadArchiveOptions = {},
 ): Promise<ArchivedData> {
-  const bounded = openArchive(archive, options, { at: schema.optional(atSchema) });
+  const bounded = await openArchive(archive, options, { at: schema.optional(atSchema) });
   const clusters = await clustersIn(bounded);
   const head = await chooseHead({ archive: bounded, clusters }, options.clusterId);
   const lineage = { archive: bounded, clusters: lineageOf(head, clusters) };

@@ -2,11 +2,11 @@
 // old data could create a fork, or a test restore could be treated as production's successor and
 // expire production's backups.
 
-import { type Archive, QuorateError, reasonOf } from "@quorate/contracts";
+import { type Archive, QuorateError } from "@quorate/contracts";
 import type { Descent } from "../../members/identity/descent.ts";
 import { anyObjectOf, clustersIn } from "../format/clusters.ts";
 import type { Listed } from "../format/keys.ts";
-import { readHeader } from "../format/object.ts";
+import { tryReadHeader } from "../format/object.ts";
 
 type Newcomer = {
   readonly cluster: string;
@@ -25,7 +25,7 @@ export async function checkOwnership(archive: Archive, newcomer: Newcomer): Prom
   const ofParent = descent && (await anyObjectOf(archive, descent.parentId));
   const object = ofParent ?? (await foreignObject(archive, clusterId));
   if (object === undefined) return;
-  const owner = (await clusterNameIn(archive, object)) ?? cluster;
+  const owner = (await tryReadHeader(archive, object.key))?.cluster ?? cluster;
   if (descent !== undefined && owner === cluster) return;
   const message =
     `refusing to upload: archive "${archive.name}" belongs to cluster "${owner}" ` +
@@ -37,17 +37,4 @@ async function foreignObject(archive: Archive, ownId: string): Promise<Listed | 
   const clusters = await clustersIn(archive);
   const ids = clusters.flatMap(({ clusterId, descent }) => [clusterId, descent?.parentId]);
   return ids.includes(ownId) ? undefined : clusters.at(-1)?.last;
-}
-
-/**
- * Returns undefined if the object is corrupted or in cold storage, so that one unreadable old
- * object can't block uploads forever.
- */
-async function clusterNameIn(archive: Archive, { key }: Listed): Promise<string | undefined> {
-  try {
-    return (await readHeader(archive, key)).cluster;
-  } catch (error) {
-    if (reasonOf(error) === "unreachable" || reasonOf(error) === "missing") throw error;
-    return undefined;
-  }
 }

@@ -2,9 +2,10 @@
 // checks that the archived history matches the leader's log.
 
 import { type Archive, codeOf, QuorateError, reasonOf } from "@quorate/contracts";
+import { isWrongKey } from "../encryption/wrong-key.ts";
 import { findDivergence } from "../format/diverged-histories.ts";
 import { type Listed, listFolder } from "../format/keys.ts";
-import { putMarker } from "../format/object.ts";
+import { putMarker, tryReadHeader } from "../format/object.ts";
 import { periodsOf } from "../format/periods.ts";
 import { isSameEntry, readSegment } from "../format/segment.ts";
 import type { Source } from "./source.ts";
@@ -57,6 +58,9 @@ export async function surveyArchive(archive: Archive, source: Source): Promise<S
   const isOwnEnd = last === undefined || last.writer.id === writer.id;
   const tail = recent.filter((segment) => segment.index <= endIndex).slice(-COMPARED_SEGMENTS);
   const corrupted = isOwnEnd ? undefined : await checkTail(archive, source, { tail, endIndex });
+  // Reading the tail also proves that we have the right key, in case the key markers have been
+  // deleted. If there are no segments to read, use the snapshot instead.
+  if (!isOwnEnd && tail.length === 0) await tryReadHeader(archive, last.key);
 
   source.continueAfter(objects);
   return {
@@ -100,6 +104,7 @@ async function compare(archive: Archive, source: Source, segment: Listed): Promi
     return isSame ? "same" : "different";
   } catch (error) {
     if (reasonOf(error) === "corrupt") return "corrupt";
+    if (isWrongKey(error)) throw error;
     // Don't block uploads just because an object is in cold storage or was written by a newer
     // release that has since been rolled back.
     if (codeOf(error) === "QUORATE_VERSION_MISMATCH" || reasonOf(error) === "denied") {

@@ -11,6 +11,8 @@
 
 import { type Archive, QuorateError, reasonOf, type SnapshotReader } from "@quorate/contracts";
 import { BoundedArchive } from "../bounded-archive.ts";
+import { checkKeyMarker, updateKeyMarker } from "../encryption/key-markers.ts";
+import type { Keyring } from "../encryption/keyring.ts";
 import { isReplaced } from "../format/clusters.ts";
 import type { Listed, Writer } from "../format/keys.ts";
 import { LineageKeeper } from "./lineage-keeper.ts";
@@ -25,6 +27,7 @@ import { Upkeep } from "./upkeep.ts";
 
 export type UploaderParts = SourceParts & {
   readonly archive: Archive;
+  readonly keyring: Keyring;
   readonly retentionMs: number;
   readonly segmentPlan: SegmentPlan;
   readonly progress: Progress;
@@ -178,11 +181,15 @@ export class Uploader {
     this.#endIndex = undefined;
     this.#idleIndex = 0;
     this.#afterLoss = undefined;
+    const { keyring } = this.#parts;
+    const keyMarker = await checkKeyMarker(this.#logArchive, keyring);
     const survey = await surveyArchive(this.#logArchive, source);
     this.#parts.segmentPlan.onSurvey();
     this.#snapshotPlan.onSurvey(survey);
     this.#upkeep.onSurvey();
     if (survey.endIndex === 0) await this.#lineage.enter(this.#logArchive);
+    // Only change the key now that we know the archive is ours, or we'd lock out its real owner.
+    await updateKeyMarker(this.#logArchive, keyring, keyMarker);
     if (survey.corrupted === undefined && survey.endIndex + 1 >= source.firstIndex) {
       this.#afterLoss = survey.afterLoss;
       return this.#advanceEndIndex(survey.endIndex);

@@ -1,0 +1,36 @@
+// Reads the archive's encryption keys from the `archiveKeyFile` option. Errors never include the
+// path, because an operator might have put the key itself there.
+
+import { readFileSync } from "node:fs";
+import { codeOf, QuorateError } from "@quorate/contracts";
+import type { ArchiveKey } from "@quorate/raft";
+import { parseKeys } from "@quorate/raft/internal";
+
+export type ArchiveKeyOptions = {
+  readonly archiveKey?: ArchiveKey | undefined;
+  readonly archiveKeyFile?: string | undefined;
+};
+
+/** Returns the keys from whichever option is set. Throws `QUORATE_OPTIONS_INVALID`. */
+export function readArchiveKey(options: ArchiveKeyOptions): ArchiveKey | undefined {
+  const { archiveKey, archiveKeyFile } = options;
+  if (archiveKeyFile === undefined) return archiveKey;
+  if (archiveKey !== undefined) {
+    throw invalid("`archiveKey` and `archiveKeyFile` can't both be set", "remove one of them");
+  }
+  return parseKeys(readKeyFile(archiveKeyFile), "archiveKeyFile");
+}
+
+function readKeyFile(path: string): string {
+  try {
+    return readFileSync(path, "utf8");
+  } catch (error) {
+    const hint = "set it to the path of a file that contains the key, and that this user can read";
+    throw invalid(`the file in \`archiveKeyFile\` can't be read (${codeOf(error)})`, hint);
+  }
+}
+
+function invalid(message: string, hint: string): QuorateError {
+  const details = { option: "archiveKeyFile" };
+  return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint, details });
+}

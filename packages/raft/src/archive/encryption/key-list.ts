@@ -1,0 +1,59 @@
+// Parses the `archiveKey` option. Errors never quote the value, because even a mistyped key is
+// close enough to the real one to give it away.
+
+import { QuorateError } from "@quorate/contracts";
+
+/**
+ * One or more age identities (`AGE-SECRET-KEY-1…`), either in an array or in a string that
+ * separates them with commas or line breaks. Lines that start with `#` are ignored, so you can pass
+ * the contents of a file written by `age-keygen`.
+ *
+ * New objects are encrypted with the first key, and any of the keys can be used to read. The word
+ * `none` can take the place of a key, and stands for unencrypted objects.
+ */
+export type ArchiveKey = string | readonly string[];
+
+export const NO_KEY = "none";
+const NEW_KEY_HINT: string =
+  "generate a key with `age-keygen` and use the line that starts with AGE-SECRET-KEY-, or set " +
+  `the option to "${NO_KEY}" if you don't want encryption`;
+
+const IDENTITY = /^AGE-SECRET-KEY-(PQ-)?1[A-Z\d]+$/;
+
+/** Returns the keys in order. Throws `QUORATE_OPTIONS_INVALID` unless there's at least one. */
+export function parseKeys(value: unknown, option = "archiveKey"): readonly string[] {
+  const texts: readonly unknown[] = [value].flat();
+  if (!texts.every((text) => typeof text === "string")) {
+    throw invalidKey(option, `\`${option}\` must be a string or an array of strings`);
+  }
+  const keys = texts.flatMap(splitKeys);
+  if (keys.join() === "") throw invalidKey(option, `\`${option}\` doesn't contain a key`);
+  const position = keys.findIndex((key) => key !== NO_KEY && !IDENTITY.test(key));
+  if (position === -1) return keys;
+  const problem = describeMistake(keys[position] ?? "");
+  throw invalidKey(option, `key ${position + 1} in \`${option}\` ${problem}`);
+}
+
+/** Validates `archiveKey` as part of an options schema. */
+export function checkKeys(value: unknown, path: string): undefined {
+  parseKeys(value, path);
+}
+
+export function invalidKey(option: string, message: string, hint = NEW_KEY_HINT): QuorateError {
+  return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint, details: { option } });
+}
+
+/**
+ * Keeps empty keys so that they're rejected. Otherwise `"$KEY,none"` would turn encryption off if
+ * the variable wasn't set.
+ */
+function splitKeys(text: string): readonly string[] {
+  const withoutComments = text.replaceAll(/^\s*#.*$/gm, "");
+  return withoutComments.trim().split(/\s*[,\n]\s*/);
+}
+
+function describeMistake(key: string): string {
+  if (key === "") return "is empty";
+  if (key.startsWith("age1")) return "is a public key, but the secret key is required";
+  return "isn't an age secret key";
+}
