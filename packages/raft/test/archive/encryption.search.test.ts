@@ -154,7 +154,9 @@ test.each([
   expect(await cluster.restore({ archiveKey, at: index })).toBe("ab");
   expect(await cluster.restore({ archiveKey, at })).toBe("abcde");
   expect(await cluster.restore({ archiveKey })).toBe("abcdef");
-  expect(cluster.reports).toEqual([]);
+  // A node that becomes the leader before its own restart doesn't have the new key yet.
+  expect(cluster.reports.filter((report) => !report.endsWith("/denied"))).toEqual([]);
+  expect(cluster.ids.flatMap((id) => conditionsOf(cluster, id))).toEqual([]);
   await expect(cluster.restore({ archiveKey: newKey })).rejects.toMatchObject(deniedError);
   await expect(cluster.restore({ archiveKey: before })).rejects.toMatchObject(deniedError);
 });
@@ -180,6 +182,20 @@ test.each([oldKey, "none"])(
     expect(cluster.reports).toEqual([]);
   },
 );
+
+test("a rotation doesn't interrupt uploads if the leader is restarted last", async () => {
+  const cluster = await new ArchivedCluster(3, { archiveKey: oldKey }).startAll();
+  await makeLeader(cluster, "n3");
+  const archiveKey = [newKey, oldKey];
+
+  for (const id of cluster.ids) {
+    await restart(cluster, id, archiveKey);
+    await cluster.write("a", 2000);
+  }
+
+  expect(cluster.reports).toEqual([]);
+  expect(await cluster.restore({ archiveKey })).toBe("aaa");
+});
 
 test("a node that missed a rotation stops uploading with the retired key", async () => {
   const cluster = await new ArchivedCluster(3, { archiveKey: oldKey }).startAll();

@@ -30,7 +30,8 @@ describe.each([
     await pair.settle(survivor.hit());
     await pair.run(5000);
 
-    expect(codesOf(survivor)).toContain("QUORATE_ARCHIVE_FAILED/denied");
+    const { archive } = survivor.raft.currentStatus();
+    expect(archive?.conditions).toMatchObject([{ reason: "denied" }]);
     expect(pair.archivedIndex).toBe(archivedIndex);
   });
 
@@ -46,7 +47,8 @@ describe.each([
     await pair.run(12_000);
 
     expect(hasLed(copy)).toBe(false);
-    expect(codesOf(copy)).toContain("QUORATE_NO_LEADER/archiveAhead");
+    const reason = wasAlone ? "archiveAhead" : "partnerRanAlone";
+    expect(codesOf(copy)).toEqual([`QUORATE_NO_LEADER/${reason}`]);
   });
 
   test("doesn't lead a cluster that has been replaced by a restore", async () => {
