@@ -36,7 +36,7 @@ export function waitUntilActive(node: NodeHandle): void {
   const restoreHandlers = removeSignalHandlers();
   try {
     for (;;) {
-      // The link is replaced after each takeover.
+      // Get the link again on each iteration, because a takeover replaces it.
       const { link } = node;
       const reply = link.call({
         type: "waitUntilActive",

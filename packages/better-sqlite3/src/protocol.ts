@@ -114,11 +114,11 @@ export type WaitUntilActive = {
   readonly type: "waitUntilActive";
   readonly settings: ProcessSettings;
   /**
-   * False in a worker whose main thread isn't active, because the main thread would keep running
-   * after the node had lost its role.
+   * False in a worker thread if the main thread isn't active. Exiting would only end the worker, so
+   * the main thread would keep running after the node had lost the active role.
    */
   readonly canExit: boolean;
-  /** The ID of the application's process, which isn't the node's process if it's a guest. */
+  /** The application's process ID. For a guest, this differs from the node's process ID. */
   readonly pid: number;
 };
 

@@ -8,14 +8,14 @@
 const emitter: NodeJS.EventEmitter = process;
 
 /**
- * Calls `onUnhandled` instead of the default action if `signal` arrives while it has no listeners.
- * This has no effect while the signal already has listeners, and Node.js removes the trap along
- * with the last listener, so call it again after each removal.
+ * Calls `onUnhandled` instead of the default action if `signal` arrives and has no listeners.
+ * Calling this function has no effect if the signal already has listeners. Node.js also removes the
+ * trap when the last listener is removed, so call this again after each removal.
  */
 export function trapSignal(signal: NodeJS.Signals, onUnhandled: () => void): void {
   const ownEmit = Object.getOwnPropertyDescriptor(process, "emit");
   const emit = emitter.emit.bind(process);
-  // Node.js delivers the signal to whichever function is `process.emit` when it starts catching it.
+  // Node.js saves `process.emit` when it starts catching a signal, and delivers the signal to that.
   emitter.emit = (event, ...args) => {
     if (event === signal && process.listenerCount(signal) === 0) onUnhandled();
     return emit(event, ...args);

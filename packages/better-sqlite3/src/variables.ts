@@ -28,7 +28,10 @@ const PATHS = [
 ];
 
 const DEFAULT_HANG_MS = 30_000;
-/** Anything shorter would kill healthy applications, and was probably meant as seconds. */
+/**
+ * A lower limit would kill healthy applications, and probably means that the user gave the value in
+ * seconds.
+ */
 const MIN_HANG_MS = 1000;
 
 export function configuredFile(): string | undefined {

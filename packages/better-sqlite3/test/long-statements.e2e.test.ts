@@ -1,4 +1,5 @@
-// Real processes whose statements block the node thread. statement-watch.test.ts has the timing.
+// Tests real processes whose statements block the node thread. The timing is covered by
+// statement-watch.test.ts.
 
 import { existsSync, writeFileSync } from "node:fs";
 import { findFreePorts } from "@quorate/testkit/ports";

@@ -22,7 +22,7 @@ async function startWatch({
     warn: (line) => warnings.push(line),
   });
   const pulse = ticks && { pulse: { ticks, limitMs: 2000 } };
-  // Every node starts outside standby mode, and the second call has to replace that watch.
+  // A real node always starts outside standby mode, so the second watch must replace the first.
   watch.start({ ...shared, statementHangMs: LIMIT_MS, usesStandby: false });
   watch.start({ ...shared, ...pulse, statementHangMs: LIMIT_MS, usesStandby });
   return { ...shared, longWork, kills, warnings };

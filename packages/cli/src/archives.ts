@@ -16,8 +16,9 @@ export type SelectedArchive = {
 const BUILT_IN_SCHEMES = ["s3", "file"];
 
 /**
- * Looks up a location's URL scheme in the adapter table. Returns undefined if the location is left
- * to the built-in adapters, and throws `QUORATE_OPTIONS_INVALID` if no adapter has its scheme.
+ * Looks up a location's URL scheme in the adapter table. Returns undefined if a built-in adapter
+ * should handle the location, and throws `QUORATE_OPTIONS_INVALID` if no adapter supports the
+ * scheme.
  *
  * URLs may contain secrets, so they're never included in errors.
  */

@@ -59,8 +59,8 @@ export function withOutcome(cause: QuorateError, outcome: Outcome): QuorateError
 }
 
 /**
- * Wraps an error from the leader's advertised address so that it doesn't end the call, which a
- * follower may still be able to forward.
+ * Makes an error from the leader's advertised address retryable, because a follower may still be
+ * able to forward the call.
  */
 export function notTheLeader(endpoint: string, cause: QuorateError): QuorateError {
   const message = `couldn't use the leader's advertised address ${endpoint}: ${cause.message}`;

@@ -48,8 +48,8 @@ export class Forwarding {
     if (nowMs < this.#nextProbeMs) return;
     this.#intervalMs = Math.min(2 * this.#intervalMs, MAX_PROBE_INTERVAL_MS);
     this.#nextProbeMs = nowMs + this.#intervalMs;
-    // Only a redirect is of interest. If the endpoint answers as the leader, it may still be a load
-    // balancer that sends the next request to a follower.
+    // We only care about redirects. A response from the leader doesn't prove that the route is
+    // direct, because the endpoint may be a load balancer that picks a follower next time.
     this.#ask(endpoint, (error) => {
       const leader = error && leaderIn(error, endpoint);
       if (leader !== undefined && leader !== endpoint) this.#tryLeader(leader);

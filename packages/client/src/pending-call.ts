@@ -114,8 +114,9 @@ const QUICK = { rounds: 10, maxBytes: 64 * 1024 };
 /** An election normally finishes before a call has backed off this many times. */
 const ROUNDS_PER_ELECTION = 4;
 /**
- * How long to keep trying a leader that's one of the configured endpoints before going through a
- * follower. That leader has most likely just failed, so it's about to be replaced.
+ * How long to keep trying the leader before forwarding through a follower, if the leader is one of
+ * the configured endpoints. When such a leader is unreachable, it has most likely just failed and
+ * is about to be replaced.
  */
 const FORWARD_AFTER_MS = 1000;
 
@@ -170,7 +171,7 @@ export class PendingCall {
   #quickRounds = 0;
   /** Set once a follower has redirected the call. */
   #redirect: { readonly clusterId: string | undefined } | undefined;
-  /** If a follower redirected the call in this round, the time from which to ask it to forward. */
+  /** When to start asking followers to forward. Only set after a redirect in this round. */
   #forwardFromMs = Infinity;
   /** The last time at which we knew for certain that the call hadn't taken effect. */
   #withoutEffectAtMs = 0;
@@ -226,7 +227,7 @@ export class PendingCall {
     // interfere.
     if (this.waitsFor?.isOver === true) return;
     if (nowMs >= this.deadlineMs) {
-      // A short timeout can expire before the round ends, so make sure that the next call benefits.
+      // A short timeout can expire mid-round, so turn on forwarding for the next call if needed.
       this.#forwardIfRedirected(nowMs);
       const waiting = this.waitsFor ?? this;
       this.end(waiting.#timeoutError(nowMs));
@@ -333,7 +334,7 @@ export class PendingCall {
     this.#resolve?.(result);
   }
 
-  /** Makes later calls start at the endpoint that has just led to the leader. */
+  /** Remembers the endpoint that just reached the leader, so that later calls try it first. */
   #rememberRoute({ endpoint, isForwarded }: Attempt): void {
     // Don't replace a direct route that was found while this attempt was in flight.
     if (isForwarded && !this.#calls.forwarding.isOn) return;
@@ -365,8 +366,8 @@ export class PendingCall {
     this.#failed ??= new Set();
     this.#failed.add(endpoint);
     this.#errors ??= new Map();
-    // A load balancer may send the next attempt to a dead node. That mustn't hide an earlier
-    // answer, or a cluster that has lost its majority would be reported as unreachable.
+    // A load balancer may route a retry to a dead node. Don't let that error overwrite an earlier
+    // response, or a cluster that has lost its majority would be reported as unreachable.
     const hasAnswered = aboutLeader.has(this.#errors.get(endpoint)?.code ?? "");
     if (!hasAnswered || error.code !== "QUORATE_UNREACHABLE") this.#errors.set(endpoint, error);
     if (error.code === "QUORATE_CLUSTER_CHANGED") this.#calls.onClusterChanged(error, endpoint);
@@ -406,7 +407,7 @@ export class PendingCall {
     return this.#redirect !== undefined && !this.#endpoints.order.includes(endpoint);
   }
 
-  /** Returns the target of a redirect, and prepares to forward in case it can't be reached. */
+  /** Returns a redirect's target, and schedules forwarding in case that target is unreachable. */
   #leaderToTry(error: QuorateError, asked: string): string | undefined {
     if (error.code !== "QUORATE_NOT_LEADER" || this.#calls.forwarding.isOn) return undefined;
     const leader = leaderIn(error, asked);

@@ -1,4 +1,5 @@
-// The archive suite removes an archive's directory if it has one, and says so if it doesn't.
+// Tests that the archive suite checks how an archive handles a missing directory, and reports that
+// it skipped the check if the archive doesn't use one.
 
 import { existsSync, mkdirSync } from "node:fs";
 import type { Archive } from "@quorate/contracts";

@@ -1,5 +1,5 @@
-// Tests the outage tests of the transport suite: a correct broker-based transport passes, and each
-// defect fails the test that forbids it.
+// Checks the transport suite's outage tests. A correct broker-based transport must pass them, and
+// each defect must fail the test that's meant to catch it.
 
 import { connect } from "node:net";
 import { expect, test } from "vitest";

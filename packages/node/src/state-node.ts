@@ -445,7 +445,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
     // This method deliberately isn't `async`, because its stack frame would stay in memory until
     // the call commits.
     try {
-      // The result is going to a handler on this node, which an outdated release could misread.
+      // The result goes to a local handler, which could misread it if this release is outdated.
       const { outdated } = this.machine;
       if (outdated !== undefined && options?.forward === "retry") throw outdated;
       return this.#calls.clients.submit(decodeRequest(data), options);

@@ -230,8 +230,8 @@ export function failureOf(error: unknown, fallback: string): QuorateError {
 }
 
 /**
- * Converts the error from a `transportFailed` event. A code that isn't one of ours is replaced,
- * because `stopped` would mistake it for a normal shutdown.
+ * Converts the error from a `transportFailed` event. Any code that doesn't start with `QUORATE_` is
+ * replaced, because `stopped` would mistake it for a normal shutdown.
  */
 export function transportFailure(error: unknown): QuorateError {
   if (isQuorateError(error)) return failureOf(error, "QUORATE_TRANSPORT_FAILED");

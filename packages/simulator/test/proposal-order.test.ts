@@ -4,7 +4,9 @@ import { recordForwarding } from "../src/checkers/command-identity.ts";
 import { Inspector } from "../src/checkers/inspector.ts";
 import { FakeNode, initialVoters, statusOf } from "./support/fake-node.ts";
 
-/** Each string lists proposals by name. They're made in alphabetical order. */
+/**
+ * Each string is a sequence of one-letter proposal names. Proposals are made in alphabetical order.
+ */
 type Story = Record<"sent" | "arrived" | "committed", string> & { readonly isOneProcess?: false };
 
 function isReported({ sent, arrived, committed, isOneProcess }: Story): boolean {

@@ -16,7 +16,7 @@ const shutdown = (node: string, fields: Partial<Shutdown> = {}): Shutdown => ({
   ...fields,
 });
 
-/** Returns a build whose nodes call `close` instead of their own method. */
+/** Returns a build in which the given function replaces each node's `close` method. */
 function closingWith(close: (closeNode: () => Promise<void>) => Promise<void>): Build {
   return {
     name: "faulty",

@@ -15,7 +15,7 @@ export type Announcement = {
   readonly address: string;
   /** The sender's hostname. */
   readonly machine: string;
-  /** The sender's `ownProcess`. */
+  /** Identifies the sender's process. See `ownProcess`. */
   readonly process?: string | undefined;
   /** The sender's working directory. Only included if the sender doesn't set `subjectPrefix`. */
   readonly directory?: string | undefined;

@@ -14,7 +14,7 @@ import { decodeJson, encodeJson } from "./json.ts";
 import { ownProcess } from "./own-process.ts";
 
 type Claim = {
-  /** The sender's `ownProcess`. */
+  /** Identifies the sender's process. See `ownProcess`. */
   readonly process: string;
   readonly incarnation: string;
   /** When the sender started, in decimal nanoseconds on a clock that all threads share. */
@@ -30,7 +30,10 @@ type Parts = {
   readonly connection: NatsConnection | undefined;
 };
 
-/** How long a starting node waits for a rival claim. It still fails if one arrives later. */
+/**
+ * How long a starting node waits for a competing claim. A claim that arrives after this still makes
+ * the node fail.
+ */
 const LISTEN_MS = 100;
 
 const claimSchema = schema.object<Claim>({
@@ -104,8 +107,8 @@ export class InboxClaim {
   #onClaim(other: Claim): void {
     const { link, identity } = this.#parts;
     const own = this.#own;
-    // Another process could be this member's replacement, and the same incarnation means the same
-    // store or a copy of it. Raft has its own rules for both cases.
+    // Ignore claims from another process, which could be this member's replacement, and from the
+    // same incarnation, which means the same store or a copy of it. Raft handles both cases itself.
     if (other.process !== own.process || other.incarnation === own.incarnation) return;
     if (link.hasFailed) return;
     if (BigInt(own.startedAtNs) < BigInt(other.startedAtNs)) this.#send();

@@ -185,7 +185,7 @@ class RunningTransport implements NatsTransport {
       },
       onSubscribed: () => claim?.publish(),
       onPublishRejected: (subject, failure) => {
-        // A node doesn't need permission to publish to itself in order to reach its peers.
+        // Ignore a rejected claim, since a node can reach its peers without publishing to itself.
         if (subject === claim?.subject) return;
         if (subjects.isOfDiscovery(subject)) this.#discovery.onPublishRejected();
         else this.#reportPublishRejected(subject, failure);

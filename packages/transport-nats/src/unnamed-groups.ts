@@ -1,9 +1,9 @@
 // Stops two Raft groups with random node IDs from merging when neither sets a cluster name. See
 // inbox-claim.ts for groups with fixed IDs.
 //
-// Two such nodes in one process could also be members of one cluster, but that only makes sense in
-// a test or demo that runs the whole cluster in that process. So we warn at first, and refuse to
-// continue if there's a node in any other process too.
+// Two such nodes in one process could legitimately belong to the same cluster, but only in a test
+// or demo that runs the whole cluster in that process. We therefore start with a warning, and only
+// fail if we also find a node in another process.
 
 import { type Incident, QuorateError, type TransportIdentity } from "@quorate/contracts";
 import { printable } from "@quorate/contracts/adapter-kit";

@@ -1,4 +1,5 @@
-// Two groups in one process must not share an inbox, but anything that keeps them apart is allowed.
+// Tests that two groups in one process can't share an inbox, and that any way of keeping them apart
+// is accepted.
 
 import { eventually } from "@quorate/testkit/eventually";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";

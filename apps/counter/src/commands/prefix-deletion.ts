@@ -48,11 +48,11 @@ async function deletePages(cli: Context, noun: Noun, { prefix, all, limit }: Del
   let after: string | undefined;
   let page: WriteResult<Deletion>;
   do {
-    // Use the same field order as the HTTP route, so that either can retry the other's request.
+    // Match the HTTP route's field order, so that a request can be retried over HTTP or the CLI.
     const input = { prefix, all, after, limit };
     try {
-      // Name each step after its position rather than its number. Once the first pages' results
-      // have expired, a retry reaches different positions, which mustn't reuse the old keys.
+      // Identify each step by its cursor, not its page number. Once the earlier results have
+      // expired, a retry sees different pages, and those mustn't reuse the old idempotency keys.
       page = await cli.write((call) => call[noun].deletePrefix(input), { step: after });
     } catch (error) {
       throw deleted === 0 ? error : withProgress(error, noun, deleted);

@@ -47,7 +47,7 @@ export const deletionRequest: v.GenericSchema<DeletionRequest> = v.pipe(
     ),
     ["prefix"],
   ),
-  // An `authorize` callback that approves the prefix relies on it to limit the deletion.
+  // If `authorize` approved the call because of its prefix, `all` must not widen the deletion.
   v.forward(
     v.check(
       ({ prefix, all }) => all !== true || prefix === undefined,

@@ -35,8 +35,9 @@ export function hasConnectionOn(port: number, table: string): boolean {
 }
 
 /**
- * The inspector may have been opened since the main thread last ran a timer, for example with
- * SIGUSR1. A session can still reach that thread, because it interrupts any running JavaScript.
+ * Asks the main thread for its inspector port, because the inspector may have been opened (for
+ * example by SIGUSR1) since that thread last ran a timer. An inspector session works even if the
+ * thread is blocked, because it interrupts any running JavaScript.
  */
 async function askMainThreadForPort(): Promise<number | undefined> {
   const { Session } = process.getBuiltinModule("node:inspector/promises");

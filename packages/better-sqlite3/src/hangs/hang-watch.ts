@@ -41,7 +41,10 @@ export class HangWatch {
     this.#scheduleCheck();
   }
 
-  /** Call this when the process starts exiting, since it then blocks until the node has stopped. */
+  /**
+   * Call this when the process starts exiting, because waiting for the node to stop would otherwise
+   * look like a hang.
+   */
   stop(): void {
     this.#isStopped = true;
   }

@@ -6,14 +6,17 @@ const STDERR = 2;
 const LOG_LIMIT_MS = 1000;
 
 /**
- * It has to be SIGKILL, because a blocked thread can't run signal handlers, and no other thread can
- * call `process.exit` for it.
+ * Logs `reason` and kills the process. We have to use SIGKILL, because a blocked thread can't run
+ * signal handlers, and other threads can't call `process.exit` on its behalf.
  */
 export function killProcess(reason: string): void {
   void log(reason).then(() => process.kill(process.pid, "SIGKILL"));
 }
 
-/** Doesn't use `print`, which would block too if a full log pipe is what the application hit. */
+/**
+ * Writes a line to stderr. We avoid `print` because the application may be stuck on a full log
+ * pipe, in which case `print` would block too.
+ */
 export function log(line: string): Promise<void> {
   return new Promise((resolve) => {
     write(STDERR, `${line}\n`, () => resolve());

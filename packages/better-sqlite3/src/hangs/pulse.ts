@@ -40,7 +40,9 @@ export function startPulse(): Int32Array {
   return own;
 }
 
-/** Calls `run`, which executes SQL or waits for the node, without the time counting as a hang. */
+/**
+ * Calls `run`, which executes SQL or waits for the node. Time spent in it isn't treated as a hang.
+ */
 export function duringSql<Value>(run: () => Value): Value {
   if (!isRecording) return run();
   Atomics.store(own, SLOTS.isInSql, 1);
@@ -54,7 +56,7 @@ export function duringSql<Value>(run: () => Value): Value {
 
 export function readPulse(memory: Int32Array): Pulse {
   return {
-    // Read this before `beats`, so that a statement that's just finishing shows up in one of them.
+    // Read `isInSql` before `beats`, so that we can't miss a statement that ends between the reads.
     isInSql: Atomics.load(memory, SLOTS.isInSql) === 1,
     beats: Atomics.load(memory, SLOTS.beats),
     isStarting: Atomics.load(memory, SLOTS.hasStarted) === 0,

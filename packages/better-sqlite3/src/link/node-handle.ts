@@ -77,7 +77,7 @@ export class NodeHandle {
     throw notStarted("the database threads have exited", "restart the process");
   }
 
-  /** Has the supervisor kill the process if this thread hangs for `limitMs` from now on. */
+  /** From now on, the supervisor will kill the process if this thread hangs for `limitMs`. */
   killIfHung(limitMs: number): void {
     this.#supervisor.postMessage({ memory: startPulse(), limitMs } satisfies WatchRequest, []);
   }

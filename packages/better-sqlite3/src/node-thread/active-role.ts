@@ -16,7 +16,7 @@ type Parts = {
 };
 
 const POLL_MS = 200;
-/** Long enough to outlast an election, but shorter than the standbys wait (see vacancy.ts). */
+/** Long enough to outlast an election, but shorter than the standbys' timeout (see vacancy.ts). */
 const LEADERLESS_MS = 5000;
 /**
  * A node with a full or stalled disk still answers heartbeats, so it has to notice by itself that
@@ -53,8 +53,8 @@ export class ActiveRole {
   async guard<Result>(call: () => Promise<Result>): Promise<Result> {
     if (this.#hasEnded || this.#isReplaced) throw notActive();
     const result = await call();
-    // A read may have caught up with the next instance's writes, which mustn't be mixed with this
-    // instance's caches.
+    // If this instance was replaced during the call, a read may have seen its successor's writes.
+    // Those mustn't be mixed with this instance's cached data.
     if (this.#isReplaced) throw copyError(notActive(), { outcome: "unknown" });
     return result;
   }
@@ -93,7 +93,7 @@ export class ActiveRole {
       await this.#parts.database.node.catchUp({});
       this.#behindMs = 0;
     } catch {
-      // `#behindMs` keeps growing.
+      // The node is still behind, so let `#behindMs` keep growing.
     }
     this.#isCatchingUp = false;
   }

@@ -37,7 +37,10 @@ export class LinkServer {
   #isClosed = false;
   /** Set once this link has finished waiting for the node to become active. */
   #role: ActiveRole | undefined;
-  /** Set if this link's process has peers, and doesn't say whether it uses standby mode. */
+  /**
+   * Only set if the node has peers and this link's process hasn't specified whether it uses standby
+   * mode.
+   */
   #checkStandbySetting: (() => void) | undefined;
 
   constructor({ end, isGuest }: AttachedLink, node: SharedNode) {
@@ -160,7 +163,7 @@ export class LinkServer {
       this.#connections.delete(id);
       return run();
     }
-    // Check on every call, because this process may have started before the first active instance.
+    // Check on every call, because this process may have started before any node became active.
     this.#checkStandbySetting?.();
     return this.#role?.guard(run) ?? run();
   }

@@ -14,7 +14,10 @@ import { concernsSchema } from "../sql-text.ts";
 import { KeptLock } from "./kept-lock.ts";
 
 const LOCK_NAME = "better-sqlite3/migration";
-/** Held by a process that's waiting for the migration lock, so that the holder can tell. */
+/**
+ * A process holds this lock while it waits for the migration lock, so that the current holder knows
+ * that someone is waiting.
+ */
 const WAITING_LOCK_NAME = "better-sqlite3/migration-waiting";
 /** The lock is released once no statements have run for this long. */
 const QUIET_MS = 2000;
@@ -91,8 +94,8 @@ export class MigrationLock {
       const schemaVersion = await this.#parts.schemaVersion();
       const nowMs = performance.now();
       this.#lastStatementAtMs = nowMs;
-      // Only count the start of a slow statement. Otherwise a migration that rewrites a large table
-      // would lose the lock before it could record that it had finished.
+      // Count at most `QUIET_MS` of each statement's running time. Otherwise a migration that
+      // rewrites a large table would lose the lock before it could record that it had finished.
       this.#changedAtMs += Math.max(0, nowMs - startMs - QUIET_MS);
       if (schemaVersion !== this.#schemaVersion) this.#changedAtMs = nowMs;
       this.#schemaVersion = schemaVersion;
@@ -127,8 +130,9 @@ export class MigrationLock {
   }
 
   /**
-   * Lets an idle write transaction keep the lock until another process wants it. The transaction
-   * then has to end first, or it could commit after that process had inspected the schema.
+   * Lets an idle write transaction keep the migration lock until another process asks for it. The
+   * transaction must end before we release the lock, or it could commit after the other process has
+   * inspected the schema.
    */
   async #giveWayIfWanted(): Promise<void> {
     const { locks, waitForWriteLock } = this.#parts;

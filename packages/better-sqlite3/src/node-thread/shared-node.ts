@@ -50,7 +50,7 @@ const MIN_TIMEOUT_MS = 30_000;
  * its application from starting.
  */
 const LEADER_WAIT_MS = 5000;
-/** Shorter than the lowest hang limit. */
+/** How often this thread signals that it's alive. Must be shorter than the minimum hang limit. */
 const TICK_MS = 250;
 
 export class SharedNode {

@@ -47,7 +47,7 @@ export class Standby {
   readonly #vacancy: VacancyCheck;
   #vacantSinceMs: number | undefined;
   #lastClaim: Promise<void> | undefined;
-  /** When this node made a claim, until it has caught up and seen the result. */
+  /** The time of this node's latest claim. Cleared once it has caught up and seen the result. */
   #claimedAtMs: number | undefined;
   #isClosing = false;
   #printedId: string | undefined;
@@ -70,8 +70,8 @@ export class Standby {
     const { database, isBusy } = this.#parts;
     for (;;) {
       await this.#claimIfVacant().catch((error: unknown) => this.#onError(error));
-      // Go by the fence rather than the claim's result, because a claim can lose to another one, or
-      // commit after it has timed out.
+      // Check the fence rather than the claim's result, because a claim can lose to another node's
+      // claim, or commit after it has timed out.
       const token = this.#ownToken;
       if (token !== undefined && !this.#isClosing) {
         const onLost = (reason: string) => this.#onLost(reason);
@@ -113,8 +113,8 @@ export class Standby {
     const isTemporary = isQuorateError(error) && (error.retryable || error.outcome === "unknown");
     if (!isTemporary || this.#parts.database.signal.aborted) throw error;
     this.#showActive(undefined);
-    // If the claim has committed but this node can't apply it, the others will wait for this
-    // process forever, unless it restarts.
+    // If our claim has committed but this node can't apply it, the other nodes will keep waiting
+    // for this process until it restarts.
     const unseenMs = this.#parts.database.router.clock.now() - (this.#claimedAtMs ?? Infinity);
     if (unseenMs < BEHIND_MS) return;
     this.#claimedAtMs = undefined;

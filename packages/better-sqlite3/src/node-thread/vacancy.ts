@@ -1,6 +1,7 @@
-// Decides whether the active process has gone, so that a standby can replace it. It has gone if its
-// node has restarted, has left the cluster, or has stopped responding to the leader's heartbeats.
-// Raft's worker thread answers those even during a long statement.
+// Decides whether the active process is gone, so that a standby can replace it. The process counts
+// as gone if its node has restarted, left the cluster, or stopped responding to the leader's
+// heartbeats. A long statement doesn't delay those responses, because Raft's worker thread sends
+// them.
 
 import type { Database } from "@quorate/sqlite";
 import { hasRestarted, type NodeProcess } from "@quorate/sqlite/internal";
@@ -14,7 +15,7 @@ const RESTART_CHECK_MS = 2000;
 
 export class VacancyCheck {
   readonly #database: Database;
-  /** The last process whose node turned out to have restarted. */
+  /** The run ID of the last process whose node was found to have restarted. */
   #endedRunId: string | undefined;
   /** The process that was silent at the previous check. */
   #silentRunId: string | undefined;
@@ -40,8 +41,8 @@ export class VacancyCheck {
     void this.#checkForRestart(holder);
     const isSilent = (member.lastContactMs ?? 0) >= SILENCE_MS;
     if (isSilent) this.#silentRunId = holder.runId;
-    // It takes two checks in a row, because a leader that has just been paused hasn't heard from
-    // any of its peers for a while.
+    // Require two silent checks in a row, because if the leader itself was just paused, all of its
+    // peers will briefly look silent.
     return isSilent && wasSilent;
   }
 

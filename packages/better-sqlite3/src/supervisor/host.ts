@@ -37,7 +37,7 @@ const CALLBACK_LIMIT_MS = 10_000;
 /** The links from other processes whose application is active or is waiting to become active. */
 const otherApplications = new Set<Socket>();
 
-/** Returns true if killing this process would take the node away from another application. */
+/** Returns true if another application depends on the node that this process hosts. */
 export function hostsOtherApplication(): boolean {
   return otherApplications.size > 0;
 }

@@ -73,7 +73,7 @@ export class StatementWatch {
   }
 
   async #checkWork(ranMs: number, watched: Watched): Promise<void> {
-    // Load this late, because it pulls in much of @quorate/sqlite and is hardly ever needed. The
+    // Import this lazily, because it pulls in much of @quorate/sqlite and is rarely needed. The
     // import can fail if a deploy has deleted the files.
     const sqlite = await import("@quorate/sqlite/internal").catch(() => undefined);
     if (sqlite === undefined) {
@@ -82,7 +82,7 @@ export class StatementWatch {
     }
     const work = sqlite.runningWork(watched.longWork);
     if (work === undefined) return;
-    // A write from another node has that node's limit, which may be higher.
+    // A write forwarded by another node uses that node's time limit, which may be higher than ours.
     if (work.kind === "write" && ranMs <= work.limitMs + HANDOVER_MS) return;
     this.#giveUp(work.name === undefined ? `a ${work.kind}` : `"${work.name}"`, watched);
   }

@@ -1,4 +1,4 @@
-// When a blocked application counts as hung and is killed, in virtual time.
+// Tests when a blocked application is considered hung and gets killed. Runs in virtual time.
 
 import { VirtualClock } from "@quorate/memory";
 import { beforeEach, expect, test, vi } from "vitest";

@@ -17,7 +17,7 @@ class Simulation {
   readonly firstReads = new Map<number, number>();
   readonly random: () => number;
   readonly faults: ReturnType<typeof faultyNetwork>;
-  /** The node that can't reach the archive, which is also a pair's witness. */
+  /** The node that's cut off from the archive. In a pair, the archive is also the witness. */
   withoutArchive: string | undefined;
   readonly #ids: readonly string[];
   readonly #archive = memoryArchive();
@@ -132,7 +132,7 @@ describe.each([
     for (const fault of [...faults, ...faults]) {
       simulation.faults.set({}, { delayMs: [0, random() * 30], reorder: 0.05, duplicate: 0.05 });
       const { id } = await cluster.untilActive();
-      // Otherwise the active node of a pair would win the ticket and carry on alone.
+      // Cut off the archive too, or a pair's active node would win the ticket and carry on alone.
       simulation.withoutArchive = id;
       await fault(simulation, id);
       await simulation.recover();

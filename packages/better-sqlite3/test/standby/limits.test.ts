@@ -14,7 +14,7 @@ const timeout = new QuorateError({
   outcome: "unknown",
 });
 
-/** Returns halfway between two of the active node's polls. */
+/** Starts an active node, and advances the clock to halfway between two of its polls. */
 async function startActive() {
   const cluster = await StandbyCluster.startNodes();
   const active = cluster.startApplication(cluster.leader);
@@ -29,7 +29,7 @@ function reportLeader({ node }: Database, leaderId: string | undefined): void {
   vi.spyOn(node.raft, "currentStatus").mockReturnValue(status);
 }
 
-/** Lets `ms` pass and then one more poll, and returns the value of `read` after each. */
+/** Calls `read` after `ms` and again one poll later, and returns both values. */
 async function around<Value>({ clock }: StandbyCluster, ms: number, read: () => Value) {
   await clock.run(ms);
   const before = read();

@@ -161,7 +161,7 @@ function findingOfError(report: NodeReport, error: QuorateError, health: Cluster
   if (isOutOfReach(report, health)) {
     const liveness = livenessOf(health, report.id);
     if (liveness === "up") return { kind: "symptom", node, ...NOT_REPORTING };
-    // The CLI's own error explains nothing if it can't reach the healthy nodes' addresses either.
+    // Omit the CLI's connection error, which is meaningless if healthy nodes are unreachable too.
     if (liveness === "down" && !reachesAdvertisedAddresses(health)) {
       return { kind: "down", node, ...NOT_RESPONDING };
     }

@@ -88,8 +88,8 @@ export async function checkHealth(cli: Cli, endpoints = cli.endpoints()): Promis
   const healthy = (leaderId === undefined ? statuses : confirming).filter(isHealthy);
   const connected = largestGroup(healthy).map(({ id }) => id);
   const unlocated = unlocatedOf(view, own);
-  // Ask the leader again about members that didn't report. Its status dates from before we waited
-  // for them, so it could still vouch for one that had only just frozen.
+  // If any members didn't report, fetch the leader's status again. The first one was taken before
+  // we waited for them, so it could still show a member that had just frozen as healthy.
   const isComplete = view?.members.every(({ id }) => statuses.some((status) => status.id === id));
   const latest = isComplete ? undefined : await fetchLeaderReport(cli, own);
   const leader = [latest, view].find((report) => report?.id === leaderId);
@@ -308,8 +308,9 @@ export function relayLinesOf({ reports }: ClusterHealth): readonly string[] {
 }
 
 /**
- * Returns the address at which a node was reached, or else its advertised address. If others had to
- * be relayed, the endpoint is probably a load balancer, so it doesn't identify this node either.
+ * Returns the address at which a node was reached, falling back to its advertised address. If any
+ * other node's status had to be relayed, the endpoint is probably a load balancer and doesn't
+ * identify this node, so the advertised address is preferred.
  */
 export function addressOf(report: NodeReport, { reports }: ClusterHealth): string | undefined {
   if (report.isRelayed) return advertisedAddressOf(report);
@@ -317,7 +318,7 @@ export function addressOf(report: NodeReport, { reports }: ClusterHealth): strin
   return advertisedAddressOf(report) ?? report.endpoint;
 }
 
-/** Leaves out nodes without an advertised address, which nobody expects to reach directly. */
+/** Ignores nodes that don't advertise an address, since we don't expect to reach them directly. */
 function isRelayedDespiteAddress(report: NodeReport): boolean {
   return report.isRelayed === true && advertisedAddressOf(report) !== undefined;
 }

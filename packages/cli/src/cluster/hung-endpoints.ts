@@ -45,7 +45,7 @@ async function findHungEndpoints(cli: Cli, endpoints: readonly string[]): Promis
   const requests = new AbortController();
   const pending = new Set(endpoints);
   const probes = endpoints.map(async (endpoint) => {
-    // Behind a load balancer, the request that follows reuses the connection that answered.
+    // Behind a load balancer, the next request will reuse whichever connection responded here.
     const attempts = repeatForBalancer(cli, (signal) =>
       requestStatus(cli, endpoint, AbortSignal.any([signal, requests.signal])),
     );

@@ -1,6 +1,6 @@
-// Decides whether a member that didn't report its status is down. That doesn't follow from the CLI
-// failing to reach it, because the CLI may be outside the cluster's network, or the member may be
-// busy with a long SQL statement while its Raft thread keeps running.
+// Decides whether a member that didn't report its status is down. A member isn't necessarily down
+// just because the CLI can't reach it. The CLI may be outside the cluster's network, or the member
+// may be busy with a long SQL statement while its Raft thread keeps running.
 
 import type { Health } from "@quorate/raft";
 import type { NodeStatus } from "@quorate/server/http";
@@ -34,14 +34,15 @@ export function livenessOf(evidence: Evidence, id: string | undefined): Liveness
   if (leaderId !== undefined) {
     return statuses.some((status) => stateOf(status, id) === "silent") ? "down" : "unknown";
   }
-  // Without a leader, the nodes that answered may be the ones that are cut off, so their word isn't
-  // enough. It takes a failure at an address that the CLI would normally be able to reach.
+  // Without a leader, the nodes that answered may be the ones that are cut off, so don't rely on
+  // them. Only report a member as down if the CLI should normally be able to reach its address.
   return shouldBeReachable(evidence, id) && !unlocated.includes(id) ? "down" : "unknown";
 }
 
 /**
- * Returns true if the operator listed the node's address, or if an address that they didn't list
- * works. Their own endpoint proves nothing, because a firewall may only let that one through.
+ * Returns true if the operator listed the node's address, or if the CLI has reached an address that
+ * the operator didn't list. Reaching a listed endpoint doesn't tell us anything about the other
+ * addresses, because a firewall may block everything else.
  */
 function shouldBeReachable({ reports }: Evidence, id: string): boolean {
   const isListed = reports.some((report) => report.id === id && report.isDiscovered !== true);
@@ -50,8 +51,9 @@ function shouldBeReachable({ reports }: Evidence, id: string): boolean {
 }
 
 /**
- * Returns true if a report's error says nothing about the node. Unless the CLI can reach the other
- * nodes' advertised addresses, even a response may have come from a proxy or an unrelated service.
+ * Returns true if a report's error doesn't tell us anything about the node's health. If the CLI
+ * can't reach the other nodes' advertised addresses, that even applies to error responses, which
+ * may have come from a proxy or an unrelated service.
  */
 export function isOutOfReach(
   { id, error }: NodeReport,

@@ -19,7 +19,10 @@ export type NodeReport = {
   readonly isRelayed?: boolean;
   /** True if the CLI found the node in a member list, rather than among its own endpoints. */
   readonly isDiscovered?: boolean;
-  /** For a relayed status, the error from this node's address if it's one of the endpoints. */
+  /**
+   * If the status was relayed and this node's address is one of the endpoints, the error from
+   * trying that address directly.
+   */
   readonly endpointError?: QuorateError | undefined;
   /**
    * Whether the node completed a linearizable read, which proves that its leader currently has a
@@ -30,7 +33,7 @@ export type NodeReport = {
 
 type Survey = { readonly cli: Cli; readonly confirm: boolean };
 type Answered = NodeReport & { readonly status: NodeStatus };
-/** A member that no endpoint answered for, along with the report that lists it. */
+/** A member whose status wasn't returned by any endpoint, and the report that lists it. */
 type Target = { readonly member: MemberStatus; readonly source: Answered };
 
 const credentialCodes = /UNAUTHENTICATED|FORBIDDEN$|TLS|OPTIONS/;
@@ -71,8 +74,9 @@ export function memberStatusPath(id: string): string {
 }
 
 /**
- * Returns the status of each node that answered at the endpoint, or else the first error. It asks
- * again if the node doesn't have a leader, because a load balancer may lead to others that do.
+ * Returns the status of each node that answered at the endpoint, or the first error if none did.
+ * Retries if the node doesn't have a leader, because a load balancer may route the next request to
+ * a node that does.
  */
 async function askEndpoint(survey: Survey, endpoint: string): Promise<readonly NodeReport[]> {
   const isEnough = ({ status, confirmsLeader, error }: NodeReport): boolean => {
@@ -85,11 +89,11 @@ async function askEndpoint(survey: Survey, endpoint: string): Promise<readonly N
 }
 
 /**
- * Fetches a report for each member that the endpoints list but didn't answer for.
+ * Fetches a report for each member that the endpoints list but didn't return a status for.
  *
  * From the operator's host, an advertised address such as localhost:8080 can lead to an unrelated
- * cluster, which mustn't be mistaken for this one. A node that answers in a member's place is
- * therefore left out, unless it's empty or the cluster has run into a foreign node too.
+ * cluster, which mustn't be mistaken for this one. So if a different node answers at a member's
+ * address, we ignore it unless it's empty or the cluster itself reports a cluster mismatch.
  */
 async function askOtherMembers(
   survey: Survey,
@@ -171,8 +175,8 @@ function statusRequest(survey: Survey, endpoint: string, memberId?: string): Att
 function otherMembersOf(reports: readonly NodeReport[]): readonly Target[] {
   const answered = reports.filter(isAnswered);
   const others = new Map<string, Target>();
-  // An empty node can't tell its own cluster from another one, so only go by its list if no node
-  // has a leader.
+  // An empty node can't tell its own cluster from another one, so only use its member list if no
+  // node has a leader.
   const hasLeader = answered.some(({ confirmsLeader }) => confirmsLeader);
   const sources = answered.filter(({ status }) => !hasLeader || status.clusterId !== null);
   // Process the nodes that have a leader last, since they're the likeliest to reach the others.

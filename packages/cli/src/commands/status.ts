@@ -269,7 +269,7 @@ function nodeDetailsOf(report: NodeReport, health: ClusterHealth): readonly stri
     if (liveness === "up") {
       return [failure, `${report.id}: ${NOT_REPORTING.detail}. Hint: ${NOT_REPORTING.hint}`];
     }
-    // The CLI's own error explains nothing if it can't reach the healthy nodes' addresses either.
+    // Omit the CLI's connection error, which is meaningless if healthy nodes are unreachable too.
     if (liveness === "down" && !reachesAdvertisedAddresses(health)) {
       return [`${report.id}: ${NOT_RESPONDING.detail}. Hint: ${NOT_RESPONDING.hint}`];
     }

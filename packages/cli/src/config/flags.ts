@@ -22,7 +22,7 @@ const specialParsers: Readonly<Record<string, Parser>> = {
   access: parseAccess,
 };
 
-/** Treating these keys as unset when their variables are empty would turn off encryption. */
+/** An empty variable doesn't count as unset for these keys, as that would turn off encryption. */
 const KEYS_THAT_KEEP_EMPTY = ["archiveKey", "archiveKeyFile"];
 
 /** Maps nested config keys to the top-level names that `start` uses for the same options. */

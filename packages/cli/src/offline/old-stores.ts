@@ -32,7 +32,8 @@ type Work<Result> = (data: ClusterData) => Promise<Result>;
 
 /**
  * Calls `work` with a stopped node's data. Rejects with `QUORATE_DATA_LOCKED` if the node is still
- * running, or `QUORATE_STORAGE_MISMATCH/owner` if it has its own state machine.
+ * running, or `QUORATE_STORAGE_MISMATCH/owner` if the data belongs to an application's own state
+ * machine.
  *
  * The temporary copy is made on the same volume as `into`, because the old volume may be read-only
  * or full.

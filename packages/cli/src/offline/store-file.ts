@@ -5,7 +5,7 @@
 import { createReadStream, statSync } from "node:fs";
 import { UsageError } from "../program/cli.ts";
 
-/** Covers every signature below. */
+/** The number of bytes to read, which is enough to match any of the signatures below. */
 const START_BYTES = 72;
 
 /**

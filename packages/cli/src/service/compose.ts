@@ -71,7 +71,7 @@ export async function composeArchive(checked: CheckedConfig): Promise<Archive | 
   if (typeof config.archive !== "string") return undefined;
   if (customArchive === undefined) return archiveAt(config.archive);
   const archive = await customArchive.create();
-  // `checkConfig` only had a placeholder, so it couldn't tell whether this can be a witness.
+  // `checkConfig` only saw a placeholder, so it couldn't check that this archive can be a witness.
   checkWitness({ ...config, archive });
   return archive;
 }

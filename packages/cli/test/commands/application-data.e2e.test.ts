@@ -1,5 +1,5 @@
-// The CLI refuses data that belongs to an application's own state machine, and the library refuses
-// Quorate's.
+// Tests that the CLI rejects data that belongs to an application's own state machine, and that the
+// library rejects Quorate's data.
 
 import { copyFileSync, globSync, mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";

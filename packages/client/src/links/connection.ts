@@ -76,7 +76,10 @@ const afterWelcome: FrameLimits = {
   alive: 0,
   rejection: maxHandshakeBytes,
 };
-/** Keeps `retire` from making a client reconnect constantly during an outage. */
+/**
+ * `retire` ignores connections younger than this, so that a client doesn't reconnect constantly
+ * during an outage.
+ */
 const MIN_AGE_MS = 1000;
 const cancellation = encodeRequest({ type: "cancel" });
 

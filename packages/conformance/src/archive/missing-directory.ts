@@ -36,7 +36,10 @@ export function declareMissingDirectory<Location>(
   });
 }
 
-/** Only matches an empty directory, in case a key prefix happens to name an unrelated one. */
+/**
+ * Only accepts empty directories, because the location could be a key prefix that happens to match
+ * an unrelated directory.
+ */
 function isDirectory(location: unknown): location is string {
   const fs = globalThis.process?.getBuiltinModule?.("node:fs");
   if (fs === undefined || typeof location !== "string" || !fs.existsSync(location)) return false;

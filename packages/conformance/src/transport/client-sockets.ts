@@ -34,7 +34,10 @@ export class ClientSockets {
     return [...this.#sockets].filter((socket) => !socket.destroyed);
   }
 
-  /** Resets every connection except for `spared`, and refuses new ones until `restore`. */
+  /**
+   * Resets all connections except those in `spared`, and refuses new ones until `restore` is
+   * called.
+   */
   cut(spared: readonly Socket[]): void {
     this.#isDown = true;
     for (const socket of this.open) {

@@ -20,7 +20,7 @@ const NO_SOCKETS =
   "The suite didn't see the transport open a `node:net` socket, so it couldn't cause an outage.\n" +
   "To check this yourself, restart the broker or interrupt the network.";
 
-/** Two connected nodes, and a way to take their network away. */
+/** Two connected nodes, with functions to start and end a network outage. */
 type Outage = {
   readonly n1: TestNode;
   readonly n2: TestNode;
@@ -91,8 +91,8 @@ async function withOutage(
     await n1.reach(n2);
     hasSockets = sockets.open.length > 0;
     if (!hasSockets) return;
-    // Leave earlier connections alone, since they belong to the test setup or to n2. But if the
-    // transports didn't open any themselves, they must have been given one of those to share.
+    // Leave earlier connections alone, since they belong to the test setup or to n2. The exception
+    // is when the transports didn't open any of their own, and so must be sharing an earlier one.
     const earlier = extent === "n1" ? beforeN1 : ofNetwork;
     const hasOwnSockets = sockets.open.some((socket) => !earlier.includes(socket));
     const spared = hasOwnSockets ? earlier : [];

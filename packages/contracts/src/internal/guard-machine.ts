@@ -104,8 +104,8 @@ function copyAtOnce(content: SnapshotContent): readonly Uint8Array[] {
 /**
  * Passes the snapshot to `restore` as a single copied chunk. Otherwise a state machine that decodes
  * each chunk separately would pass small tests, but corrupt multi-byte characters at chunk
- * boundaries once its state grew. An empty snapshot is still one chunk, or that same state machine
- * would keep its old state.
+ * boundaries once its state grew. An empty snapshot is passed as one empty chunk, because such a
+ * state machine would keep its old state if it didn't receive any chunks.
  */
 async function restoreWhole(
   machine: Pick<StateMachine<never, unknown, unknown>, "snapshot" | "restore">,
@@ -126,7 +126,7 @@ async function restoreWhole(
   };
   await machine.restore(whole, last);
   if (isRead) return;
-  // There's no need to read an empty snapshot, as long as the state has ended up empty too.
+  // `restore` may skip reading an empty snapshot, as long as the resulting state is empty too.
   const isSnapshotEmpty = (await reading).byteLength === 0;
   if (isSnapshotEmpty && snapshotBytes(machine.snapshot()).byteLength === 0) return;
   // Fail here, or the node would apply the next commands to the old state.

@@ -73,8 +73,8 @@ export function serviceHintOf(fullCode: string): string | undefined {
 }
 
 /**
- * Gives an error the service's hint in place of the catalogue's. An error with a hint of its own is
- * returned unchanged, and so is any other thrown value.
+ * Replaces an error's default hint from the catalogue with the service's version. Errors that have
+ * a custom hint are returned unchanged, as are any other thrown values.
  */
 export function withServiceHint<Thrown>(error: Thrown): Thrown {
   if (!isQuorateError(error)) return error;

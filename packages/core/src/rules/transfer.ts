@@ -75,7 +75,7 @@ export function onTransferTick(server: Server, leader: Leader): void {
 
 /** Starts a transfer if another voter would make a better leader. Called once per `ready()`. */
 export function offerLeadership(server: Server, leader: Leader): void {
-  // The offer would be rejected, and the target would then have to wait as if it had failed.
+  // An offer made during a transfer would be rejected, and its target would be put into backoff.
   if (leader.transfer !== undefined) return;
   const target = leader.offers.takeTarget(server, leader.peers);
   if (target !== undefined) beginTransfer(server, target);

@@ -196,7 +196,7 @@ export class NodeCalls {
   ): Promise<Uint8Array | undefined> {
     const { raft, layer } = this.#dependencies;
     const applying = raft.query(emptyQuery, { consistency: "stale", minIndex: index, timeoutMs });
-    // If the wait fails, the completion won't be found, and the caller will retry.
+    // Ignore errors. If the wait fails, the lookup below finds nothing and the caller retries.
     await applying.catch(() => {});
     return request.type === "call" ? layer.completionAt(request, index) : undefined;
   }

@@ -55,7 +55,7 @@ export class LongWork {
    */
   #name = "";
   #nameBytes = 0;
-  /** Undefined unless the running work is a write. */
+  /** When the current write started, or undefined if the current work isn't a write. */
   #writeStartMs: number | undefined;
   #longWriteAtMs = -Infinity;
 

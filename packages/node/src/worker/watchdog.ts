@@ -114,7 +114,7 @@ export class Watchdog {
       };
       raft.peerCalls.call(voter, notice, {}).then(onResponse, () => {});
     }
-    // Learners can't take over, but their calls may be waiting for the write too.
+    // Notify learners too. They can't take over, but they may have calls waiting for this write.
     for (const learner of configuration.learners) {
       if (learner !== id) raft.peerCalls.call(learner, notice, {}).catch(() => {});
     }

@@ -19,8 +19,9 @@ type Bounds = {
   /** How long to wait for each chunk or result, in milliseconds. Defaults to 10,000. */
   readonly stallMs?: number;
   /**
-   * If true, time during which this process was blocked doesn't count as waiting. Set this if a
-   * timeout won't be retried, because an adapter can take seconds to load on an overloaded host.
+   * If true, time during which this process was blocked doesn't count towards the timeout. Set this
+   * if the call won't be retried after a timeout, because an adapter can take seconds to load on an
+   * overloaded host.
    */
   readonly excludesPauses?: boolean;
 };
@@ -32,7 +33,7 @@ type Call = Pick<ArchiveFailure, "action" | "key"> & {
 
 const MIN_STALL_MS = 10_000;
 const MAX_STALL_MS = 320_000;
-/** How often to look for pauses. This much of each pause can go unnoticed. */
+/** How often to check for pauses. Up to this much of each pause can go undetected. */
 const PAUSE_CHECK_MS = 250;
 const JOINED_BYTES_PER_MS = 20_000;
 

@@ -51,8 +51,9 @@ export class StartCheck {
   }
 
   /**
-   * Polls the archive until a check that began after the node had data succeeds, or until the
-   * signal is aborted. Earlier checks could have missed a key marker from a peer that started later.
+   * Polls the archive until a check succeeds or the signal is aborted. Only checks that start after
+   * the node has data count, because an earlier one could miss the key marker written by a peer
+   * that started later.
    */
   async run(signal: AbortSignal): Promise<void> {
     const { loop, reports } = this.#parts;
@@ -87,7 +88,7 @@ export class StartCheck {
     for await (const _ of clusterIdsIn(archive)) {
       return hasData ? undefined : { type: "archiveUsed", archive: archive.name };
     }
-    // Mark an unused archive right away, in case the first leader is a node without the key.
+    // Write the key marker to an unused archive now, in case the first leader doesn't have the key.
     if (mayNeedMarker) await updateKeyMarker(archive, keyring, undefined);
     return undefined;
   }

@@ -55,8 +55,8 @@ const MAX_PENDING = 10_000;
 /** Caps the number of results that are held in memory because of a lost response. */
 const MAX_KEPT_RESULTS = 100_000;
 /**
- * The minimum time to wait for a leader that has handed over. It's still running, and may only be
- * waiting for its successor's first commit.
+ * The minimum time to wait for a response from a leader that has handed over leadership. That node
+ * is still running, and may just be waiting for its successor's first commit.
  */
 const HANDOVER_WAIT_MS = 2000;
 

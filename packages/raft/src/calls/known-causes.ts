@@ -48,19 +48,19 @@ export function withRemoval<Thrown>(
 }
 
 /**
- * If one of the node's conditions explains why it has no leader, reports that condition's cause and
- * hint under the error's original code. These conditions take a few seconds to appear, so calls
- * that fail during a routine election still suggest a retry.
+ * If one of the node's conditions explains why there's no leader, copies that condition's cause and
+ * hint into the error, keeping the original error code. These conditions take a few seconds to
+ * appear, so calls that fail during a routine election still suggest a retry.
  */
 export function withMissingLeader(error: unknown, node: Node): unknown {
   if (!isQuorateError(error) || !SYMPTOMS_OF_NO_LEADER.includes(error.code)) return error;
   const { leaderId, conditions } = node.currentStatus();
   const cause = leaderId === undefined ? causeOfNoLeader(conditions) : undefined;
   if (cause === undefined) return error;
-  // A reason only has a meaning together with its own code.
+  // Reasons are specific to an error code, so only copy the reason if the codes match.
   const hasReason = cause.code === error.code && cause.reason !== undefined;
   return copyError(error, {
-    // `ready` already quotes the condition, as part of a longer explanation.
+    // Errors from `ready` already include the condition in a longer explanation, so keep that.
     message: error.message.includes(cause.detail) ? error.message : cause.detail,
     hint: remedyOf(cause),
     details: hasReason ? { ...error.details, reason: cause.reason } : error.details,

@@ -166,8 +166,9 @@ export class Pauses {
   }
 
   /**
-   * Returns the voters whose pauses this node has to wait out, because it's the leader and doesn't
-   * have a responsive majority without the paused ones. A learner's pause never counts.
+   * Returns the voters whose pauses this node has to wait out. That's only necessary if it's the
+   * leader and wouldn't have a responsive majority without the paused voters. Learners' pauses are
+   * always ignored.
    */
   #neededVoters(): readonly NodeId[] {
     const { peers, configuration } = this.#loop.raft.status();

@@ -16,7 +16,7 @@ export type Tools = {
   /** A sentence about which directories `restore` can write to. */
   readonly restoreTarget: string;
   readonly listArchive: string;
-  /** Adapts an error that carries a catalogue's default hint. Returns the same value. */
+  /** Replaces an error's default hint with one that suits these tools. Returns the same error. */
   readonly withHint: <Thrown>(error: Thrown) => Thrown;
 };
 

@@ -151,7 +151,8 @@ export class NodeMonitor {
   }
 
   /**
-   * Called when the node stops, after which a write in progress will never be reported.
+   * Called when the node stops. Any write that's still in progress will never be reported as
+   * complete, so this stops the probe that's waiting for it.
    *
    * @internal
    */

@@ -1,13 +1,14 @@
-// Stops the library and the CLI from rebuilding each other's clusters.
+// Stops the library from recovering or restoring a cluster that needs the CLI, and vice versa.
 //
-// The CLI appends a command that raises the fencing tokens. An application's state machine would
-// apply that command as one of its own, while Quorate's data would reuse old tokens without it.
+// The CLI appends a command that advances the fencing tokens. Quorate's own data needs that command
+// to avoid reusing old tokens, but an application's state machine would mistake it for one of its
+// own commands.
 
 import { QuorateError } from "@quorate/contracts";
 import type { DataOwner } from "../loop/owner.ts";
 import { ownerMismatch } from "../start/owner-mismatch.ts";
 
-/** A recovery or restore, and the owner of the data that it's able to handle. */
+/** Describes a recovery or restore tool. `owner` says whose data it can handle. */
 type Tool = { readonly owner: DataOwner; readonly operation: "recover" | "restore" };
 
 /** Throws `QUORATE_STORAGE_MISMATCH/owner`, naming the right tool, unless `tool` owns the data. */

@@ -128,7 +128,7 @@ async function readSurvivor(from: RecoveryStores): Promise<ClusterData> {
   try {
     return await readClusterData(storesIn(from));
   } catch (error) {
-    // A compacted log looks corrupt without its snapshot, but here the caller has just left it out.
+    // A compacted log looks corrupt without its snapshot, so check if the caller omitted the store.
     const lacksSnapshot = isQuorateError(error) && error.details["snapshotIndex"] === 0;
     throw lacksSnapshot && snapshotStoreIn(from) === undefined
       ? snapshotStoreMissing("from")

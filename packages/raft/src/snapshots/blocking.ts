@@ -30,7 +30,10 @@ const SAFETY_FACTOR = 10;
  * would time out after this long anyway.
  */
 const MIN_PAUSE_MS = DEFAULT_TIMEOUT_MS;
-/** A measurement only shows that the state stays tiny if it covers this share of the log. */
+/**
+ * We only assume that the state stays tiny if a measurement covers at least this fraction of the
+ * log.
+ */
 const MIN_MEASURED_SHARE = 1 / 3;
 
 /** Work that can block the event loop: saving a snapshot, or installing one from the leader. */
@@ -118,8 +121,8 @@ export class Blocking {
   }
 
   /**
-   * Returns true if the state was still quick to snapshot after a good part of the log so far had
-   * been applied, which suggests that its commands don't make it grow.
+   * Returns true if a snapshot was still quick after a large enough fraction of the log had been
+   * applied, which suggests that commands don't make the state grow.
    */
   #hasStayedTiny(last: Measurement): boolean {
     const isRepresentative = last.totalBytes >= MIN_MEASURED_SHARE * this.#applied.totalBytes;

@@ -70,7 +70,7 @@ export class Comparison {
       this.#difference = undefined;
       return;
     }
-    // The peers run the same code, so don't make them block just to find out that it's slow.
+    // If snapshots are too slow here, don't block the peers too, since they run the same code.
     if (this.digests.checkTooSlow()) return;
     const ofPeers = peers.map(({ id }) => this.#request(id, index));
     const own = { id: ownId, digest: await this.digests.requestAt(index) };

@@ -24,7 +24,8 @@ const PAUSE_PER_BLOCKED_TIME = 100;
 const SLOW_SHARE = 1 / 3;
 /**
  * Adaptive timeouts grow after two noticeable delays within 10 s, which would slow down failover.
- * Digests that take this share of the minimum election timeout are therefore spaced further apart.
+ * To avoid that, we wait `pauseMs` after any digest that takes more than `share` of the minimum
+ * election timeout.
  */
 const NOTICEABLE = { share: 1 / 10, pauseMs: 15_000 };
 
@@ -169,8 +170,8 @@ export class Digests {
     }
     const sizeBytes = typeof outcome === "string" ? 0 : outcome.sizeBytes;
     this.#pausedUntilMs = startMs + this.#pauseMsAfter(sizeBytes);
-    // Without `zeroCopy`, an ordinary snapshot blocks for as long as a complete digest does.
-    // A partial digest is only a lower bound, which is still worth knowing if it was slow.
+    // Without `zeroCopy`, an ordinary snapshot blocks for as long as a full digest, so record the
+    // time. An abandoned digest only gives a lower bound, but that's still useful if it was slow.
     const isInformative = typeof outcome !== "string" || isOverdue();
     if (isInformative && machine.zeroCopy !== true) blocking.record(this.#blockedMs);
     return outcome;
@@ -205,7 +206,7 @@ function digestOf(
   for (const chunk of snapshotChunks(machine.snapshot())) {
     sizeBytes += chunk.byteLength;
     if (sizeBytes > MAX_BYTES) return "tooLarge";
-    // Most snapshots are a single chunk, and by now it's too late to save any time on that one.
+    // Always finish the first chunk. Most snapshots have only one, and we've already paid for it.
     if (!isFirstChunk && isOverdue()) return "slow";
     isFirstChunk = false;
     checksum = crc32(chunk, checksum);

@@ -109,7 +109,7 @@ class SnapshottingMachine<Query, QueryResult, Result>
 
   async *#pacedChunks(reader: SnapshotReader, onError: (error: unknown) => void) {
     let remainingBytes = reader.snapshot.sizeBytes;
-    // Without a chunk, a `restore` that only acts in its read loop would keep the old state.
+    // Yield an empty chunk, or a `restore` that only acts on each chunk would keep the old state.
     if (remainingBytes === 0) yield new Uint8Array(0);
     try {
       for await (const chunk of chunksOf(reader)) {

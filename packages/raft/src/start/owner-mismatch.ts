@@ -1,4 +1,4 @@
-// The error for data that a node or a recovery tool must not touch, because someone else owns it.
+// Builds the error for when a node or recovery tool is given data that has a different owner.
 
 import { QuorateError } from "@quorate/contracts";
 import type { DataOwner } from "../loop/owner.ts";

@@ -6,8 +6,9 @@
 // entries, so a log that ends before the archive does must be missing some of them.
 //
 // A restore or recovery isn't affected, because the new cluster has a new ID and therefore its own
-// folder in the archive. However, a node that was running alone is also held if such a cluster has
-// replaced its own. Its host may have been down during the restore, and both would accept writes.
+// folder in the archive. However, a node that was running alone is also kept from leading if its
+// cluster has been replaced in this way. The node's host may have been down during the restore, and
+// the old and new clusters would otherwise both accept writes.
 
 import type { Archive } from "@quorate/contracts";
 import { isReplaced } from "../archive/format/clusters.ts";
@@ -24,7 +25,7 @@ export class CatchUp {
   readonly #onChange: () => void;
   /** An empty node doesn't need the check, because it gets its whole log from a leader. */
   #isChecking: boolean;
-  /** The highest archived index that's been seen, until the log has reached it. */
+  /** The highest index seen in the archive. Cleared once the log has caught up with it. */
   #neededIndex: number | undefined;
   #isReplaced = false;
 
@@ -41,8 +42,9 @@ export class CatchUp {
   }
 
   /**
-   * Looks for later entries, once. Failed requests are ignored, because a node that was running
-   * alone must be able to restart without the bucket.
+   * Checks the archive once for entries beyond the end of the log. Failed requests are ignored,
+   * because a node that was running alone must be able to restart even if the bucket is
+   * unavailable.
    */
   async check(signal: AbortSignal): Promise<void> {
     if (!this.#isChecking) return;
@@ -55,7 +57,7 @@ export class CatchUp {
     await Promise.allSettled([...listings, this.#checkForSuccessor(signal)]);
     this.#isChecking = false;
     this.#onChange();
-    // Keep looking, so that the node carries on if the operator removes the restored cluster.
+    // Keep checking, so that the node can resume if the operator removes the restored cluster.
     while (this.#isReplaced && !signal.aborted) {
       await pause(loop.clock, ROUND_MS, signal);
       await this.#checkForSuccessor(signal).catch(() => {});
@@ -64,8 +66,9 @@ export class CatchUp {
   }
 
   /**
-   * Skips nodes that need a partner's vote, so that a restore drill that wrote to this archive by
-   * mistake can't stop a healthy pair. Claiming a ticket involves the same check (claims.ts).
+   * Checks whether a restored cluster has replaced this one. Nodes that need a partner's vote skip
+   * this, so that a restore drill that wrote to this archive by mistake can't stop a healthy pair.
+   * The same check runs when a node claims a ticket (claims.ts).
    */
   async #checkForSuccessor(signal: AbortSignal): Promise<void> {
     const { loop } = this.#access;
@@ -73,7 +76,10 @@ export class CatchUp {
     this.#isReplaced = await isReplaced(this.#archive(signal), loop.clusterId());
   }
 
-  /** The check is skipped if it times out, so a busy host mustn't be mistaken for a slow bucket. */
+  /**
+   * A timeout makes us skip the check, so exclude pauses to avoid mistaking a busy host for a slow
+   * bucket.
+   */
   #archive(signal: AbortSignal): Archive {
     return bounded(this.#access, signal, { excludesPauses: true });
   }
@@ -88,7 +94,10 @@ export class CatchUp {
   }
 }
 
-/** Returns one listing of the segments and one of the snapshots that go beyond this node's log. */
+/**
+ * Lists the archived objects that extend beyond this node's log. Returns one listing for segments
+ * and another for snapshots.
+ */
 export function laterObjects(archive: Archive, loop: Loop): AsyncIterable<Listed>[] {
   const next = { clusterId: loop.clusterId(), index: loop.raft.status().lastIndex + 1 };
   const folders = ["log", "snapshots"] as const;

@@ -52,7 +52,7 @@ const IF_CLONED =
 /** Explains why a node doesn't start an election even though it could win one. */
 export function adviceForHold(hold: Hold, tools: Tools): Advice {
   if (hold === "checking") {
-    const detail = "It's still checking whether the archive has entries that it doesn't have";
+    const detail = "It's still checking whether its log is behind the archive";
     return { reason: "witnessPending", detail, hint: "wait, or check the archive's latency" };
   }
   if (hold === "restored") return adviceIfRestored(tools);

@@ -100,7 +100,10 @@ export class Tickets {
     }
   }
 
-  /** Runs alongside the rounds, because a slow archive can stretch one round to over a minute. */
+  /**
+   * Lets the promotion go ahead without a ticket at `dueMs`. This runs concurrently with the
+   * rounds, because a single round can take over a minute if the archive is slow.
+   */
   async #limitPromotionWait(task: Task, dueMs: number): Promise<void> {
     const { clock } = this.#parts.loop;
     await pause(clock, Math.max(0, dueMs - clock.now()), task.signal);
@@ -142,7 +145,7 @@ export class Tickets {
     scheduleTurn();
     if (problem === undefined) return;
     this.confirmed = undefined;
-    // An outage may be brief, but waiting won't fix any other problem.
+    // Wait if the archive is unreachable, since that may be brief. Other problems won't clear up.
     if (problem.reason === "unreachable") return;
     if (task.ticket === undefined) this.#offer(task, undefined);
     else raft.dropTicket(task.ticket);
@@ -155,7 +158,7 @@ export class Tickets {
    */
   async #closeOldTickets(task: Task): Promise<void> {
     const { own, term } = task;
-    // A ticket that was offered in the previous round but never used is about to be closed too.
+    // Withdraw any unused ticket offered in the previous round, since we're about to close it too.
     if (task.hasOffered) this.#offer(task, undefined);
     for (const path of await own.list("")) {
       // This leader may have been deposed without knowing it, so it must not close tickets from

@@ -1,4 +1,4 @@
-// Detects changes in a list of values, so that work that depends on them can otherwise be skipped.
+// Detects changes in a list of values, so that dependent work can be skipped if nothing changed.
 
 export class Watched {
   #values: readonly unknown[] = [];

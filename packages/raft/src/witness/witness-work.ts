@@ -118,8 +118,8 @@ export class WitnessWork {
   }
 
   /**
-   * Compares everything that the ticket's maintenance and the conditions depend on. A busy node
-   * runs thousands of turns a second, and almost none of them changes any of it.
+   * Returns true if any input to ticket maintenance or to the conditions has changed. A busy node
+   * runs thousands of turns a second, and these inputs rarely change between them.
    */
   #hasChanged(nowMs: number): boolean {
     const { loop, members, areUploadsFailing } = this.#parts;
@@ -175,8 +175,9 @@ export class WitnessWork {
   }
 
   /**
-   * The leader's partner. A learner only counts while it responds. Otherwise the time that it was
-   * away would count as waiting for the archive, and it would come back without a ticket.
+   * The leader's partner. A learner only counts as the partner while it's responding. Otherwise its
+   * downtime would count towards the time limit for waiting on the archive, and it would be
+   * promoted without a ticket when it came back.
    */
   get #partnerId(): NodeId | undefined {
     const { raft } = this.#parts.loop;

@@ -6,7 +6,10 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import type { NodeEvent } from "../../src/index.ts";
 import { TestCluster, word } from "../support/cluster.ts";
 
-/** Commits a word on a single node and closes it. After `restart`, it has to read its log. */
+/**
+ * Commits a word on a single node and then closes it, so the node has to read its log after
+ * `restart`.
+ */
 async function setUp() {
   const cluster = new TestCluster(1);
   onTestFinished(() => cluster.close());

@@ -9,8 +9,8 @@ export const newKey: string = await generateX25519Identity();
 export const otherKey: string = await generateX25519Identity();
 
 /**
- * Replaces WebCrypto with synchronous code for the current test. It runs on the thread pool, so
- * virtual time would otherwise race ahead of it.
+ * Replaces WebCrypto with synchronous code for the current test. WebCrypto runs on the thread pool,
+ * so virtual time would otherwise race ahead of it.
  */
 export function useSynchronousCrypto(): void {
   // This error makes the library fall back to its own X25519 implementation.

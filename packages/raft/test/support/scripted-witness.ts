@@ -86,7 +86,9 @@ export class ScriptedNode {
   areUploadsFailing = false;
   #partnerRun = 1;
   holdChanges = 0;
-  /** The core's offer as of the last turn, which is when the real core would act on it. */
+  /**
+   * The offer that the core held on the last turn. The real core only acts on offers during a turn.
+   */
   offer: TicketOffer | undefined;
   readonly #pair: ScriptedPair;
   readonly #members = {
@@ -136,7 +138,10 @@ export class ScriptedNode {
     this.work.perform(this.#pair.clock.now());
   }
 
-  /** Takes a turn, lets `ms` pass, and takes no further turn unless the witness asks for one. */
+  /**
+   * Runs one turn and advances the clock by `ms`. Further turns only run if the witness asks for
+   * them.
+   */
   async run(ms = 0): Promise<void> {
     this.turn();
     await this.#pair.clock.run(ms);

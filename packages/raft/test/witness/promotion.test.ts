@@ -1,4 +1,4 @@
-// Tests how long a returning node's vote waits for a new ticket.
+// Tests how long a returning node's promotion to voter waits for a new ticket.
 
 import { memoryArchive } from "@quorate/memory";
 import { expect, test } from "vitest";

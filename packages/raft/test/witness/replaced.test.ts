@@ -4,7 +4,10 @@ import { expect, test } from "vitest";
 import { reported } from "../support/fleet.ts";
 import { hasLed, Pair } from "../support/pair.ts";
 
-/** Restarts one node of a pair that was restored as "first", which was restored as "second". */
+/**
+ * Restarts a node from a pair that has been restored twice: first as the cluster "first", and then
+ * from that cluster as "second".
+ */
 async function restartAfterRestores(survivingIds: readonly string[]) {
   const pair = new Pair();
   const [leader] = await pair.form();

@@ -279,8 +279,8 @@ export class Caller {
 
   /**
    * Throws `QUORATE_NOT_DEFINED` if this node can't tell whether the client may make these calls.
-   * The leader trusts a follower's checks, but during a rolling deploy its release may have an
-   * admin command that the follower has never heard of.
+   * The leader trusts a follower's checks, but during a rolling deploy the leader may be running a
+   * release with an admin command that the follower doesn't know about.
    */
   checkForwarding(calls: readonly Call[]): void {
     if (this.hasRole("admin")) return;

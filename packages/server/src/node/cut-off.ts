@@ -1,4 +1,4 @@
-// Recognizes the errors of a node that may be cut off from the rest of the cluster.
+// Recognizes errors which suggest that a node is cut off from the rest of the cluster.
 
 import { codeOf } from "@quorate/contracts";
 

@@ -161,7 +161,7 @@ test("a node that does not lead rejects parallel calls with the outcome none", a
   });
   const work = (c: Context) => Promise.all([read.counters.get("hits", c), write(c), batch(c)]);
   await using service = await serve(node, { routes: new Hono().post("/own", failingAfter(work)) });
-  // If they were forwarded, the writes would still be waiting for a leader when the read failed.
+  // Prevent forwarding, or the writes would still be waiting for a leader when the read fails.
   const init = { method: "POST", headers: { prefer: "redirect" } };
   const response = await service.handle(new Request("http://localhost/own", init));
   expect(await response.json()).toMatchObject({ status: 503, outcome: "none" });

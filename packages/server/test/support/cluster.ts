@@ -83,7 +83,7 @@ type Connection = {
 /** How clients reach the members. */
 export type Wire = "tcp" | "http";
 
-/** The end of a connection that ignores everything. */
+/** Connection event handlers that ignore every event. */
 export const deaf: ByteChannelEvents = { onData() {}, onDrain() {}, onClose() {} };
 
 export class Cluster {

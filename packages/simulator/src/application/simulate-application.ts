@@ -60,8 +60,8 @@ export async function simulateApplication(given: unknown): Promise<ApplicationRe
   // error would look like a node failure.
   for (const state of options.releases) emptyState(options, state);
   const settings = expandOptions(ofRun, random);
-  // The `shutdown` fault would close the Raft node behind the application's back. It's up to `main`
-  // to close its node.
+  // Disable the `shutdown` fault, which would close the Raft node without the application knowing.
+  // `main` is responsible for closing its own node.
   const faults = { ...settings.faults, shutdown: 0 };
   const cluster = new Cluster({ ...settings, faults }, code, random);
   const application = new Application(options, { cluster, faults: own, random: random.fork() });

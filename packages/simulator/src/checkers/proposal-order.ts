@@ -8,7 +8,7 @@
 import type { Checkers, ClientCommand } from "./checker.ts";
 import { asProposed } from "./command-identity.ts";
 
-/** When a request was sent and when its copies arrived, as positions in the order of events. */
+/** When a request was sent and when its copies arrived, expressed as event sequence numbers. */
 type Journey = { readonly sent: number; firstArrival?: number; lastArrival?: number };
 
 type Proposal = { readonly command: ClientCommand; readonly made: number };
@@ -16,7 +16,7 @@ type Proposal = { readonly command: ClientCommand; readonly made: number };
 /** `journey` is undefined if the proposal was made on the leader. */
 type Committed = Proposal & { readonly index: number; readonly journey: Journey | undefined };
 
-/** A process's committed proposals, and the position of the one that was made last. */
+/** A process's committed proposals, and the sequence number of the one that it made last. */
 type Forwarder = { readonly committed: Committed[]; lastMade: number };
 
 export const orderCheckers: Checkers = {

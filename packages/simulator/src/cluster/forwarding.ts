@@ -95,7 +95,7 @@ export class Forwarding {
     return { ...settings, limits: { ...settings?.limits, maxUncommittedBytes } };
   }
 
-  /** Counts the outcome of the proposal's latest bundled attempt, if it had one. */
+  /** Counts the outcome of the proposal's latest attempt that was sent in a bundle, if any. */
   #onEnd(proposal: Proposal, ending: Ending, reason?: string): void {
     const reached = this.#reached;
     const endings = proposal.bundle?.endings;

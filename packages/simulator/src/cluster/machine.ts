@@ -418,8 +418,8 @@ export class Machine implements ObservedNode {
           // made after that point. Peers are required to ignore its messages, so the checkers treat
           // them as never having been sent.
           if (isOlderCopy || boot.isReverted) return;
-          // Calls between nodes don't carry a term or make any Raft promises, so the checkers of
-          // Raft's messages don't need to see them.
+          // Calls between nodes don't carry a term or make any Raft promises, so the Raft message
+          // checkers don't need to see them.
           if (message.type !== "callRequest" && message.type !== "callResponse") {
             inspector.notify("onSend", this, message);
           }

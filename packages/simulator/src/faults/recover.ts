@@ -31,8 +31,8 @@ export async function recoverStore({ old, from, world, random }: Recovery): Prom
   const { clusterName = "", nodeId = "" } = whole.identity ?? {};
   const target = new Disk(world, random);
   const initialVoter = { cluster: clusterName, id: nodeId, commands: [], random: random.next };
-  // Leave the owner for the first start to record. Otherwise an application's data would require
-  // the restore command, which the checkers don't expect to find in the log.
+  // Leave the owner unset, so that it's recorded on the first start. Otherwise an application's
+  // data would require the restore command, which the checkers don't expect to find in the log.
   await writeNewCluster({ ...beginning, owner: undefined }, initialVoter, storesOn(target));
   return target.durable;
 }

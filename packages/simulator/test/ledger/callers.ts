@@ -223,8 +223,8 @@ export class Callers {
       .runRequest(bytes, { ...optionsOf(member), forward })
       .then(({ result }) => {
         if (isForwarded) this.#records.count(`forwarded ${forward}`);
-        // In a node's session, an unknown command isn't recorded under the client's key, so a retry
-        // may still succeed on a different release.
+        // When a call goes through a node's session, an unknown command isn't recorded under the
+        // client's key, so a retry may still succeed on a different release.
         const isProvisional = forward === "retry" && dependsOnRelease(result);
         if (member.isRunning() && !isProvisional) this.#onResult(member, request, result);
         return unwrap(result) as Result; // the result of every command

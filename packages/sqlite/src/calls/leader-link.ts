@@ -62,8 +62,8 @@ export class LeaderLink {
   }
 
   /**
-   * The time, on the node's clock, until which a long write explains why the leader hasn't
-   * responded. This is one default timeout after the write was last known to be in progress.
+   * Until this time on the node's clock, we assume that an unresponsive leader is busy with a long
+   * write. It's one default timeout after the write was last known to be in progress.
    */
   get busyUntilMs(): number {
     return this.node.machine.longWork.longWriteAtMs + this.#timeoutMs;
@@ -102,7 +102,7 @@ export class LeaderLink {
     const traceparents = traceparentsOf(options.traceparent);
     const body = encodeRequest(request, this.fencingToken);
     const call = { body, isForwardedSeparately, holdsLock, limitMs, traceparents };
-    // A fence request is only valid for a short time, so it has to keep its own timeout.
+    // Never extend a fence request's timeout, because the request is only valid for a short time.
     const isPatient = this.#allowsLongWrites && request.type !== "fence";
     const extendTimeout = isPatient ? this.#extendTimeout : undefined;
     let result: CallResult;

@@ -73,8 +73,9 @@ export class HolderWatch {
   }
 
   /**
-   * The blocked calls include every request that needs the write lock, such as a migration or a
-   * standby's fence. A full disk counts too, because the WAL can't shrink during a transaction.
+   * Returns true if anything is waiting for the transaction to end. `blockedCalls` covers every
+   * request that needs the write lock, such as a migration or a standby's fence request. A full
+   * disk also counts, because the WAL can't shrink during a transaction.
    */
   #isAnythingWaiting(): boolean {
     const { machine, raft } = this.#parts.node;

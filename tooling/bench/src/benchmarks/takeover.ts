@@ -8,8 +8,9 @@ import { type Deployment, separately } from "../systems/system.ts";
 /** How long the supervisor waits before it restarts the killed process. */
 const RESTART_AFTER_MS = 1000;
 /**
- * How often the active node renews its lock, in commits that use one. Their takeover time depends
- * on how recent the last renewal was, so a fair comparison has to spread the kills over this cycle.
+ * How often the active node renews its lock, in Git revisions that use a lock. In those revisions,
+ * takeover time depends on how recent the last renewal was, so a fair comparison has to spread the
+ * kills over this cycle.
  */
 const RENEWAL_CYCLE_MS = 10_000 / 3;
 const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;

@@ -72,7 +72,10 @@ export class Traffic {
     await this.#running;
   }
 
-  /** Waits until `isDone` accepts each caller's operations, ignoring any that already started. */
+  /**
+   * Waits until `isDone` returns true for each caller's operations. Operations that started before
+   * this call are ignored.
+   */
   async #waitForEach(
     callers: readonly Caller[],
     isDone: (operations: readonly Operation[]) => boolean,

@@ -1,4 +1,4 @@
-// Follows the Compose guide for the counter service, for the tests of both cluster sizes.
+// Follows the Compose guide for the counter service. Shared by the tests for both cluster sizes.
 import { startBucket } from "./bucket.ts";
 import { buildWithCompose, isolateCompose, nodeBeside } from "./compose.ts";
 import { allowFirstStart, copyProject } from "./projects.ts";

@@ -24,8 +24,8 @@ export function isolateCompose(parent: Shell): Shell {
 }
 
 /**
- * Builds the first node's image, and returns a name for it that outlives the project. That keeps
- * its layers cached, so that every service in every test doesn't install the packages again.
+ * Builds the first node's image, and returns a tag for it that outlives the project. The tag keeps
+ * the layers cached, so the packages aren't reinstalled for every service in every test.
  * `buildImage` wouldn't help, because Compose doesn't always reuse the layers from `docker build`.
  */
 export async function buildWithCompose(shell: Shell, kind: Kind): Promise<string> {

@@ -61,7 +61,7 @@ test("the service starts after a correction, shrinks, restores an hourly backup,
   await writer.pause();
   expect(await countRestarts(shell)).toBe("1 1 1");
 
-  // The fourth pod leaves a claim with the old cluster, which must not block later growth.
+  // The fourth pod leaves a volume claim from the old cluster, which mustn't block scaling later.
   await scale(shell, "quorate", 4);
   await scale(shell, "quorate", 3);
 

@@ -42,7 +42,7 @@ test("every outcome is true while the leader is killed, paused and partitioned",
   for (let round = 0; round < ROUNDS; round += 1) {
     for (const fault of faults) {
       await failLeader(cluster, traffic, fault);
-      // Repeat the fault at a time when every request in flight is a forwarded one.
+      // Repeat the fault while every request in flight is being forwarded by a follower.
       const excluded = await useOnlyFollowers(cluster, traffic);
       await failLeader(cluster, traffic, fault);
       await cluster.balancer.include(excluded);
@@ -52,7 +52,7 @@ test("every outcome is true while the leader is killed, paused and partitioned",
   await traffic.stop();
 
   await expectCorrectResults(cluster, traffic);
-  // A write that's in flight during two failovers in a row is suspected of having caused them.
+  // Allow poison errors, since a write in flight during two failovers in a row gets the blame.
   const failures = failedWrites(traffic, keyed);
   expect(failures.filter(({ code }) => code !== "QUORATE_POISON_COMMAND")).toEqual([]);
 });
@@ -60,7 +60,7 @@ test("every outcome is true while the leader is killed, paused and partitioned",
 test("a rolling restart doesn't fail any keyed write that the client retries", async () => {
   const cluster = await HiddenCluster.start();
   const { url, clientUrl } = cluster.balancer;
-  // The typed client has to get by with its own retries, whether or not it's given a key.
+  // The typed client must rely on its own retries, with or without an idempotency key.
   const clients = () => [typedClient(url, 30_000), typedClient(clientUrl, 30_000)];
   const callers = [withRetries(plainHttp(url)), ...clients(), ...clients().map(withoutKeys)];
   const traffic = new Traffic(callers);

@@ -38,8 +38,8 @@ export class ClientRequest implements ForwardedSubmission, Wakeable {
     this.wakeAtMs = caller.deadlineMs;
     this.#caller = caller;
     this.#timer = timer;
-    // Only drop calls when the client disconnects. A client closes its session right before
-    // disconnecting, and that request still needs to run.
+    // When the client disconnects, drop its calls but not its session requests. A client closes its
+    // session right before disconnecting, and that request still needs to run.
     this.#hasLeft = request.type === "call" ? hasLeft : undefined;
     this.#key = timer.add(this);
   }
@@ -69,8 +69,8 @@ export class ClientRequest implements ForwardedSubmission, Wakeable {
   }
 
   /**
-   * Tells the client that the leader didn't respond. It has to count these attempts as lost, or the
-   * poison guard would never reject a command that crashes every leader.
+   * Tells the client that the leader didn't respond. The client has to count these attempts as
+   * lost, or the poison guard would never reject a command that crashes every leader.
    */
   onNoResponse(error: QuorateError): void {
     this.onFailure(copyError(error, { details: { ...error.details, isLost: true } }));
@@ -79,8 +79,9 @@ export class ClientRequest implements ForwardedSubmission, Wakeable {
   /**
    * Stops waiting for a leader that has been replaced, since it may never respond.
    *
-   * A retry waits a little longer. The former leader may have logged its start, in which case only
-   * that leader's response can stop the next one from rejecting the call as poison.
+   * If the request is a retry, we wait a little longer. The former leader may have logged that it
+   * started the call, in which case the new leader will reject the call as poison unless the former
+   * leader's response arrives.
    */
   onLeaderReplaced(nowMs: number): void {
     const isRetry = this.request.type === "call" && this.request.isRetry === true;

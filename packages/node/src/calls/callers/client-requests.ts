@@ -97,14 +97,14 @@ export class ClientRequests {
     const { forwarder, retrying, checkSize } = this.#dependencies;
     if (request.type !== "call") return this.#submitTo(forwarder, request, options);
     this.#throwIf(checkSize(request));
-    // A call without a session or key always needs this node's session. The leader leaves large
-    // results out of its response, and we can only find them in the log by sequence number or key.
+    // A call with no session or key must use this node's session, because the leader omits large
+    // results from its response, and we need a sequence number or key to find them in the log.
     const isSentOnce = options.forward === "once" && request.key !== undefined;
     if (isSentOnce || request.requestId !== undefined) {
       return this.#submitTo(forwarder, request, options);
     }
-    // Keep the client's start time, because a later one could let a retry outlive its key and run
-    // twice. If the time is too early, it's up to the client to correct it.
+    // Keep the client's start time. With a later one, a retry could be accepted after its key had
+    // expired, and run twice. If the time is too early, it's up to the client to correct it.
     const start = { beganMs: request.beganMs ?? 0, correctBy: () => false };
     return retrying.submit(request, { ...options, start }).then(proposed);
   }

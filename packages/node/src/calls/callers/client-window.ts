@@ -14,7 +14,7 @@ import { sizeOf, type Submission } from "../submission.ts";
 
 /** A quarter of the TCP transport's default send queue. */
 const MAX_WINDOW_BYTES = 4 * 1024 * 1024;
-/** How many lanes can be full, across all followers, without filling the leader's queue. */
+/** The number of full lanes, across all followers, that the leader's queue has room for. */
 const LANES = 8;
 const MAX_SMALL_BYTES = 2048;
 /**
@@ -53,7 +53,7 @@ export class ClientWindow<Item extends Submission> {
 
   /** Takes the requests that can be sent to the leader of `term` right now. */
   take(term: number): Item[] {
-    // A paused leader never responds, so don't let its requests hold up those to its successor.
+    // A paused leader never responds, so don't let requests sent to it block those for the new one.
     if (term !== this.#term) {
       this.#term = term;
       this.#main.releaseAll();
@@ -66,7 +66,9 @@ export class ClientWindow<Item extends Submission> {
     return [...this.#small.takeAll(), ...this.#main.takeAll()];
   }
 
-  /** Makes room for more requests once the leader has responded, or has failed to. */
+  /**
+   * Frees a request's space in the window once the leader has responded or the request has failed.
+   */
   release(submission: Item): void {
     this.#main.release(submission);
     this.#small.release(submission);

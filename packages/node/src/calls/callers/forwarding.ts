@@ -48,8 +48,9 @@ type ForwarderDependencies = {
   /** Client requests are rejected once this many bytes of them are waiting to be sent. */
   readonly maxQueuedBytes: number;
   /**
-   * Waits until this node has applied the log up to `index`, then returns the completion that the
-   * submission got at that index. Resolves with undefined if it times out or can't find it.
+   * Waits until this node has applied the log up to `index`, then returns the submission's
+   * completion at that index. Resolves with undefined on a timeout or if the completion isn't
+   * found.
    */
   readonly readCompletion: (
     submission: ForwardedSubmission,
@@ -112,7 +113,7 @@ export class Forwarder {
   readonly #keepAlives: KeepAlives;
   /** Submissions that are awaiting a response, grouped by the message they were sent in. */
   readonly #inFlight = new Set<readonly Submission[]>();
-  /** This node's own submissions. Those of clients wait in `#clients`. */
+  /** This node's own unsent submissions. Client submissions are queued in `#clients`. */
   readonly #unsent = new Set<ForwardedSubmission>();
   readonly #clients: ClientWindow<ForwardedSubmission>;
   #isFlushScheduled = false;
@@ -247,7 +248,7 @@ export async function handleForwarded(
   { node, layer, callers, limits, notLeading }: ReceivingLeader,
 ): Promise<Uint8Array> {
   const reader = new Decoder(message);
-  // Clients mustn't get the sessions that are reserved for nodes by going through a follower.
+  // Don't let clients use the session slots reserved for nodes by going through a follower.
   const isFromNode = reader.byte() === callTypes.forwarded;
   const term = reader.wholeNumber(0);
   const from = reader.string();

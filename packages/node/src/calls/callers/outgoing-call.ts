@@ -105,7 +105,7 @@ export class OutgoingCall implements Wakeable {
 
   /** Starts a new attempt, which may complete synchronously. */
   submitTo(destination: Destination<ForwardedSubmission>, request: Request): void {
-    // The session belongs to the node even if its calls don't, so it can use a reserved slot.
+    // The node owns the session even when the calls are for clients, so it can use a reserved slot.
     const isFromNode = request.type !== "call" || this.#owner.isForClients !== true;
     const timeoutMs = this.#attemptMs;
     const attempt = new Attempt(this, { destination, request, isFromNode, timeoutMs });

@@ -21,8 +21,9 @@ export type Reply = EncodedResult | QuorateError;
  */
 const MAX_SILENT_TICKS = 5;
 /**
- * Keep-alives are per session, so they don't cover a client's call that only has an idempotency
- * key. We drop those once the follower has timed out, as we would for a client of our own.
+ * Keep-alives are per session, so they don't cover client calls that only have an idempotency key.
+ * We drop such a call once the follower has timed out, just as we would for a directly connected
+ * client.
  */
 const MAX_SESSIONLESS_TICKS = DEFAULT_TIMEOUT_MS / KEEP_ALIVE_MS;
 

@@ -36,8 +36,8 @@ export async function* clusterIdsIn(archive: Archive): AsyncIterable<string> {
 
 /**
  * Returns true if the archive has a cluster that was restored from this one, directly or through
- * other restores. A descent alone isn't enough, because it stays behind when an operator resolves a
- * fork by removing the restored cluster.
+ * other restores. A `Descent` record isn't enough to prove that, because the record is left behind
+ * when an operator resolves a fork by removing the restored cluster.
  */
 export async function isReplaced(archive: Archive, clusterId: string): Promise<boolean> {
   const descents = await descentsIn(archive);

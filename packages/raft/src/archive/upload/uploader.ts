@@ -188,7 +188,7 @@ export class Uploader {
     this.#snapshotPlan.onSurvey(survey);
     this.#upkeep.onSurvey();
     if (survey.endIndex === 0) await this.#lineage.enter(this.#logArchive);
-    // Only change the key now that we know the archive is ours, or we'd lock out its real owner.
+    // Don't change the key until we know the archive is ours, or we could lock out its real owner.
     await updateKeyMarker(this.#logArchive, keyring, keyMarker);
     if (survey.corrupted === undefined && survey.endIndex + 1 >= source.firstIndex) {
       this.#afterLoss = survey.afterLoss;

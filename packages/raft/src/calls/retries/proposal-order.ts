@@ -18,7 +18,7 @@ export class ProposalOrder {
   readonly #isLeaving: (peer: NodeId) => boolean;
   /** Proposals with an attempt in progress, keyed by sequence number. */
   readonly #inFlight = new RecentMap<Call>();
-  /** The sequence number of the latest proposal that has ended and may have taken effect. */
+  /** The sequence number of the latest finished proposal that may have taken effect. */
   #lastThatMayHaveRun = 0;
   /** The term of the latest attempt. */
   #attemptedTerm = 0;
@@ -47,7 +47,10 @@ export class ProposalOrder {
     if (mayHaveRun) this.#lastThatMayHaveRun = Math.max(this.#lastThatMayHaveRun, sequence);
   }
 
-  /** Returns true if a leader that has just handed over still has to respond to some proposals. */
+  /**
+   * Returns true if any proposals are still awaiting a response from a leader that has just handed
+   * over leadership.
+   */
   awaitsFormerLeader(): boolean {
     const { term } = this.#raft;
     if (term === this.#attemptedTerm) return false;

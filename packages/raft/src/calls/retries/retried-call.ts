@@ -70,7 +70,7 @@ export class RetriedCall<T> extends Waiting<T> {
 
   attempt(attempt: Attempt): void {
     this.attempted = attempt;
-    // A leader change may have shortened the previous attempt's deadline.
+    // Reset the deadline, since a leader change may have shortened it during the previous attempt.
     this.deadlineMs = this.#fullDeadlineMs;
     this.#attempt(this);
   }

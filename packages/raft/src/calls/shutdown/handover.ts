@@ -29,7 +29,7 @@ export class Handover {
   readonly #host: Host;
   readonly #cancelTimers: (() => void)[] = [];
   #stage: "notStarted" | "running" | "ended" = "notStarted";
-  /** What the current step is waiting for, if it has to be checked on every turn. */
+  /** The condition that the current step is waiting for, if it has to be polled on every turn. */
   #wait: { readonly isBusy: () => boolean; readonly resolve: () => void } | undefined;
 
   constructor(loop: Loop, host: Host) {
@@ -81,7 +81,9 @@ export class Handover {
     });
   }
 
-  /** True if this node led the term before the current one, or just stepped down in this one. */
+  /**
+   * True if this node was the leader in the previous term, or has just stepped down in this one.
+   */
   get #wasPreviousLeader(): boolean {
     const { isLeader, term } = this.#loop.raft;
     const lastLedTerm = this.#host.lastLedTerm() ?? -Infinity;

@@ -1,6 +1,7 @@
-// Lets a former leader find out when it's safe to stop. A follower keeps forwarding proposals to it
-// until it hears about the new term, and any that went unanswered would have an unknown outcome. So
-// the former leader asks every peer to respond once it has nothing left in flight.
+// Lets a former leader find out when it's safe to stop. Followers keep forwarding proposals to the
+// former leader until they hear about the new term, and any that it didn't answer would have an
+// unknown outcome. It therefore sends each peer a request, which the peer answers once it has no
+// more proposals in flight to that node.
 
 import type { NodeId } from "@quorate/core";
 import { membersOf } from "@quorate/core/internal";
@@ -38,14 +39,14 @@ export class LastCall {
   async announce(): Promise<void> {
     const { id, configuration } = this.#loop.raft.status();
     const { peerCalls, isLeaving } = this.#host;
-    // A peer that's shutting down may already have stopped, so we'd be waiting for nothing.
+    // Skip peers that are shutting down, because they may already have stopped and won't respond.
     const peers = membersOf(configuration).filter((peer) => peer !== id && !isLeaving(peer));
     const request = Uint8Array.of(CALL_TYPE);
     const calls = peers.map((peer) => peerCalls.call(peer, request, { timeoutMs: TIMEOUT_MS }));
     await Promise.allSettled(calls);
   }
 
-  /** Responds to the former leaders that this node no longer needs. Called on every turn. */
+  /** Responds to each former leader once we've finished forwarding to it. Called on every turn. */
   tick(): void {
     if (this.#askers.size === 0) return;
     for (const [peer, respond] of this.#askers) {

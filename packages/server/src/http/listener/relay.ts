@@ -34,7 +34,7 @@ export function relayRequest(
 ): Promise<Response> {
   const { port1: replies, port2 } = new MessageChannel();
   if (outgoing === undefined) throw new Error("only the listener's own requests can be relayed");
-  // This thread can't see the handler's writes, so it must never report that there weren't any.
+  // This thread can't see whether the handler wrote anything, so always assume that it did.
   writesOf(outgoing).unattributed = { hasSeenAny: true };
   const { method, url, headers } = request;
   const hasBody = headers.has("transfer-encoding") || Number(headers.get("content-length")) > 0;

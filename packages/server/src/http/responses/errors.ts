@@ -108,7 +108,10 @@ function noteStatus(c: Context, status: number): void {
   });
 }
 
-/** A forwarded request only reaches a node that isn't the leader in the middle of a failover. */
+/**
+ * The error for a forwarded request that reaches a non-leader, which only happens during a
+ * failover.
+ */
 function leaderChanged({ node }: Service): QuorateError {
   return new QuorateError({
     code: "QUORATE_NO_LEADER",
