@@ -110,7 +110,7 @@ export class Cli {
     this.io = {
       ...io,
       stdout: (text) => io.stdout(io.isTerminal ? escapeControls(text) : text),
-      stderr: (text) => io.stderr(escapeControls(this.forPeople(text))),
+      stderr: (text) => io.stderr(escapeControls(this.forPeople(redactKeys(text)))),
     };
   }
 
@@ -253,4 +253,9 @@ function tooLate(): QuorateError {
     hint: "Await every write before the command's action returns.",
     outcome: "none",
   });
+}
+
+/** Hides archive keys, which an error could quote if one was passed as the wrong argument. */
+export function redactKeys(text: string): string {
+  return text.replaceAll(/AGE-SECRET-KEY-(PQ-)?1[A-Z\d]+/gi, "AGE-SECRET-KEY-(hidden)");
 }

@@ -21,7 +21,7 @@ import { addSnapshotCommands } from "../commands/snapshot.ts";
 import { addStatusCommand } from "../commands/status.ts";
 import { addTlsCommands } from "../commands/tls.ts";
 import { addTokenCommands } from "../commands/token.ts";
-import { Cli, type CliIo } from "./cli.ts";
+import { Cli, type CliIo, redactKeys } from "./cli.ts";
 import { createCommandContext } from "./command-context.ts";
 import { separateValues } from "./dashed-values.ts";
 import { exitCodeOfFailure, reportFailure } from "./failure.ts";
@@ -45,7 +45,7 @@ export async function runCommand<S extends State>(
   // Apply these settings first, because subcommands copy them when they're created.
   cli.program.exitOverride().configureOutput({
     writeOut: (text) => io.stdout(text),
-    writeErr: (text) => io.stderr(text),
+    writeErr: (text) => io.stderr(redactKeys(text)),
     getOutHasColors: () => false,
     getErrHasColors: () => false,
   });

@@ -12,8 +12,7 @@ import { type Archive, isQuorateError, messageOf } from "@quorate/contracts";
 import type { Loop } from "../loop/loop.ts";
 import type { ArchiveWaitReason } from "../members/bootstrap/bootstrap.ts";
 import { BoundedArchive } from "./bounded-archive.ts";
-import { checkKeyMarker, updateKeyMarker } from "./encryption/key-markers.ts";
-import type { Keyring } from "./encryption/keyring.ts";
+import type { KeyGuard } from "./encryption/key-guard.ts";
 import { clusterIdsIn } from "./format/clusters.ts";
 import { pause } from "./upload/pause.ts";
 import type { Reports } from "./upload/reports.ts";
@@ -21,7 +20,7 @@ import type { Reports } from "./upload/reports.ts";
 type Parts = {
   readonly loop: Loop;
   readonly archive: Archive;
-  readonly keyring: Keyring;
+  readonly keyGuard: KeyGuard;
   readonly reports: Reports;
 };
 
@@ -81,15 +80,15 @@ export class StartCheck {
   }
 
   async #check(archive: Archive, hasData: boolean): Promise<ArchiveWaitReason | undefined> {
-    const { keyring } = this.#parts;
-    const keyMarker = await checkKeyMarker(archive, keyring);
-    const mayNeedMarker = keyMarker === undefined && keyring.encrypt !== undefined;
+    const { keyGuard } = this.#parts;
+    const keyMarker = await keyGuard.check(archive);
+    const mayNeedMarker = keyMarker === undefined && keyGuard.needsMarker(keyMarker);
     if (hasData && !mayNeedMarker) return undefined;
     for await (const _ of clusterIdsIn(archive)) {
       return hasData ? undefined : { type: "archiveUsed", archive: archive.name };
     }
     // Write the key marker to an unused archive now, in case the first leader doesn't have the key.
-    if (mayNeedMarker) await updateKeyMarker(archive, keyring, undefined);
+    if (mayNeedMarker) await keyGuard.mark(archive, keyMarker);
     return undefined;
   }
 }

@@ -158,8 +158,8 @@ test("modified, truncated, extended and renamed objects are reported as corrupte
   await expect(read(small, newKey, "c1/log/second")).rejects.toThrow("originally uploaded as");
 });
 
-test.each([10, 100, 300])("a download that fails after %i bytes isn't corruption", async (end) => {
-  const encrypted = await stored(newKey);
+test.each([10, 300, 5000])("a download that fails after %i bytes isn't corruption", async (end) => {
+  const encrypted = await stored(newKey, new Uint8Array(10_000));
   const reset = new Error("connection reset");
   async function* get() {
     yield encrypted.subarray(0, end);
@@ -218,4 +218,16 @@ test("a large chunk is spread over several turns of the event loop", async () =>
   turns = 0;
   await joinChunks(archive.get(KEY));
   expect(turns).toBeGreaterThanOrEqual(3);
+});
+
+test("an oversized age header is rejected without being downloaded", async () => {
+  let stanzas = 0;
+  async function* get() {
+    yield Buffer.from("age-encryption.org/v1\n");
+    for (; stanzas < 5000; stanzas += 1) yield Buffer.from("-> a\n\n");
+  }
+  const archive = await open({ ...memoryArchive(), get }, newKey);
+
+  expect(await joinChunks(archive.get(KEY)).catch(fullCodeOf)).toBe(CORRUPT);
+  expect(stanzas).toBeLessThan(1000);
 });

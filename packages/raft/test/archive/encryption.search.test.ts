@@ -62,6 +62,7 @@ describe.each([
     const before = new Map(cluster.objects);
     await cluster.write("cd", 10_000);
     expect(cluster.objects).toEqual(before);
+    expect(conditionsOf(cluster, "n1")).toEqual([]);
 
     await makeLeader(cluster, "n3");
     await cluster.clock.run(2000);
@@ -224,7 +225,7 @@ test("a rotation can be rolled back, and encryption can be turned off", async ()
     await cluster.write("ab");
   }
 
-  expect(markersIn(cluster).at(-1)).toBe("encryption/00000004-none");
+  expect(markersIn(cluster)).toHaveLength(3);
   expect(await cluster.restore({ archiveKey: lists.flat() })).toBe("ababab");
   expect(cluster.reports).toEqual([]);
 });
@@ -268,4 +269,64 @@ test("a leader replaces a corrupted encrypted segment with a snapshot", async ()
   await cluster.write("c", 3000);
 
   expect(await cluster.restore({ archiveKey: newKey })).toBe("abc");
+});
+
+test("a node that used to have a key only uploads plain text if it's told to", async () => {
+  const cluster = await new ArchivedCluster(1, { archiveKey: newKey }).startAll();
+  await cluster.write("a");
+  await cluster.stop("n1");
+  cluster.objects.clear();
+
+  await cluster.start("n1", { archiveKey: undefined });
+  await restart(cluster, "n1", undefined);
+  await cluster.write("b", 10_000);
+  expect(cluster.objects.size).toBe(0);
+  expect(conditionsOf(cluster, "n1")).toMatchObject([denied]);
+
+  await restart(cluster, "n1", "none");
+  await restart(cluster, "n1", undefined);
+  await cluster.write("c");
+  expect(await cluster.restore()).toBe("abc");
+});
+
+test("a node that never had the key doesn't upload over a damaged, unmarked archive", async () => {
+  const cluster = await new ArchivedCluster(1, { archiveKey: newKey }).startAll();
+  await cluster.write("abcdef");
+  await cluster.loseAndRestore({ archiveKey: newKey });
+  for (const key of markersIn(cluster)) cluster.objects.delete(key);
+  for (const key of cluster.keys("log").slice(-3)) cluster.objects.set(key, new Uint8Array(1));
+
+  await cluster.start("n1", { archiveKey: undefined });
+  await cluster.write("g", 10_000);
+
+  expect(plainObjectsIn(cluster)).toEqual([]);
+});
+
+test.each([
+  { leader: "doesn't encrypt", before: "none", ofLeader: "none", ofFollower: newKey },
+  { leader: "has a stray key", before: oldKey, ofLeader: [otherKey, oldKey], ofFollower: oldKey },
+])("a follower warns if the leader $leader", async ({ before, ofLeader, ofFollower }) => {
+  const cluster = await new ArchivedCluster(3, { archiveKey: before }).startAll();
+  await cluster.write("a");
+  await restart(cluster, "n2", ofFollower);
+  await restart(cluster, "n1", ofLeader);
+
+  await makeLeader(cluster, "n1");
+  await cluster.write("b", 3000);
+
+  expect(conditionsOf(cluster, "n2")).toMatchObject([denied]);
+  expect(conditionsOf(cluster, "n1")).toEqual([]);
+});
+
+test.each([oldKey, "none"])("dropping a key too early triggers a snapshot (%#)", async (before) => {
+  const cluster = await new ArchivedCluster(1, { archiveKey: before }).startAll();
+  await cluster.write("ab");
+  await restart(cluster, "n1", [newKey, before]);
+  await cluster.write("cdef");
+
+  await restart(cluster, "n1", newKey);
+  await cluster.clock.run(5000);
+
+  expect(await cluster.restore({ archiveKey: newKey })).toBe("abcdef");
+  expect(cluster.keys("snapshots")).toHaveLength(1);
 });

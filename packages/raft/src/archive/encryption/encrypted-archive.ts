@@ -19,8 +19,9 @@ type Chunks = AsyncIterable<Uint8Array>;
 
 const AGE_START = "age-encryption.org/v1\n";
 const KEY_ID = new RegExp(`^-> ${KEY_ID_STANZA} (\\w+)$`, "m");
-/** Enough of an object to include the stanza that holds its key's ID. */
-const START_BYTES = 64;
+const HEADER_END = /\n--- \S{43}\n/;
+/** Enough for our largest age header, which takes less than 2 KiB with a post-quantum key. */
+const START_BYTES = 4096;
 /** How much to encrypt or decrypt in one turn of the event loop. It takes a few milliseconds. */
 const SLICE_BYTES = 256 * 1024;
 
@@ -57,14 +58,16 @@ async function* contentOf(parts: Parts, key: string, download: AsyncIterator<Uin
   const { archive, keyring } = parts;
   const { start, chunks } = await peek(download);
   const text = new TextDecoder().decode(start);
-  if (text.startsWith(AGE_START)) {
+  // The library parses the header before authenticating it, and doesn't limit its size. A huge one
+  // could block the event loop or use up all the memory.
+  if (text.startsWith(AGE_START) && HEADER_END.test(text)) {
     yield* decrypt(parts, { key, keyId: KEY_ID.exec(text)?.[1] }, chunks);
   } else if (keyring.ids.includes(NO_KEY)) {
     yield* chunks;
   } else if (looksLikeObject(start)) {
     throw wrongKey({ archive: archive.name, key, neededId: NO_KEY, ownIds: keyring.ids });
   } else {
-    throw corruptObject(archive, key, "it doesn't start with an age header");
+    throw corruptObject(archive, key, "it doesn't start with a valid age header");
   }
 }
 

@@ -14,9 +14,9 @@ import { QuorateError } from "@quorate/contracts";
 export type ArchiveKey = string | readonly string[];
 
 export const NO_KEY = "none";
-const NEW_KEY_HINT: string =
-  "generate a key with `age-keygen` and use the line that starts with AGE-SECRET-KEY-, or set " +
-  `the option to "${NO_KEY}" if you don't want encryption`;
+const KEY_HINT: string =
+  "use the line that starts with AGE-SECRET-KEY- in your key file, or pass the file's path in " +
+  `QUORATE_ARCHIVE_KEY_FILE instead. If you don't want encryption, set the option to "${NO_KEY}"`;
 
 const IDENTITY = /^AGE-SECRET-KEY-(PQ-)?1[A-Z\d]+$/;
 
@@ -34,16 +34,17 @@ export function parseKeys(value: unknown, option = "archiveKey"): readonly strin
   throw invalidKey(option, `key ${position + 1} in \`${option}\` ${problem}`);
 }
 
+/** Returns true if the list starts with a real key, so that new objects will be encrypted. */
+export function startsWithKey(keys: ArchiveKey): boolean {
+  return parseKeys(keys)[0] !== NO_KEY;
+}
+
 /** Validates `archiveKey` as part of an options schema. */
 export function checkKeys(value: unknown, path: string): undefined {
   parseKeys(value, path);
 }
 
-export function invalidKey(
-  option: string,
-  message: string,
-  hint: string = NEW_KEY_HINT,
-): QuorateError {
+export function invalidKey(option: string, message: string, hint: string = KEY_HINT): QuorateError {
   return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint, details: { option } });
 }
 

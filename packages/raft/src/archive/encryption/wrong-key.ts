@@ -1,4 +1,4 @@
-// The error for an archive or object that needs a key that this process doesn't have.
+// The errors for an archive or object that needs a key that this process doesn't have.
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { NO_KEY } from "./key-list.ts";
@@ -11,25 +11,28 @@ type Mismatch = {
   readonly ownIds: readonly string[];
 };
 
-const ADD_KEY_HINT =
-  "set QUORATE_ARCHIVE_KEY (or the `archiveKey` option) to this archive's keys, newest first. " +
-  "If the key is lost, these backups can't be read, so give the cluster a new archive prefix";
-const ADD_NONE_HINT =
-  `if this archive used to be unencrypted, add ",${NO_KEY}" to the end of QUORATE_ARCHIVE_KEY ` +
-  "(or the `archiveKey` option). Otherwise, someone may have tampered with it";
+const SETTING = "QUORATE_ARCHIVE_KEY (or the `archiveKey` option)";
 
-export function wrongKey({ archive, key, neededId, ownIds }: Mismatch): QuorateError {
+export function wrongKey(mismatch: Mismatch): QuorateError {
+  const { archive, key, neededId, ownIds } = mismatch;
+  if (neededId === NO_KEY) return notEncrypted(mismatch);
   const subject = `${key === undefined ? "" : `object "${key}" in `}archive "${archive}"`;
-  const isPlain = neededId === NO_KEY;
-  const problem = isPlain
-    ? "isn't encrypted, but this process only accepts encrypted objects"
-    : `is encrypted with the key that has ID "${neededId}", but ${describeOwn(ownIds)}`;
-  return new QuorateError({
-    code: "QUORATE_ARCHIVE_FAILED",
-    reason: "denied",
-    message: `${subject} ${problem}`,
-    hint: isPlain ? ADD_NONE_HINT : ADD_KEY_HINT,
+  return denied({
+    message: `${subject} is encrypted with key ID "${neededId}", but ${describeOwn(ownIds)}`,
+    hint:
+      `set ${SETTING} to this archive's keys, newest first. If the key is lost, these backups ` +
+      "can't be read, so give the cluster a new key and a new archive prefix",
     details: { archive, key, keyId: neededId },
+  });
+}
+
+export function keyRemoved(archive: string): QuorateError {
+  return denied({
+    message:
+      `refusing to upload to archive "${archive}" without encryption, because this node used to ` +
+      "have an archive key",
+    hint: `set ${SETTING} to the key, or to "${NO_KEY}" if you meant to turn encryption off`,
+    details: { archive },
   });
 }
 
@@ -38,8 +41,31 @@ export function isWrongKey(error: unknown): boolean {
   return isQuorateError(error) && error.details["keyId"] !== undefined;
 }
 
+function notEncrypted({ archive, key }: Mismatch): QuorateError {
+  const details = { archive, key, keyId: NO_KEY };
+  const addNone = `add ",${NO_KEY}" to the end of ${SETTING}`;
+  if (key === undefined) {
+    const message = `the leader is uploading to archive "${archive}" without encryption`;
+    const hint = `give every node the key. To keep using this archive, also ${addNone}`;
+    return denied({ message, hint, details });
+  }
+  return denied({
+    message:
+      `object "${key}" in archive "${archive}" isn't encrypted, but this process only accepts ` +
+      "encrypted objects",
+    hint:
+      `if a node has uploaded to this archive without a key, ${addNone}. Otherwise, someone may ` +
+      "have tampered with the archive",
+    details,
+  });
+}
+
 function describeOwn(ownIds: readonly string[]): string {
   const quoted = ownIds.filter((id) => id !== NO_KEY).map((id) => `"${id}"`);
   if (quoted.length === 0) return "this process doesn't have an archive key";
   return `this process only has ${quoted.join(" and ")}`;
+}
+
+function denied(fields: Pick<QuorateError, "message" | "hint" | "details">): QuorateError {
+  return new QuorateError({ code: "QUORATE_ARCHIVE_FAILED", reason: "denied", ...fields });
 }

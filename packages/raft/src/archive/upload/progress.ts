@@ -14,6 +14,8 @@ type Reached = {
   readonly name: string;
   /** The leader's `archiveIntervalMs`, which can also differ from this node's. */
   readonly intervalMs: number;
+  /** The ID of the key that the leader encrypts with, or undefined if it doesn't encrypt. */
+  readonly keyId?: string | undefined;
   /** The last restorable index, or 0 if there is none. */
   readonly archivedIndex: number;
   /**
@@ -28,15 +30,16 @@ type Reached = {
   readonly neededIndex: number;
 };
 
-type Settings = Pick<Reached, "name" | "intervalMs">;
+type Settings = Pick<Reached, "name" | "intervalMs" | "keyId">;
 
 /** See `peer-calls.ts`. */
 const CALL_TYPE = 0x81;
 
-const { count, object, text } = schema;
+const { count, object, optional, text } = schema;
 const reachedSchema = object<Reached>({
   name: text,
   intervalMs: count,
+  keyId: optional(text),
   archivedIndex: count,
   settledIndex: count,
   neededIndex: count,

@@ -7,7 +7,7 @@ import type { Progress } from "./progress.ts";
 import { DEFAULT_INTERVAL_MS } from "./segment-plan.ts";
 
 /** The checks and background tasks, each of which can fail independently. */
-type Subject = "access" | "log" | "snapshot" | "upkeep" | "lineage" | "lag";
+type Subject = "access" | "key" | "log" | "snapshot" | "upkeep" | "lineage" | "lag";
 
 /**
  * Transient errors are normal for object stores, so upload failures aren't reported until they've

@@ -16,13 +16,19 @@ const SNAPSHOTS_PER_RETENTION = 7;
 export class SnapshotPlan {
   /** The maximum time between snapshots while the cluster is receiving writes. */
   readonly intervalMs: number;
+  /** Set this to upload a snapshot as soon as possible. */
+  isRequired = false;
   /** Only set when a segment is uploaded, so an idle cluster never uploads snapshots. */
-  isDue = false;
+  #isOutdated = false;
   #latest = { sizeBytes: 0, elapsedMs: 0 };
   #growthBytes = 0;
 
   constructor(retentionMs: number) {
     this.intervalMs = retentionMs / SNAPSHOTS_PER_RETENTION;
+  }
+
+  get isDue(): boolean {
+    return this.isRequired || this.#isOutdated;
   }
 
   onSurvey({ snapshots, segments }: Survey): void {
@@ -34,12 +40,13 @@ export class SnapshotPlan {
   onSnapshot(sizeBytes: number, elapsedMs: number): void {
     this.#latest = { sizeBytes, elapsedMs };
     this.#growthBytes = 0;
-    this.isDue = false;
+    this.#isOutdated = false;
+    this.isRequired = false;
   }
 
   onSegment(sizeBytes: number, elapsedMs: number): void {
     this.#growthBytes += sizeBytes + SEGMENT_OVERHEAD_BYTES;
     const hasGrown = this.#growthBytes >= Math.max(MIN_GROWTH_BYTES, this.#latest.sizeBytes);
-    this.isDue = hasGrown || elapsedMs - this.#latest.elapsedMs >= this.intervalMs;
+    this.#isOutdated = hasGrown || elapsedMs - this.#latest.elapsedMs >= this.intervalMs;
   }
 }

@@ -5,7 +5,7 @@ import { type Archive, codeOf, QuorateError, reasonOf } from "@quorate/contracts
 import { isWrongKey } from "../encryption/wrong-key.ts";
 import { findDivergence } from "../format/diverged-histories.ts";
 import { type Listed, listFolder } from "../format/keys.ts";
-import { putMarker, tryReadHeader } from "../format/object.ts";
+import { putMarker } from "../format/object.ts";
 import { periodsOf } from "../format/periods.ts";
 import { isSameEntry, readSegment } from "../format/segment.ts";
 import type { Source } from "./source.ts";
@@ -13,6 +13,8 @@ import type { Source } from "./source.ts";
 export type Survey = {
   /** All of the cluster's snapshots, in index order. */
   readonly snapshots: readonly Listed[];
+  /** The object that a restore of the latest state would start from, if there is one. */
+  readonly base: Listed | undefined;
   /** The contiguous segments that follow the latest snapshot. */
   readonly segments: readonly Listed[];
   /** The last index of the latest period, or 0 if there are no periods. */
@@ -58,13 +60,11 @@ export async function surveyArchive(archive: Archive, source: Source): Promise<S
   const isOwnEnd = last === undefined || last.writer.id === writer.id;
   const tail = recent.filter((segment) => segment.index <= endIndex).slice(-COMPARED_SEGMENTS);
   const corrupted = isOwnEnd ? undefined : await checkTail(archive, source, { tail, endIndex });
-  // Reading the tail also proves that we have the right key, in case the key markers have been
-  // deleted. If there are no segments to read, use the snapshot instead.
-  if (!isOwnEnd && tail.length === 0) await tryReadHeader(archive, last.key);
 
   source.continueAfter(objects);
   return {
     snapshots,
+    base: snapshots.at(-1) ?? recent[0],
     segments: segments.filter((segment) => segment.index > index),
     endIndex,
     afterLoss: recent.find(({ firstIndex }) => firstIndex > endIndex + 1),

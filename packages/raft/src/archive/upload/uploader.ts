@@ -11,10 +11,11 @@
 
 import { type Archive, QuorateError, reasonOf, type SnapshotReader } from "@quorate/contracts";
 import { BoundedArchive } from "../bounded-archive.ts";
-import { checkKeyMarker, updateKeyMarker } from "../encryption/key-markers.ts";
-import type { Keyring } from "../encryption/keyring.ts";
+import type { KeyGuard, KeyMarker } from "../encryption/key-guard.ts";
+import { isWrongKey } from "../encryption/wrong-key.ts";
 import { isReplaced } from "../format/clusters.ts";
 import type { Listed, Writer } from "../format/keys.ts";
+import { tryReadHeader } from "../format/object.ts";
 import { LineageKeeper } from "./lineage-keeper.ts";
 import { pause, ROUND_MS } from "./pause.ts";
 import type { Progress } from "./progress.ts";
@@ -22,12 +23,12 @@ import type { Reports } from "./reports.ts";
 import type { SegmentPlan } from "./segment-plan.ts";
 import { SnapshotPlan } from "./snapshot-plan.ts";
 import { Source, type SourceParts } from "./source.ts";
-import { surveyArchive } from "./survey.ts";
+import { type Survey, surveyArchive } from "./survey.ts";
 import { Upkeep } from "./upkeep.ts";
 
 export type UploaderParts = SourceParts & {
   readonly archive: Archive;
-  readonly keyring: Keyring;
+  readonly keyGuard: KeyGuard;
   readonly retentionMs: number;
   readonly segmentPlan: SegmentPlan;
   readonly progress: Progress;
@@ -181,15 +182,16 @@ export class Uploader {
     this.#endIndex = undefined;
     this.#idleIndex = 0;
     this.#afterLoss = undefined;
-    const { keyring } = this.#parts;
-    const keyMarker = await checkKeyMarker(this.#logArchive, keyring);
+    const { keyGuard } = this.#parts;
+    const keyMarker = await keyGuard.check(this.#logArchive);
     const survey = await surveyArchive(this.#logArchive, source);
-    this.#parts.segmentPlan.onSurvey();
     this.#snapshotPlan.onSurvey(survey);
+    await this.#checkKeyOfBase(survey, keyMarker);
+    this.#parts.segmentPlan.onSurvey();
     this.#upkeep.onSurvey();
     if (survey.endIndex === 0) await this.#lineage.enter(this.#logArchive);
     // Don't change the key until we know the archive is ours, or we could lock out its real owner.
-    await updateKeyMarker(this.#logArchive, keyring, keyMarker);
+    await keyGuard.mark(this.#logArchive, keyMarker);
     if (survey.corrupted === undefined && survey.endIndex + 1 >= source.firstIndex) {
       this.#afterLoss = survey.afterLoss;
       return this.#advanceEndIndex(survey.endIndex);
@@ -201,6 +203,22 @@ export class Uploader {
     );
     if (survey.endIndex > 0) this.#parts.reports.onGap({ endIndex, nextIndex });
     return this.#advanceEndIndex(nextIndex);
+  }
+
+  /**
+   * Checks that this node's keys can read the object that a restore would start from. If they can't,
+   * an old key has been dropped too early, and uploading a new snapshot makes the latest state
+   * restorable again. Without a marker to confirm that we have the current key, this rejects instead.
+   */
+  async #checkKeyOfBase({ base }: Survey, keyMarker: KeyMarker | undefined): Promise<void> {
+    if (base === undefined || base.writer.id === this.source.writer.id) return;
+    try {
+      await tryReadHeader(this.#logArchive, base.key);
+    } catch (error) {
+      const canReplace = keyMarker !== undefined && this.#parts.openSnapshot !== undefined;
+      if (!isWrongKey(error) || !canReplace) throw error;
+      this.#snapshotPlan.isRequired = true;
+    }
   }
 
   /** Returns true if all of the entries after `endIndex` can be held back until the next write. */

@@ -1,0 +1,70 @@
+// Stops a node from uploading if it doesn't have the key that the archive currently uses. Otherwise
+// a node that was started without the key would upload the data in plain text, and one with the
+// wrong key would upload objects that nobody could restore.
+//
+// Before a leader starts using a different key, it stores a *key marker*. Only the latest marker
+// counts, so a node with an outdated configuration can't bring back a retired key:
+//
+//   encryption/<sequence number>-<key id>
+//
+// Anyone who can write to the archive can delete the markers, and a new prefix doesn't have any. So
+// a node also records on its own disk that it has a key, and won't fall back to plain text unless
+// it's explicitly given `none`.
+
+import type { Archive } from "@quorate/contracts";
+import { putMarker } from "../format/object.ts";
+import { NO_KEY } from "./key-list.ts";
+import type { Keyring } from "./keyring.ts";
+import { keyRemoved, wrongKey } from "./wrong-key.ts";
+
+export type KeyMarker = { readonly sequence: number; readonly keyId: string };
+
+const FOLDER = "encryption/";
+const MARKER = /^encryption\/(\d{8})-([\da-f]+)$/;
+
+export class KeyGuard {
+  readonly keyring: Keyring;
+  readonly #wasKeyRemoved: boolean;
+
+  /** Set `wasKeyRemoved` if this node used to encrypt its uploads, but `archiveKey` is now unset. */
+  constructor(keyring: Keyring, { wasKeyRemoved }: { readonly wasKeyRemoved: boolean }) {
+    this.keyring = keyring;
+    this.#wasKeyRemoved = wasKeyRemoved;
+  }
+
+  /**
+   * Returns the latest marker, or undefined if there isn't one. Rejects with
+   * `QUORATE_ARCHIVE_FAILED/denied` if this node mustn't upload.
+   */
+  async check(archive: Archive): Promise<KeyMarker | undefined> {
+    const { ids } = this.keyring;
+    const latest = await latestMarkerIn(archive);
+    if (latest !== undefined && !ids.includes(latest.keyId)) {
+      throw wrongKey({ archive: archive.name, neededId: latest.keyId, ownIds: ids });
+    }
+    if (this.#wasKeyRemoved) throw keyRemoved(archive.name);
+    return latest;
+  }
+
+  /** Returns true if this node encrypts with a different key from the one in `latest`. */
+  needsMarker(latest: KeyMarker | undefined): boolean {
+    const { writingId } = this.keyring;
+    return writingId !== NO_KEY && writingId !== latest?.keyId;
+  }
+
+  /** Stores a marker for this node's key, if it needs one. */
+  async mark(archive: Archive, latest: KeyMarker | undefined): Promise<void> {
+    if (!this.needsMarker(latest)) return;
+    const sequence = String((latest?.sequence ?? 0) + 1).padStart(8, "0");
+    await putMarker(archive, `${FOLDER}${sequence}-${this.keyring.writingId}`, {});
+  }
+}
+
+async function latestMarkerIn(archive: Archive): Promise<KeyMarker | undefined> {
+  let latest: KeyMarker | undefined;
+  for await (const { key } of archive.list(FOLDER)) {
+    const [, sequence, keyId] = MARKER.exec(key) ?? [];
+    if (keyId !== undefined) latest = { sequence: Number(sequence), keyId };
+  }
+  return latest;
+}
