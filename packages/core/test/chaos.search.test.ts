@@ -1,6 +1,7 @@
 // Checks that Raft's invariants hold under random faults, and that the cluster converges once the
 // faults stop.
 import { byDepth } from "@quorate/repo/depth";
+import { reportSeed } from "@quorate/repo/progress";
 import { describe, expect, test } from "vitest";
 import { Chaos, type ChaosReport } from "./support/chaos.ts";
 
@@ -13,6 +14,7 @@ const seedCount = byDepth({ normal: 25, deep: 60 });
 function runAll(size: number): ChaosReport {
   const reports: ChaosReport[] = [];
   for (let seed = 1; seed <= seedCount; seed++) {
+    reportSeed(seed);
     try {
       reports.push(new Chaos(seed, size).run(10_000));
     } catch (error) {

@@ -1,6 +1,7 @@
 // Long randomized runs in which messages are duplicated and reordered. Each message is delivered up
 // to three times, and shuffled within a window of 20.
 import { byDepth } from "@quorate/repo/depth";
+import { reportSeed } from "@quorate/repo/progress";
 import { expect, test } from "vitest";
 import { Soup, type SoupReport } from "./support/soup.ts";
 
@@ -10,6 +11,7 @@ const steps = byDepth({ normal: 8_000, deepest: 100_000 });
 test(`P77 duplicated and reordered messages are harmless (${seeds} seeds, ${steps} steps)`, () => {
   const reports: SoupReport[] = [];
   for (let seed = 1; seed <= seeds; seed++) {
+    reportSeed(seed);
     try {
       reports.push(new Soup(seed).run(steps));
     } catch (error) {

@@ -1,6 +1,7 @@
 // Compares the checker with a brute-force checker. They must agree on every small history.
 
 import { byDepth } from "@quorate/repo/depth";
+import { reportSeed } from "@quorate/repo/progress";
 import { expect, test } from "vitest";
 import {
   type CheckResult,
@@ -87,6 +88,7 @@ test.each([
   const count = byDepth({ normal: deepCount / 5, deep: deepCount });
   const seen = { linearizable: 0, "not-linearizable": 0, undecided: 0 };
   for (let seed = 1; seed <= count; seed += 1) {
+    reportSeed(seed);
     const history = randomSmall(seed, object);
     const verdict = verdictOf(history);
     seen[verdict] += 1;
@@ -102,6 +104,7 @@ test.each([
 ] as const)("if %s, the search agrees all the same", (_, model, hintUse) => {
   const object = simulatedCounter((random) => random.below(5) - 2);
   for (let seed = 1; seed <= 5000; seed += 1) {
+    reportSeed(seed);
     const history = randomSmall(seed, object);
     const verdict = searchVerdict(model, history, hintUse);
     expectVerdict({ seed, history, verdict, expected: bruteForce(history, object, counterRule) });
@@ -110,6 +113,7 @@ test.each([
 
 test("a linearizable history stays linearizable when operations are made optional", () => {
   for (let seed = 1; seed <= 8000; seed += 1) {
+    reportSeed(seed);
     const random = seeded(seed);
     const history = simulate({
       seed,
@@ -133,6 +137,7 @@ test("the search that reuses unknown operations never rejects a linearizable his
   const object = simulatedRegister(smallValues(3));
   let rejected = 0;
   for (let seed = 1; seed <= 5000; seed += 1) {
+    reportSeed(seed);
     const history = randomSmall(seed, object);
     const verdict = searchVerdict(register(), history, "all", true);
     rejected += verdict === "not-linearizable" ? 1 : 0;

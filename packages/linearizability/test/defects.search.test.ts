@@ -1,6 +1,7 @@
 // Realistic histories of systems with typical replication bugs. Every history must be decided, and
 // the bugs must be found although each result alone looks plausible.
 
+import { reportSeed } from "@quorate/repo/progress";
 import { expect, test } from "vitest";
 import {
   checkHistory,
@@ -71,6 +72,7 @@ test.each(cases)(
   "%s of 50 clients, thousands of operations: without a defect linearizable",
   (_, verdictOf, object) => {
     for (const seed of seeds) {
+      reportSeed(seed);
       expect(verdictOf(simulate({ ...shape, seed, object })), `seed ${seed}`).toBe("linearizable");
     }
   },
@@ -81,6 +83,7 @@ test.each(cases)(
   (_, verdictOf, object, defects) => {
     for (const defect of defects) {
       const verdicts = seeds.map((seed) => {
+        reportSeed(seed);
         const broken = defective(object, { defect, share: 0.003, seed, after: 1000 });
         return verdictOf(simulate({ ...shape, seed, object: broken }));
       });

@@ -1,5 +1,6 @@
 // Large histories that are linearizable by construction, and the same with one result altered.
 
+import { reportSeed } from "@quorate/repo/progress";
 import { expect, test } from "vitest";
 import {
   checkHistory,
@@ -66,6 +67,7 @@ test.each(cases)(
   "%s: a history that is linearizable by construction passes",
   (_, verdictOf, plan) => {
     for (const seed of [1, 2, 3]) {
+      reportSeed(seed);
       expect(verdictOf(simulate({ ...plan, seed })), `seed ${seed}`).toBe("linearizable");
     }
   },
@@ -75,6 +77,7 @@ test.each(cases.filter(([name]) => !name.startsWith("one")))(
   "%s: the same with one altered result fails",
   (_, verdictOf, plan) => {
     for (const seed of [1, 2, 3]) {
+      reportSeed(seed);
       const history = simulate({ ...plan, seed });
       expect(verdictOf(alterRead(history, Math.floor(history.length * 0.7))), `seed ${seed}`).toBe(
         "not-linearizable",

@@ -10,6 +10,7 @@ import { SimulationFailure } from "./run/failure.ts";
 import { execute, type SimulationResult } from "./run/run.ts";
 import { shrink } from "./run/shrink.ts";
 import { Clients } from "./workload/clients.ts";
+import { announceSeed } from "./world/announce-seed.ts";
 import { SeededRandom } from "./world/random.ts";
 
 type UntypedOptions = SimulationOptions<unknown, unknown, unknown>;
@@ -56,6 +57,7 @@ async function runOnce(options: UntypedOptions): Promise<SimulationResult> {
 export function prepareRun(options: UntypedOptions): Parameters<typeof execute>[0] {
   const { seed, stateMachine, workload, builds = [presentBuild] } = options;
   checkBuilds(builds);
+  announceSeed(seed);
   const random = new SeededRandom(seed);
   const newMachine = () => checkedMachine(stateMachine());
   const settings = expandOptions(options, random);

@@ -1,6 +1,7 @@
 // Capture, hold, apply and undo under all faults. See simulation/simulate.ts. `pnpm nightly` runs
 // many more seeds, and `pnpm nightly --first 17 --seeds 1 --trace` shows the events of one.
 
+import { reportSeed } from "@quorate/repo/progress";
 import { expect, it } from "vitest";
 import { operationWeights } from "./simulation/callers.ts";
 import { faultNames } from "./simulation/nemesis.ts";
@@ -44,6 +45,7 @@ it("reaches every fault, every operation and every hard situation", async () => 
   const missing = new Set(required);
   // Any change of the timing draws other faults, so a rare fault may need further seeds.
   for (let seed = first; missing.size > 0 && seed < first + 2 * SEEDS; seed += 1) {
+    reportSeed(seed);
     const { counts, violations } = await runOf(seed);
     expect(violations).toEqual([]);
     for (const name of Object.keys(counts)) missing.delete(name);

@@ -76,7 +76,10 @@ const settingsOfTier: Readonly<Record<Tier["name"], TestUserConfig>> = {
   // End-to-end tests can modify their own process, and a single file starts enough child processes
   // to saturate the host.
   e2e: { isolate: true, fileParallelism: false },
-  search: onlyComputing,
+  search: {
+    ...onlyComputing,
+    setupFiles: [resolve(import.meta.dirname, "time-limit/setup.ts"), ...setupFiles],
+  },
   deep: onlyComputing,
   // Deployment tests need longer timeouts, because they build images and may start a container on
   // every poll.

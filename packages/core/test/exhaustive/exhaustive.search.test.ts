@@ -1,6 +1,7 @@
 // Checks that the invariants hold in every reachable state of a small cluster. The search depth
 // setting determines which scopes are run.
 import { byDepth } from "@quorate/repo/depth";
+import { setTimeLimit } from "@quorate/repo/progress";
 import { expect, test } from "vitest";
 import { openCore } from "./opened-core.ts";
 import { largeScopes, mediumScopes, scopeOf, smallScopes } from "./scopes.ts";
@@ -14,6 +15,9 @@ const names = Object.keys(
   }),
 );
 const core = await openCore();
+
+// The largest scope in a deep search takes several minutes, which is too close to the usual limit.
+if (byDepth({ normal: false, deep: true, deepest: false })) setTimeLimit(30 * 60_000);
 
 test.each(names)("the invariants hold for every ordering of events: %s", (name) => {
   const { states, serverStates, violation } = search(scopeOf(name, core));

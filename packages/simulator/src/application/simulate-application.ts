@@ -10,6 +10,7 @@ import { Nemesis } from "../faults/nemesis.ts";
 import { expandOptions } from "../options/defaults.ts";
 import { execute, type SimulationResult } from "../run/run.ts";
 import { Clients } from "../workload/clients.ts";
+import { announceSeed } from "../world/announce-seed.ts";
 import { SeededRandom } from "../world/random.ts";
 import { Application } from "./application.ts";
 import { type ApplicationFaults, splitFaults } from "./faults.ts";
@@ -43,6 +44,7 @@ export function simulateApplication<S extends State>(
 ): Promise<ApplicationResult>;
 export async function simulateApplication(given: unknown): Promise<ApplicationResult> {
   const options = checkApplication(given);
+  announceSeed(options.seed);
   const random = new SeededRandom(options.seed);
   const { own, ofCluster } = chooseFaults(options, random.fork());
   // Default `mayLoseCluster` to false, because an application's checks usually assume that the

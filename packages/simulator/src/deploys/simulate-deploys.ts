@@ -2,6 +2,7 @@
 // broker, then puts them through a random sequence of deploys and accidents.
 
 import { invalidOption } from "../options/invalid-option.ts";
+import { announceSeed } from "../world/announce-seed.ts";
 import { SeededRandom } from "../world/random.ts";
 import { Site, type Violation } from "./site.ts";
 import { firstStart, type StepName, steps, untilAllWrite } from "./steps.ts";
@@ -57,6 +58,7 @@ const allSteps = Object.keys(steps) as readonly StepName[];
  */
 export async function simulateDeploys(options: DeployOptions): Promise<DeployResult> {
   checkOptions(options);
+  announceSeed(options.seed);
   const random = new SeededRandom(options.seed);
   const usesBroker = options.broker ?? options.seed % 3 === 0;
   const site = new Site(random, { usesBroker, hasWitness: options.voters === 2 });

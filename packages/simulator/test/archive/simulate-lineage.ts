@@ -5,6 +5,7 @@
 import assert from "node:assert/strict";
 import { reasonOf, systemClock } from "@quorate/contracts";
 import { type ArchivedData, listArchive, readArchive } from "@quorate/raft";
+import { reportSeed } from "@quorate/repo/progress";
 import { SeededRandom } from "../../src/world/random.ts";
 import { World } from "../../src/world/world.ts";
 import { FaultyStore } from "./faulty-archive.ts";
@@ -16,6 +17,7 @@ const OUTAGE_MS = 8000;
 
 /** Returns how often the rare situations occurred. */
 export async function simulateLineage(seed: number): Promise<Readonly<Record<string, number>>> {
+  reportSeed(seed);
   const lineage = new Lineage(seed);
   try {
     for (let life = 0; life < LIVES; life += 1) await lineage.liveAndLose();

@@ -18,6 +18,8 @@ type ProcessOptions = {
 };
 
 const env = { ...process.env, NODE_COMPILE_CACHE: join(tmpdir(), "quorate-compiled") };
+/** Makes the program report each seed that it simulates, so that it isn't mistaken for a hang. */
+const reportSeeds = `--import=${import.meta.resolve("@quorate/repo/progress")}`;
 
 /**
  * Resolves when the program has ended, with whatever exit code. `path` is relative to this package.
@@ -37,7 +39,7 @@ export function runProgramWith(
   const options = { env: { ...env, ...variables }, maxBuffer: 2 ** 26 };
   execFile(
     process.execPath,
-    ["--conditions=quorate-source", ...nodeFlags, program, ...args],
+    ["--conditions=quorate-source", reportSeeds, ...nodeFlags, program, ...args],
     options,
     (error, stdout, stderr) =>
       resolve({ code: error === null ? 0 : (error.code ?? null), stdout, stderr }),
