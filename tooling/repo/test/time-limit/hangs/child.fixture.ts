@@ -1,7 +1,7 @@
 // Hangs while waiting for a child process. The child stays connected to PORT for as long as it's
 // alive.
 import { spawnSync } from "node:child_process";
-import { test } from "vitest";
+import { expect, test } from "vitest";
 
 const progress = new URL("../../../src/time-limit/progress.ts", import.meta.url);
 const program = `
@@ -13,5 +13,6 @@ const program = `
   });`;
 
 test("waits for a child", () => {
-  spawnSync(process.execPath, ["--input-type=module", "--eval", program]);
+  const { status } = spawnSync(process.execPath, ["--input-type=module", "--eval", program]);
+  expect(status).toBe(0);
 });

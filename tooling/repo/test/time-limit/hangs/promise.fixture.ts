@@ -1,8 +1,8 @@
 // Hangs on a promise that never settles.
-import { test } from "vitest";
+import { expect, test } from "vitest";
 import { setTimeLimit } from "../../../src/time-limit/progress.ts";
 
 test("waits (forever)", async () => {
   setTimeLimit(1);
-  await new Promise(() => {});
+  await expect(new Promise(() => {})).resolves.toBeUndefined();
 });
