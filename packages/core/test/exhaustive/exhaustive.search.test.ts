@@ -16,7 +16,7 @@ const names = Object.keys(
 );
 const core = await openCore();
 
-// The largest scope in a deep search takes several minutes, which is too close to the usual limit.
+// The largest scope in a deep search is the longest step in any search, so give it extra time.
 if (byDepth({ normal: false, deep: true, deepest: false })) setTimeLimit(30 * 60_000);
 
 test.each(names)("the invariants hold for every ordering of events: %s", (name) => {

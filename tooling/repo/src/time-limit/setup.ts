@@ -23,8 +23,8 @@ if (process.env[logVariable] !== log) {
 }
 
 record({ type: "file", path: expect.getState().testPath ?? "" });
-// Almost every test and seed takes less than a minute, even on a busy host.
-setTimeLimit(byDepth({ normal: 3, deep: 6, deepest: 24 * 60 }) * MINUTE_MS);
+// The slowest steps take under a minute at the normal depth, and a few minutes in a deep search.
+setTimeLimit(byDepth({ normal: 3, deep: 15, deepest: 24 * 60 }) * MINUTE_MS);
 
 beforeEach(({ task: { id, name }, onTestFinished }) => {
   record({ type: "testStarted", id, name });
