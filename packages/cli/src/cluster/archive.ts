@@ -9,8 +9,9 @@ export function archiveLinesOf({ view, statuses }: ClusterHealth): readonly stri
   // If the leader doesn't have the `archive` option set, only the other nodes can report the lag.
   const archive = view?.archive ?? archives[0];
   if (archive === undefined) return [];
-  const { name, archivedIndex = "unknown", lagMs } = archive;
+  const { name, keyId, archivedIndex = "unknown", lagMs } = archive;
   const parts = [`archive ${name}`, `index ${archivedIndex}`, `lag ${durationText(lagMs)}`];
+  if (keyId !== undefined) parts.push(`encrypted with key ID ${keyId}`);
   const gaps = archives.reduce((sum, each) => sum + each.gaps, 0);
   if (gaps > 0) parts.push(countText(gaps, "gap"));
   return [parts.join("  ")];

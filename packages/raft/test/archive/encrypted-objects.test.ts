@@ -136,7 +136,7 @@ test("a plain object is only accepted if the key list includes none", async () =
   const plain = await stored(["none", newKey]);
 
   expect(await read(plain, [newKey, "none"])).toEqual(secret);
-  const denied = { details: { reason: "denied" }, hint: expect.stringContaining('",none"') };
+  const denied = { details: { reason: "denied" }, hint: expect.stringContaining("KEY,none") };
   await expect(read(plain, newKey)).rejects.toMatchObject(denied);
 });
 

@@ -55,6 +55,7 @@ describe.each([
     const cluster = await new ArchivedCluster(3, { archiveKey: newKey }).startAll();
     await makeLeader(cluster, "n1");
     await cluster.write("ab");
+    expect(cluster.node("n1").currentStatus().archive?.keyId).toMatch(/^[\da-f]{16}$/);
     await restart(cluster, "n2", archiveKey);
     expect(conditionsOf(cluster, "n2")).toMatchObject([denied]);
 
@@ -198,11 +199,12 @@ test("a rotation doesn't interrupt uploads if the leader is restarted last", asy
   expect(await cluster.restore({ archiveKey })).toBe("aaa");
 });
 
-test("a node that missed a rotation stops uploading with the retired key", async () => {
+test.each([true, false])("a node with a retired key doesn't upload (markers: %s)", async (hasMarkers) => {
   const cluster = await new ArchivedCluster(3, { archiveKey: oldKey }).startAll();
   await restart(cluster, "n1", [newKey, oldKey]);
   await makeLeader(cluster, "n1");
   await cluster.write("a");
+  if (!hasMarkers) for (const key of markersIn(cluster)) cluster.objects.delete(key);
 
   await makeLeader(cluster, "n2");
   const before = new Map(cluster.objects);
@@ -237,7 +239,7 @@ test("an unencrypted archive can't be continued unless the key list includes non
   await restart(cluster, "n1", newKey);
   await cluster.write("b");
 
-  const hint = expect.stringContaining('",none"');
+  const hint = expect.stringContaining("KEY,none");
   expect(conditionsOf(cluster, "n1")).toMatchObject([{ ...denied, hint }]);
   expect(markersIn(cluster)).toEqual([]);
 });

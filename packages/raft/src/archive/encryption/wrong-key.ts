@@ -11,7 +11,7 @@ type Mismatch = {
   readonly ownIds: readonly string[];
 };
 
-const SETTING = "QUORATE_ARCHIVE_KEY (or the `archiveKey` option)";
+const SETTING = "QUORATE_ARCHIVE_KEY, the `archiveKey` option or the key file";
 
 export function wrongKey(mismatch: Mismatch): QuorateError {
   const { archive, key, neededId, ownIds } = mismatch;
@@ -20,8 +20,9 @@ export function wrongKey(mismatch: Mismatch): QuorateError {
   return denied({
     message: `${subject} is encrypted with key ID "${neededId}", but ${describeOwn(ownIds)}`,
     hint:
-      `set ${SETTING} to this archive's keys, newest first. If the key is lost, these backups ` +
-      "can't be read, so give the cluster a new key and a new archive prefix",
+      `list all of this archive's keys in ${SETTING}, newest first. After a rotation, that ` +
+      "includes the old key. If the key is lost, these backups can't be read, so give the " +
+      "cluster a new key and a new archive prefix",
     details: { archive, key, keyId: neededId },
   });
 }
@@ -31,7 +32,7 @@ export function keyRemoved(archive: string): QuorateError {
     message:
       `refusing to upload to archive "${archive}" without encryption, because this node used to ` +
       "have an archive key",
-    hint: `set ${SETTING} to the key, or to "${NO_KEY}" if you meant to turn encryption off`,
+    hint: `put the key back in ${SETTING}. If you meant to turn encryption off, use "${NO_KEY}" instead`,
     details: { archive },
   });
 }
@@ -43,7 +44,7 @@ export function isWrongKey(error: unknown): boolean {
 
 function notEncrypted({ archive, key }: Mismatch): QuorateError {
   const details = { archive, key, keyId: NO_KEY };
-  const addNone = `add ",${NO_KEY}" to the end of ${SETTING}`;
+  const addNone = `add "${NO_KEY}" after the keys in ${SETTING}, as in "KEY,${NO_KEY}"`;
   if (key === undefined) {
     const message = `the leader is uploading to archive "${archive}" without encryption`;
     const hint = `give every node the key. To keep using this archive, also ${addNone}`;
@@ -54,7 +55,7 @@ function notEncrypted({ archive, key }: Mismatch): QuorateError {
       `object "${key}" in archive "${archive}" isn't encrypted, but this process only accepts ` +
       "encrypted objects",
     hint:
-      `if a node has uploaded to this archive without a key, ${addNone}. Otherwise, someone may ` +
+      `if this archive was ever used without a key, ${addNone}. Otherwise, someone may ` +
       "have tampered with the archive",
     details,
   });

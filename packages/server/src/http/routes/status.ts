@@ -158,6 +158,7 @@ const database = v.object({
 
 const archive = v.object({
   name: text,
+  keyId: v.optional(text),
   archivedIndex: v.optional(whole),
   lagMs: whole,
   gaps: whole,
@@ -275,8 +276,9 @@ export function statusOf(service: Service): NodeStatus {
   };
 }
 
-function progressOf({ name, archivedIndex, lagMs, gaps }: ArchiveStatus): NodeStatus["archive"] {
-  return { name, archivedIndex, lagMs, gaps };
+function progressOf(archive: ArchiveStatus): NodeStatus["archive"] {
+  const { name, keyId, archivedIndex, lagMs, gaps } = archive;
+  return { name, keyId, archivedIndex, lagMs, gaps };
 }
 
 function membershipOf({ isRemoved, isWaitingToBeAdded }: RaftNodeStatus): NodeStatus["membership"] {
