@@ -46,6 +46,8 @@ export async function runCommand<S extends State>(
   cli.program.exitOverride().configureOutput({
     writeOut: (text) => io.stdout(text),
     writeErr: (text) => io.stderr(text),
+    // Don't echo the value of a mistyped flag such as `--archive-key=…`, which may be a secret.
+    outputError: (text, write) => write(text.replace(/(unknown option '--[^=']+)=[^']*'/, "$1'")),
     getOutHasColors: () => false,
     getErrHasColors: () => false,
   });
