@@ -17,6 +17,7 @@ import {
   restoreCluster,
   writeNewCluster,
 } from "../../src/index.ts";
+import { newKey, useSynchronousCrypto } from "../support/archive-keys.ts";
 import { ArchivedCluster } from "../support/archived-cluster.ts";
 import { membersOf, WordList } from "../support/cluster.ts";
 
@@ -160,6 +161,21 @@ test.each([recoverCluster, restoreCluster])("%o rejects missing options", async 
 test("a restore stops at the index in `at`", async () => {
   const { cluster, target, middle } = await lostCluster();
   await restoreCluster({ from: cluster.archive, into: storesOn(target), id: "n1", at: middle });
+  await cluster.start("n1");
+  expect(await lettersIn(cluster)).toBe("ab");
+});
+
+test("a restore from an encrypted archive needs `archiveKey`", async () => {
+  useSynchronousCrypto();
+  const cluster = await new ArchivedCluster(1, { archiveKey: newKey }).startAll();
+  await cluster.write("ab");
+  await cluster.stop("n1");
+  const target = memoryDisk();
+  cluster.disks.set("n1", target);
+  const options = () => ({ from: cluster.archive, into: storesOn(target), id: "n1" });
+  const error = await rejectionOf(restoreCluster(options()));
+  expect(fullCodeOf(error)).toBe("QUORATE_ARCHIVE_FAILED/denied");
+  await restoreCluster({ ...options(), archiveKey: newKey });
   await cluster.start("n1");
   expect(await lettersIn(cluster)).toBe("ab");
 });
