@@ -280,6 +280,25 @@ async function runWithQuorateAlone(rehearsal: Rehearsal): Promise<void> {
   // install it.
   assert.doesNotMatch(readText(cwd, "pnpm-lock.yaml"), /@aws-sdk/);
   assert.match(await run([...node, "app.mjs"], { cwd, deadlineMs: 120_000 }), /^import$/m);
+  await runWithEncryption(cwd);
+}
+
+/** Checks that a project only gets `age-encryption` by asking for it, and can then use a key. */
+async function runWithEncryption(cwd: string): Promise<void> {
+  // The lockfile always names the package as an optional peer, so look for a resolved version.
+  assert.doesNotMatch(readText(cwd, "pnpm-lock.yaml"), /age-encryption@\d/);
+  await run(["pnpm", "add", "age-encryption"], { cwd });
+  const generate =
+    'import("age-encryption").then((age) => age.generateIdentity()).then(console.log)';
+  writeFiles(cwd, { "archive.key": await run([...node, "-e", generate], { cwd }) });
+  const archive = mkdtempSync(join(cwd, "archive-"));
+  const env = {
+    QUORATE_DATA: "encrypted-data",
+    QUORATE_ARCHIVE: archive,
+    QUORATE_ARCHIVE_KEY_FILE: "archive.key",
+  };
+  assert.match(await run([...node, "app.mjs"], { cwd, env, deadlineMs: 120_000 }), /^import$/m);
+  assert.ok(readdirSync(archive).includes("encryption"), "the archive doesn't have a key marker");
 }
 
 /**
