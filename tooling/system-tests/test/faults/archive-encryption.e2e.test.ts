@@ -8,7 +8,7 @@ import {
   keyFileWith,
 } from "@quorate/testkit/archive-keys";
 import { S3Server, s3Credentials, skipWithoutS3Server } from "@quorate/testkit/s3-server";
-import { beforeEach, expect, test } from "vitest";
+import { beforeEach, expect, onTestFailed, test } from "vitest";
 import { soon } from "../../src/service/instances.ts";
 import { Site } from "../../src/service/site.ts";
 
@@ -82,6 +82,7 @@ test("restores are exact after encrypting an existing archive and rotating its k
 
 async function createSite(s3: S3Server, ids: readonly string[]): Promise<Site> {
   const site = await Site.create();
+  onTestFailed(() => console.error(Object.values(site.logs).join("\n")));
   const memberAt = (id: string) => ({ peer: site.addressOf(id).peer, http: urlOf(site, id) });
   const members = Object.fromEntries(ids.map((id) => [id, memberAt(id)]));
   const archive = s3.urlOf("production");
