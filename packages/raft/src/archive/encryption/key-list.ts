@@ -39,7 +39,11 @@ export function checkKeys(value: unknown, path: string): undefined {
   parseKeys(value, path);
 }
 
-export function invalidKey(option: string, message: string, hint = NEW_KEY_HINT): QuorateError {
+export function invalidKey(
+  option: string,
+  message: string,
+  hint: string = NEW_KEY_HINT,
+): QuorateError {
   return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint, details: { option } });
 }
 
