@@ -389,6 +389,9 @@ importers:
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.6
+      age-encryption:
+        specifier: 'catalog:'
+        version: 0.3.1
       rolldown:
         specifier: 'catalog:'
         version: 1.2.19
