@@ -40,9 +40,12 @@ export async function loadBenchmarks({
     import("./benchmarks/sqlite.ts").then((file) => file.sqliteBenchmarks()),
     import("./benchmarks/sqlite-large.ts").then((file) => file.largeBenchmarks(databaseMiB)),
     import("./benchmarks/archive.ts").then((file) => file.archiveBenchmarks()),
-    import("./benchmarks/archive-large.ts").then((file) => [
-      file.largeArchiveBenchmark(databaseMiB),
-    ]),
+    import("./benchmarks/archive-large.ts").then((file) =>
+      file.largeArchiveBenchmarks(databaseMiB),
+    ),
+    import("./benchmarks/archive-snapshot.ts").then((file) =>
+      file.snapshotArchiveBenchmarks(databaseMiB),
+    ),
     import("./benchmarks/archive-week.ts").then((file) => file.weekBenchmarks()),
     import("./benchmarks/witness.ts").then((file) => file.witnessBenchmarks()),
     import("./benchmarks/takeover.ts").then((file) => file.takeoverBenchmarks()),

@@ -14,7 +14,7 @@ export interface Options {
   readonly sampleMs: number;
   /** How many keys the `large-state` benchmark writes. */
   readonly keys: number;
-  /** The database size for the `sqlite-large` and `archive-large` benchmarks. */
+  /** The data size for the `sqlite-large`, `archive-large` and `archive-snapshot` benchmarks. */
   readonly databaseMiB: number;
   /** The path to write the results to as JSON. */
   readonly json: string | undefined;
@@ -30,7 +30,7 @@ const usage = `usage: bench [NAME...] [OPTION...] [--readme]
        bench --against COMMIT [--pairs N] [NAME...] [OPTION...]
 options: --json FILE, --runs N, --keys N (for large-state),
          --sample-ms MS (server workloads run for at least ${SAMPLE_LENGTH} times as long),
-         --database-mib N (for sqlite-large and archive-large),
+         --database-mib N (for sqlite-large, archive-large and archive-snapshot),
          --only-quorate (skips hashicorp/raft, etcd, Redis and PostgreSQL)`;
 
 const flags = {

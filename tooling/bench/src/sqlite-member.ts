@@ -2,11 +2,11 @@
 //
 // Usage: `sqlite-member SETTINGS_AS_JSON`
 import assert from "node:assert";
-import { readFileSync, writeFileSync } from "node:fs";
 import { type Database, openDatabase } from "@quorate/sqlite";
 import { serveActions } from "./control-port.ts";
 import { type ClosedLoad, closedLoop } from "./load.ts";
 import { anyCustomer, anyId } from "./orders.ts";
+import { takePeakMiB } from "./peak-memory.ts";
 
 export interface Settings {
   readonly id: string;
@@ -14,6 +14,7 @@ export interface Settings {
   readonly controlPort: number;
   readonly from: string | undefined;
   readonly archive: string | undefined;
+  readonly archiveKey: string | undefined;
 }
 
 export interface Plan {
@@ -35,9 +36,10 @@ const opening = openDatabase({
   members: settings.members,
   data: settings.id,
   from: settings.from,
-  // Omit the option unless it's set, because with `--against` an older version would reject it as
-  // unknown.
+  // Omit these options unless they're set, because with `--against` an older version would reject
+  // them as unknown.
   ...(settings.archive !== undefined && { archive: settings.archive }),
+  ...(settings.archiveKey !== undefined && { archiveKey: settings.archiveKey }),
   // Use a long timeout so that calls survive large transactions and elections.
   timeoutMs: 240_000,
 }).then(async (db) => {
@@ -89,12 +91,7 @@ const actions = {
     return background.load;
   },
 
-  /** Returns the peak resident memory since the last call, and resets it. See proc(5). */
-  takePeakMiB() {
-    const status = readFileSync("/proc/self/status", "utf8");
-    writeFileSync("/proc/self/clear_refs", "5");
-    return Number(/^VmHWM:\s+(\d+) kB$/m.exec(status)?.[1]) / 1024;
-  },
+  takePeakMiB,
 };
 
 async function run(plan: Plan, signal?: AbortSignal): Promise<ClosedLoad> {

@@ -3,13 +3,13 @@
 // command, and the benchmark fails if that reaches the limit. The S3 server is excluded because it
 // buffers entire uploads in memory.
 import assert from "node:assert";
-import { rmSync } from "node:fs";
+import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "@quorate/repo/workspace";
 import { temporaryFolder } from "@quorate/testkit/clean-up";
 import { run } from "@quorate/testkit/processes";
 import type { Benchmark, Sample } from "../measure.ts";
-import { startS3, untilArchived } from "../systems/s3.ts";
+import { benchmarkKey, startS3, untilArchived } from "../systems/s3.ts";
 import { ask, membersOf } from "../systems/sqlite.ts";
 import { Deployment } from "../systems/system.ts";
 import {
@@ -31,19 +31,25 @@ const PRINT_PEAK = `data:text/javascript,${encodeURIComponent(`
   process.on("exit", () => console.log(status().match(/VmHWM.*/)[0]));
 `)}`;
 
-export function largeArchiveBenchmark(sizeMiB: number, { usesSources = false } = {}): Benchmark {
-  return {
-    name: "archive-large",
+/** Returns `archive-large`, and `archive-large-encrypted`, which runs the same steps with a key. */
+export function largeArchiveBenchmarks(sizeMiB: number, { usesSources = false } = {}): Benchmark[] {
+  const benchmark = (name: string, archiveKey?: string): Benchmark => ({
+    name,
     group: "archive-large",
     unit: "MiB",
     needs: ["rclone"],
     isLong: true,
     open: () => (sampleMs, isWarmUp) =>
-      isWarmUp ? Number.NaN : measureSteps({ sizeMiB, sampleMs, usesSources }),
-  };
+      isWarmUp ? Number.NaN : measureSteps({ sizeMiB, sampleMs, usesSources }, archiveKey),
+  });
+  return [
+    benchmark("archive-large"),
+    { ...benchmark("archive-large-encrypted", benchmarkKey), comparedTo: "archive-large" },
+  ];
 }
 
-async function measureSteps({ sizeMiB, sampleMs, usesSources }: Settings): Promise<Sample> {
+async function measureSteps(settings: Settings, archiveKey: string | undefined): Promise<Sample> {
+  const { sizeMiB, sampleMs, usesSources } = settings;
   await using resources = new AsyncDisposableStack();
   const archive = await startS3(resources);
   const folder = resources.use(temporaryFolder("bench"));
@@ -51,16 +57,18 @@ async function measureSteps({ sizeMiB, sampleMs, usesSources }: Settings): Promi
   const file = join(folder.path, "restored.db");
   const rows = sizeMiB * ROWS_PER_MIB;
   createFile(from, rows);
-  const system = membersOf("sqlite-member", { usesSources, from, archive });
+  const system = membersOf("sqlite-member", { usesSources, from, archive, archiveKey });
   const cluster = resources.use(await Deployment.start(system));
   const steps = new Steps(cluster, { rows, forMs: LOAD_LENGTH * sampleMs });
 
+  const { term: firstTerm } = await cluster.roles();
   await steps.measure("import", () => steps.untilOpened());
   rmSync(from);
   await steps.measure("upload", () => catchUp(cluster));
   await steps.measure("writes", () => steps.write());
   await steps.measure("catch-up", () => catchUp(cluster));
-  const { leader: member } = await cluster.roles();
+  const { leader: member, term } = await cluster.roles();
+  steps.details["elections"] = [term - firstTerm, "elections"];
   const checksumOfNode = async (): Promise<number> => {
     await ask(member, "checkpoint");
     return checksumOf(databaseFileOf(cluster, member));
@@ -68,7 +76,8 @@ async function measureSteps({ sizeMiB, sampleMs, usesSources }: Settings): Promi
   const expected = await checksumOfNode();
   await loseAllDisks(cluster);
 
-  const restore = (...flags: string[]) => peakMiBOf(["restore", archive, ...flags], usesSources);
+  const command = ["restore", archive, ...keyFlags(folder.path, archiveKey)];
+  const restore = (...flags: string[]) => peakMiBOf([...command, ...flags], usesSources);
   await steps.record("restore-file", () => restore("--to", file));
   assert.equal(
     await checksumOf(file),
@@ -98,6 +107,14 @@ async function measureSteps({ sizeMiB, sampleMs, usesSources }: Settings): Promi
       `MiB: ${JSON.stringify(details)}`,
   );
   return { value: peakMiB, details };
+}
+
+/** Saves the key in `folder`, and returns the flags that tell the CLI to read it from there. */
+function keyFlags(folder: string, archiveKey: string | undefined): string[] {
+  if (archiveKey === undefined) return [];
+  const path = join(folder, "archive.key");
+  writeFileSync(path, archiveKey);
+  return ["--archive-key-file", path];
 }
 
 async function catchUp(cluster: Deployment): Promise<void> {

@@ -18,6 +18,7 @@ import { redis, redisWrites } from "../systems/redis.ts";
 import { requestSnapshot } from "../systems/snapshots.ts";
 import {
   type Deployment,
+  largeValue,
   on,
   separately,
   smallValue,
@@ -42,7 +43,6 @@ type Writer = (cluster: Deployment, sequence: Sequence) => Promise<Load>;
 const KEYS = 1000;
 const MANY_KEYS = 1_000_000;
 const BATCH = 100;
-const largeValue = "v".repeat(512 * 1024);
 const unit = "writes/s";
 
 /**

@@ -98,12 +98,17 @@ export class Steps {
     this.#plan = { inFlight: WRITERS, rows, forMs };
   }
 
-  /** Runs a step, waits for every node to catch up, and records the duration and peak memory. */
+  /**
+   * Runs a step and waits for every node to catch up. Records the duration, the peak memory of any
+   * node, and the leader's peak memory.
+   */
   measure(name: string, step: () => Promise<void>): Promise<void> {
     return this.record(name, async () => {
       this.#takenPeakMiB = 0;
       await step();
       await this.#askAll((member) => ask(member, "execute", "select 1"));
+      const { leader } = await this.#cluster.roles();
+      this.details[`${name}-leader-peak`] = [await this.#takePeakMiB(leader), "MiB"];
       await this.#askAll((member) => this.#takePeakMiB(member));
       return this.#takenPeakMiB;
     });

@@ -69,6 +69,9 @@ export async function startBroker(resources: AsyncDisposableStack): Promise<stri
   return `nats://127.0.0.1:${client}`;
 }
 
-function addressesOf(members: readonly Member[], port: "peer" | "http"): Record<string, string> {
+export function addressesOf(
+  members: readonly Member[],
+  port: "peer" | "http",
+): Record<string, string> {
   return Object.fromEntries(members.map((member) => [member.id, `127.0.0.1:${member[port]}`]));
 }

@@ -3,6 +3,10 @@ import assert from "node:assert";
 import { until } from "@quorate/demo/wait";
 import { S3Server, s3Credentials } from "@quorate/testkit/s3-server";
 
+/** A throwaway key that only ever encrypts the benchmarks' generated data. */
+export const benchmarkKey =
+  "AGE-SECRET-KEY-17H6M6A4A6H3SFTLSE6J73X5QS6PMELUYH6W9R36J24CSJXMHE67SQQNRJF";
+
 type Archive = { archivedIndex?: number | undefined; lagMs: number; gaps: number };
 
 /** The part of a node's status that reports archiving progress. */

@@ -16,6 +16,8 @@ export interface MemberOptions {
   readonly from?: string;
   /** The URL of the archive to upload to, if any. */
   readonly archive?: string | undefined;
+  /** The key to encrypt the archive with, if any. */
+  readonly archiveKey?: string | undefined;
   /** The database engine that `sql/application` should use. */
   readonly engine?: Engine;
 }
@@ -24,7 +26,7 @@ export const ask: Ask<Actions> = askForAction;
 
 export function membersOf(
   program: "sqlite-member" | "sql/application",
-  { usesSources, from, archive, engine }: MemberOptions,
+  { usesSources, from, archive, archiveKey, engine }: MemberOptions,
 ): System {
   return {
     command({ id, http, client }, all) {
@@ -35,6 +37,7 @@ export function membersOf(
         controlPort: http,
         from: id === all[0]?.id ? from : undefined,
         archive,
+        archiveKey,
       };
       const nodeFlags = usesSources ? ["--conditions=quorate-source"] : [];
       const path = join(import.meta.dirname, `../${program}.ts`);

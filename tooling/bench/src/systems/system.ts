@@ -13,6 +13,7 @@ import { cpuMs } from "../processes.ts";
 import { latestSnapshotIn } from "./snapshots.ts";
 
 export const smallValue: string = "v".repeat(128);
+export const largeValue: string = "v".repeat(512 * 1024);
 
 /** A server and the ports it listens on at 127.0.0.1. */
 export type Member = {
