@@ -1,5 +1,5 @@
 // Archives one large snapshot to a directory and restores it, with and without encryption. Unlike
-// in `archive-large`, Raft runs on the main thread. The result is the leader's peak resident memory.
+// in `archive-large`, Raft runs on the main thread. The result is the leader's peak memory.
 import assert from "node:assert";
 import { globSync, statSync } from "node:fs";
 import { join } from "node:path";
@@ -64,10 +64,10 @@ async function upload(node: NodeCommand, shared: Shared): Promise<Sample> {
 async function restore(node: NodeCommand, shared: Shared): Promise<Sample["details"]> {
   const { archive, archiveKey, sizeMiB } = shared;
   using data = temporaryFolder("bench");
-  const command = [...node(), join(programs, "restore.ts"), archive, data.path];
-  if (archiveKey !== undefined) command.push(archiveKey);
+  const [program = "", ...args] = [...node(), join(programs, "restore.ts"), archive, data.path];
+  if (archiveKey !== undefined) args.push(archiveKey);
   const startMs = performance.now();
-  const peakMiB = Number(await run(command, { deadlineMs: 900_000 }));
+  const peakMiB = Number(await run([program, ...args], { deadlineMs: 900_000 }));
   const seconds = (performance.now() - startMs) / 1000;
   const snapshot = findLargeFile(join(data.path, "**/*"), sizeMiB);
   assert(snapshot !== undefined, "the restored data doesn't include the snapshot");
