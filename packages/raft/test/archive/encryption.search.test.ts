@@ -199,20 +199,23 @@ test("a rotation doesn't interrupt uploads if the leader is restarted last", asy
   expect(await cluster.restore({ archiveKey })).toBe("aaa");
 });
 
-test.each([true, false])("a node with a retired key doesn't upload (markers: %s)", async (hasMarkers) => {
-  const cluster = await new ArchivedCluster(3, { archiveKey: oldKey }).startAll();
-  await restart(cluster, "n1", [newKey, oldKey]);
-  await makeLeader(cluster, "n1");
-  await cluster.write("a");
-  if (!hasMarkers) for (const key of markersIn(cluster)) cluster.objects.delete(key);
+test.each([true, false])(
+  "a node with a retired key doesn't upload (markers: %s)",
+  async (hasMarkers) => {
+    const cluster = await new ArchivedCluster(3, { archiveKey: oldKey }).startAll();
+    await restart(cluster, "n1", [newKey, oldKey]);
+    await makeLeader(cluster, "n1");
+    await cluster.write("a");
+    if (!hasMarkers) for (const key of markersIn(cluster)) cluster.objects.delete(key);
 
-  await makeLeader(cluster, "n2");
-  const before = new Map(cluster.objects);
-  await cluster.write("b", 10_000);
+    await makeLeader(cluster, "n2");
+    const before = new Map(cluster.objects);
+    await cluster.write("b", 10_000);
 
-  expect(cluster.objects).toEqual(before);
-  expect(conditionsOf(cluster, "n2")).toMatchObject([denied]);
-});
+    expect(cluster.objects).toEqual(before);
+    expect(conditionsOf(cluster, "n2")).toMatchObject([denied]);
+  },
+);
 
 test("a rotation can be rolled back, and encryption can be turned off", async () => {
   const cluster = await new ArchivedCluster(1, { archiveKey: oldKey }).startAll();
