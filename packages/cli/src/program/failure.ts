@@ -10,6 +10,8 @@ import { CommanderError } from "commander";
 import { type Cli, UsageError } from "./cli.ts";
 import { describeCode, exitCodes } from "./exit-codes.ts";
 
+const ARCHIVE_KEY_HINT =
+  "This command reads the keys from `--archive-key-file` or QUORATE_ARCHIVE_KEY.";
 const EARLIER_STEP_WARNING =
   "An earlier step of this command may have taken effect. Check whether it did before retrying.";
 
@@ -86,6 +88,8 @@ function hintOf(cli: Cli, code: string, { hint, details }: Partial<QuorateError>
   if (code.startsWith("QUORATE_NOT_RESTORABLE") && details?.["choices"] !== undefined) {
     return describeCode(code).hint;
   }
+  // The library's hint for a missing archive key only knows about its own option.
+  if (details?.["keyId"] !== undefined) return `${hint}\n${ARCHIVE_KEY_HINT}`;
   return hint || describeCode(code).hint;
 }
 

@@ -66,6 +66,7 @@ describe.each([
   ])("with %s asks for the key instead of reporting corruption", async (_, given, message) => {
     const { exitCode, stdout, stderr } = await quorate(argv(), given);
     expect(stderr).toMatch(message);
+    expect(stderr).toContain("--archive-key-file");
     expect(stdout + stderr).not.toMatch(/corrupt/i);
     expect(exitCode).toBe(1);
   });

@@ -64,7 +64,7 @@ async function upload(node: NodeCommand, shared: Shared): Promise<Sample> {
 async function restore(node: NodeCommand, shared: Shared): Promise<Sample["details"]> {
   const { archive, archiveKey, sizeMiB } = shared;
   using data = temporaryFolder("bench");
-  const [program = "", ...args] = [...node(), join(programs, "restore.ts"), archive, data.path];
+  const [program, ...args] = [...node(), join(programs, "restore.ts"), archive, data.path];
   if (archiveKey !== undefined) args.push(archiveKey);
   const startMs = performance.now();
   const peakMiB = Number(await run([program, ...args], { deadlineMs: 900_000 }));

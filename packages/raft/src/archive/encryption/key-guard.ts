@@ -26,7 +26,7 @@ export class KeyGuard {
   readonly keyring: Keyring;
   readonly #wasKeyRemoved: boolean;
 
-  /** Set `wasKeyRemoved` if this node used to encrypt its uploads, but `archiveKey` is now unset. */
+  /** Set `wasKeyRemoved` if this node used to encrypt, but `archiveKey` is now unset. */
   constructor(keyring: Keyring, { wasKeyRemoved }: { readonly wasKeyRemoved: boolean }) {
     this.keyring = keyring;
     this.#wasKeyRemoved = wasKeyRemoved;

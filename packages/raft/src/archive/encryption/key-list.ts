@@ -15,10 +15,13 @@ export type ArchiveKey = string | readonly string[];
 
 export const NO_KEY = "none";
 const KEY_HINT: string =
-  "use the line that starts with AGE-SECRET-KEY- in your key file, or pass the file's path in " +
-  `QUORATE_ARCHIVE_KEY_FILE instead. If you don't want encryption, set the option to "${NO_KEY}"`;
+  "use the line that starts with AGE-SECRET-KEY- in your key file, rather than the file's path. " +
+  `If you don't want encryption, set the option to "${NO_KEY}"`;
 
 const IDENTITY = /^AGE-SECRET-KEY-(PQ-)?1[A-Z\d]+$/;
+
+/** An approximate JSON Schema for a string of keys, for editors that check config files. */
+export const keysJsonSchema: object = { type: "string", pattern: "AGE-SECRET-KEY-|none" };
 
 /** Returns the keys in order. Throws `QUORATE_OPTIONS_INVALID` unless there's at least one. */
 export function parseKeys(value: unknown, option = "archiveKey"): readonly string[] {

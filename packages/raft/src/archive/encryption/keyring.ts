@@ -63,7 +63,7 @@ async function keyOf(age: typeof Age, identity: string, position: number): Promi
  * who knew it could forge objects.
  */
 async function idOf(identity: string): Promise<string> {
-  const input = new TextEncoder().encode(`quorate archive key ID ${identity}`);
+  const input = new TextEncoder().encode(`quorate-key-id:${identity}`);
   const hash = new Uint8Array(await crypto.subtle.digest("SHA-256", input), 0, ID_BYTES);
   return Array.from(hash, (byte) => byte.toString(16).padStart(2, "0")).join("");
 }

@@ -11,7 +11,7 @@ type Mismatch = {
   readonly ownIds: readonly string[];
 };
 
-const SETTING = "QUORATE_ARCHIVE_KEY, the `archiveKey` option or the key file";
+const SETTING = "the `archiveKey` setting or key file";
 
 export function wrongKey(mismatch: Mismatch): QuorateError {
   const { archive, key, neededId, ownIds } = mismatch;
@@ -32,7 +32,9 @@ export function keyRemoved(archive: string): QuorateError {
     message:
       `refusing to upload to archive "${archive}" without encryption, because this node used to ` +
       "have an archive key",
-    hint: `put the key back in ${SETTING}. If you meant to turn encryption off, use "${NO_KEY}" instead`,
+    hint:
+      `put the key back in ${SETTING}. If you meant to turn encryption off, use ` +
+      `"${NO_KEY}" instead`,
     details: { archive },
   });
 }

@@ -206,9 +206,9 @@ export class Uploader {
   }
 
   /**
-   * Checks that this node's keys can read the object that a restore would start from. If they can't,
-   * an old key has been dropped too early, and uploading a new snapshot makes the latest state
-   * restorable again. Without a marker to confirm that we have the current key, this rejects instead.
+   * Checks that this node can decrypt the object that a restore would start from. If it can't, an
+   * old key has been dropped too early, so upload a new snapshot to make the latest state
+   * restorable again. That's only safe if a marker confirms that we have the current key.
    */
   async #checkKeyOfBase({ base }: Survey, keyMarker: KeyMarker | undefined): Promise<void> {
     if (base === undefined || base.writer.id === this.source.writer.id) return;

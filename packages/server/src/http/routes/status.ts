@@ -276,8 +276,8 @@ export function statusOf(service: Service): NodeStatus {
   };
 }
 
-function progressOf(archive: ArchiveStatus): NodeStatus["archive"] {
-  const { name, keyId, archivedIndex, lagMs, gaps } = archive;
+function progressOf(status: ArchiveStatus): NodeStatus["archive"] {
+  const { name, keyId, archivedIndex, lagMs, gaps } = status;
   return { name, keyId, archivedIndex, lagMs, gaps };
 }
 
