@@ -119,7 +119,7 @@ function checkSeparate({ from, into }: RecoverClusterOptions): void {
   throw new QuorateError({
     code: "QUORATE_ARGUMENT_INVALID",
     message: "`from` and `into` share a store, but a node can't be recovered in place",
-    hint: "pass empty stores as `into`, and use a second instance of a `DurableStateMachine`",
+    hint: "pass empty stores as `into`. With a `DurableStateMachine`, create a second instance",
     details: { option: "into" },
   });
 }
