@@ -9,6 +9,7 @@ import { expect, test, vi } from "vitest";
 import type { Log } from "../../src/calls/log.ts";
 import { NodeCalls } from "../../src/calls/node-calls.ts";
 import { callTypes } from "../../src/peer-calls.ts";
+import { FIRST_CLIENT_ATTEMPT_MS } from "../../src/retry.ts";
 import { endOf, task } from "../support/scripted-caller.ts";
 import { bank } from "../support/scripted-log.ts";
 import { newState } from "../support/state-cluster.ts";
@@ -26,6 +27,7 @@ function started({ maxUncommittedBytes = MIB, ending = new AbortController() } =
   const status: { id: string; term: number; leaderId?: string } = { id: "a", term: 2 };
   const raft = {
     propose: vi.fn<Raft["propose"]>(() => never),
+    query: vi.fn<Raft["query"]>(() => never),
     activeMs: () => 123,
     expectPause: vi.fn<Raft["expectPause"]>(),
     fail: vi.fn<Raft["fail"]>(),
@@ -267,4 +269,48 @@ test("a follower that closes while it waits for its leader leaves no timer", asy
   ending.abort();
   await clock.run(0);
   expect(clock.dueTimesMs).toEqual([]);
+});
+
+test("a new leader immediately gets the calls that a follower retries for clients", async () => {
+  const { clock, calls, status, raft } = started();
+  status.leaderId = "b";
+  endOf(calls.clients.submit(task, { forward: "retry" }));
+  await clock.run(0);
+  status.leaderId = "c";
+  calls.onNewLeader();
+  await clock.run(0);
+  expect(raft.peerCalls.call.mock.calls.map(([to]) => to)).toEqual(["b", "c"]);
+});
+
+test("closing rejects the calls that a follower retries for clients", async () => {
+  const { clock, calls, ending } = started();
+  const end = endOf(calls.clients.submit(task, { forward: "retry" }));
+  ending.abort();
+  await clock.run(0);
+  expect(end).toEqual({ error: stopped("a", "none") });
+});
+
+const tooLarge = { code: "QUORATE_TOO_LARGE", message: expect.stringContaining("the call is") };
+
+test.each([
+  { traceparents: ["first"], error: undefined },
+  { traceparents: ["first", "second"], error: expect.objectContaining(tooLarge) },
+])("a call's traces only count towards its size if it has several: $traceparents", async (row) => {
+  const { clock, calls } = started();
+  const call = { ...task, body: new Uint8Array(MIB), traceparents: row.traceparents };
+  const end = endOf(calls.call(call, {}));
+  await clock.run(0);
+  expect(end.error).toEqual(row.error);
+});
+
+test("a follower waits for its own log to reach a result that the leader omitted", async () => {
+  const { clock, calls, status, raft } = started();
+  status.leaderId = "b";
+  const readFromLog = 2;
+  const response = bytesOf((writer) => writer.values(readFromLog, 7, status.term, false, false));
+  raft.peerCalls.call.mockResolvedValue(response);
+  endOf(calls.clients.submit({ ...task, key: "k" }, { forward: "once" }));
+  await clock.run(0);
+  const options = { consistency: "stale", minIndex: 7, timeoutMs: FIRST_CLIENT_ATTEMPT_MS };
+  expect(raft.query.mock.lastCall?.[1]).toEqual(options);
 });

@@ -1,6 +1,7 @@
 // The messages in which a follower forwards requests, and the responses of its leader.
 import { QuorateError } from "@quorate/contracts";
 import { VirtualClock } from "@quorate/memory";
+import { outcomeUnknown } from "@quorate/raft/internal";
 import { bytesOf } from "@quorate/state/internal";
 import { encodeResult, type Request } from "@quorate/state/protocol";
 import { expect, test, vi } from "vitest";
@@ -307,4 +308,33 @@ test("trace contexts count towards the size of a message", async () => {
   link.submit(traced);
   await link.clock.run(0);
   expect(link.messages).toHaveLength(2);
+});
+
+test.each([true, false])("a withdrawn request isn't sent (isFromNode: %s)", async (isFromNode) => {
+  const link = new Link();
+  const fields = { isFromNode, timeoutMs: 500, onNoResponse() {} };
+  const submission = Object.assign(new RecordedSubmission(task), fields);
+  link.forwarder.submit(submission);
+  expect(link.forwarder.withdraw(submission)).toBe(true);
+  await link.clock.run(0);
+  expect(link.messages).toEqual([]);
+});
+
+test("a busy leader has responded, so its requests don't count as lost", async () => {
+  const link = new Link();
+  const failure = outcomeUnknown("busy", { isPeerBusy: true });
+  link.respond = () => Promise.reject(failure);
+  const events = link.submit();
+  await link.clock.run(0);
+  expect(events).toEqual([{ failure }]);
+});
+
+test("a result only counts as found by key if the leader says so", async () => {
+  expect(await new Link().exchange([committed(done)])).toMatchObject([{ isByKey: false }]);
+});
+
+test("a response doesn't trigger another flush if nothing is queued", async () => {
+  const link = new Link();
+  await link.exchange([committed(done)]);
+  expect(link.findLeader).toHaveBeenCalledTimes(1);
 });

@@ -109,11 +109,22 @@ test("a closed leader cancels no calls", async () => {
   expect(call.isCancelled).toBe(false);
 });
 
-test("a request without an id never expires, and the timer ends with the last message", async () => {
+test("a call without a session ignores keep-alives, and expires after five seconds", async () => {
   const { clock, leader } = linked();
-  const requests = [new RemoteRequest(task, () => {})];
+  const call = new RemoteRequest(task, () => {});
+  leader.add([call], "a");
+  await clock.run(4999);
+  leader.onKeepAlive({ sessions: new Set([1]), cancelled: [] });
+  expect(call).toMatchObject(waits);
+  await clock.run(1);
+  expect(call).toMatchObject(dropped);
+});
+
+test("a session request never expires, and the timer ends with the last message", async () => {
+  const { clock, leader } = linked();
+  const requests = [new RemoteRequest({ type: "openSession" }, () => {})];
   leader.add(requests, "a");
-  await clock.run(2000);
+  await clock.run(6000);
   expect(requests).toMatchObject([{ isCancelled: false }]);
   leader.delete(requests);
   const schedule = vi.spyOn(clock, "schedule");
