@@ -1,14 +1,8 @@
 - reason: >-
-    `replies` is made by mapping `submissions`, so each position has a submission.
+    `replies` is built by mapping over `submissions`, so every position has a submission. The check
+    only narrows the type.
   mutants:
-    - "if (reply instanceof QuorateError) ⟦submissions[position]?.onFailure → submissions[position].onFailure⟧(reply);"
-    - "else ⟦submissions[position]?.onResult → submissions[position].onResult⟧(reply);"
-- reason: >-
-    `Map.groupBy` makes no empty group, and each round of the loop ends by adding a submission. So
-    the last message is never empty.
-  mutants:
-    - "if (⟦message.length > 0 → true⟧) yield message;"
-    - "if (⟦message.length > 0 → message.length >= 0⟧) yield message;"
+    - "if (⟦submission === undefined → false⟧) continue;"
 - reason: >-
     `decodeResult` throws only a `QuorateError`, which `failureOf` returns unchanged.
   mutants:
