@@ -31,6 +31,8 @@ test("doctor names the failure of the archive before its lag, but after a dead n
   const archive = faultyArchive();
   await using cluster = await OperatedCluster.start({ archive });
   await cluster.lead("n2");
+  // Let the followers finish their startup checks, so that only the leader sees the outage.
+  await cluster.clock.run(5000);
   await outage(cluster, archive, 32_000);
 
   const { exitCode, stdout } = await cluster.cli(["doctor"]);
