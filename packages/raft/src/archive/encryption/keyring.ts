@@ -28,12 +28,12 @@ type Key = { readonly id: string; readonly identity: string; readonly recipient:
 
 const ID_BYTES = 8;
 
+export const noKeys: Keyring = { ids: [NO_KEY], writingId: NO_KEY, decrypt: async () => undefined };
+
 /** Rejects with `QUORATE_OPTIONS_INVALID` if a key is invalid or the library can't be loaded. */
 export async function loadKeyring(option: ArchiveKey = NO_KEY): Promise<Keyring> {
   const texts = parseKeys(option);
-  if (texts.every((text) => text === NO_KEY)) {
-    return { ids: [NO_KEY], writingId: NO_KEY, decrypt: async () => undefined };
-  }
+  if (texts.every((text) => text === NO_KEY)) return noKeys;
   const age = await importAge("age-encryption");
   const keys: (Key | undefined)[] = [];
   for (const [position, text] of texts.entries()) {
