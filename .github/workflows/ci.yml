@@ -11,12 +11,22 @@ defaults:
     shell: bash
 
 jobs:
-  # Runs all the tests, the demo and a release dry run, which also tests the packages in Bun, Deno
-  # and Chromium.
-  everything:
-    name: Debian, Node 26, Bun, Deno
+  # Runs all the tests, the demo and a release rehearsal, in three parallel jobs. The rehearsal also
+  # tests the packages in Bun, Deno and Chromium.
+  debian:
+    name: Debian, ${{ matrix.name }}
     runs-on: ubuntu-latest
     timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: tests and demo
+            command: .ci/run
+          - name: search tests
+            command: npx -y pnpm@12.21.0 test:search
+          - name: release rehearsal
+            command: npx -y pnpm@12.21.0 release-check
     container:
       image: node:24-bookworm
       # The power loss tests need access to loop devices.
@@ -30,7 +40,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - run: .ci/run
+      - run: ${{ matrix.command }}
 
   # Tests the container image, Compose and Kubernetes guides using the runner's Docker daemon.
   deploy:
