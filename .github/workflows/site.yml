@@ -26,10 +26,7 @@ jobs:
       - name: Build the site and check its links against the public URL
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}
-          QUORATE_BUILT: "true"
-        run: |
-          npx -y pnpm@12.21.0 docs:build
-          npx -y pnpm@12.21.0 -C apps/docs test:e2e site/links
+        run: npx -y pnpm@12.21.0 -C apps/docs test:e2e site/links
       - uses: actions/upload-pages-artifact@v4
         with:
           path: apps/docs/dist

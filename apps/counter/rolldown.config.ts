@@ -36,12 +36,13 @@ const relocatable = /(counter.src.(bin|definition)\.ts|storage-sqlite.dist.worke
  * Modules whose `import.meta` code never runs here, because the service runs Raft and its HTTP
  * listener on the main thread, and supplies its own version.
  */
-const unused = /(node.dist.worker.(thread|options)|quorate.dist.label|threaded-listener)\.js$/;
+const unused = /(node.dist.worker.thread|quorate.dist.label|threaded-listener)\.js$/;
 
 const files: Plugin = {
   name: "files",
   transform(code, id) {
-    if (!code.includes("import.meta") || /node_modules|rolldown/.test(id)) return;
+    // A package's shared chunks never use `import.meta`, although their hints may mention it.
+    if (!code.includes("import.meta") || /node_modules|rolldown|dist.chunk-/.test(id)) return;
     if (relocatable.test(id) || unused.test(id)) return;
     // Adapters only pass `import.meta` to `portable` for the Raft worker thread, which this service
     // doesn't use.

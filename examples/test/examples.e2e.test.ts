@@ -16,15 +16,11 @@ const hostGuard = import.meta.resolve("@quorate/repo/host-guard");
  * fails.
  */
 async function linesOf(...args: readonly string[]): Promise<readonly string[]> {
-  const { stdout } = await promisify(execFile)(
-    process.execPath,
-    ["--conditions=quorate-source", "--import", hostGuard, ...args],
-    {
-      cwd: folder,
-      timeout: deadlineMs,
-      env: { ...process.env, NO_COLOR: "1" },
-    },
-  );
+  const { stdout } = await promisify(execFile)(process.execPath, ["--import", hostGuard, ...args], {
+    cwd: folder,
+    timeout: deadlineMs,
+    env: { ...process.env, NO_COLOR: "1" },
+  });
   return stdout.trimEnd().split("\n");
 }
 
@@ -75,7 +71,7 @@ test.each(Object.entries(examples))(
 test(
   "client.ts calls the nodes that serve-shop.ts has started in another process",
   async () => {
-    const servers = spawn(process.execPath, ["--conditions=quorate-source", "serve-shop.ts"], {
+    const servers = spawn(process.execPath, ["serve-shop.ts"], {
       cwd: folder,
     });
     onTestFinished(() => void servers.kill());

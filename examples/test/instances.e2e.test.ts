@@ -23,7 +23,7 @@ function processes() {
   const stoppers = new Map<string, (signal: NodeJS.Signals) => Promise<unknown>>();
   const stop = (id: string, signal: NodeJS.Signals) => stoppers.get(id)?.(signal);
   const start = (id: string, args: readonly string[], env: object = {}, cwd = folder) => {
-    const child = spawn(process.execPath, ["--conditions=quorate-source", ...args], {
+    const child = spawn(process.execPath, args, {
       cwd,
       env: { ...process.env, ...env },
     });

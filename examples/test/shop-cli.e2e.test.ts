@@ -9,7 +9,7 @@ import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, onTestFinished, test } from "vitest";
 import { freeAddresses } from "../free-addresses.ts";
 
-const program = ["--conditions=quorate-source", join(import.meta.dirname, "../shop-cli.ts")];
+const program = [join(import.meta.dirname, "../shop-cli.ts")];
 
 test("the shop is started, inspected, backed up and recovered", async () => {
   const cwd = temporaryDirectory();

@@ -6,14 +6,10 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { ServerCommand } from "./node-process.ts";
 
-const isSource = import.meta.url.endsWith(".ts");
+/** End-to-end tests load this file from source, but their nodes start from the built packages. */
+const isBuilt = import.meta.url.endsWith(".js") || process.env["QUORATE_BUILT"] === "true";
 
-/**
- * Returns the command that runs the installed counter service.
- *
- * Tests run from source, but they use the service's bundle if the workspace's test command has just
- * built it, because the bundle starts in half the time.
- */
+/** Returns the command that runs the installed counter service. */
 export function serverCommand(): ServerCommand {
   return binOf("@quorate/counter");
 }
@@ -24,7 +20,6 @@ export function quorateCommand(): ServerCommand {
 }
 
 function binOf(name: string): ServerCommand {
-  const isBuilt = !isSource || process.env["QUORATE_BUILT"] === "true";
   const folder = dirname(createRequire(import.meta.url).resolve(`${name}/package.json`));
   return commandFor(join(folder, isBuilt ? "dist/bin.js" : "src/bin.ts"));
 }
@@ -40,7 +35,8 @@ export function shopNodeCommand(): ServerCommand {
 }
 
 function ownCommand(name: string): ServerCommand {
-  return commandFor(fileURLToPath(new URL(`${name}.${isSource ? "ts" : "js"}`, import.meta.url)));
+  const file = isBuilt ? `../dist/${name}.js` : `../src/${name}.ts`;
+  return commandFor(fileURLToPath(new URL(file, import.meta.url)));
 }
 
 function commandFor(entry: string): ServerCommand {

@@ -76,13 +76,9 @@ test.each(["running", "paused"])(
   async (state) => {
     await withFile(listening, async (program) => {
       const fixture = join(import.meta.dirname, "fixtures/start-node.ts");
-      const demo = spawn(
-        process.execPath,
-        ["--conditions=quorate-source", fixture, program, state],
-        {
-          stdio: ["ignore", "pipe", "inherit"],
-        },
-      );
+      const demo = spawn(process.execPath, [fixture, program, state], {
+        stdio: ["ignore", "pipe", "inherit"],
+      });
       onTestFinished(() => void demo.kill("SIGKILL"));
       const [line] = await once(createInterface({ input: demo.stdout }), "line");
       const { port } = JSON.parse(line);

@@ -76,7 +76,7 @@ test("without credentials, the error says where they belong", async () => {
 function runWithArchive(program: string, env: NodeJS.ProcessEnv): Promise<string> {
   const start = `import { s3Archive } from "@quorate/archive-s3";
     const archive = s3Archive("s3://shop/program");`;
-  const flags = ["--conditions=quorate-source", "--input-type=module", "--eval", start + program];
+  const flags = ["--input-type=module", "--eval", start + program];
   // With an IP address, the SDK would choose the path style by itself.
   const AWS_ENDPOINT_URL = server.endpoint.replace("127.0.0.1", "localhost");
   return run([process.execPath, ...flags], { env: { AWS_ENDPOINT_URL, ...env } });

@@ -1,13 +1,11 @@
 // A generated adapter passes its own tests, and fails them with a mistake in its sources.
 
-import { beforeAll, describe, expect, test } from "vitest";
-import { buildDependencies, generate, npmTest } from "./generated.ts";
+import { describe, expect, test } from "vitest";
+import { generate, npmTest } from "./generated.ts";
 import { archiveMistakes } from "./mistakes/archive.ts";
 import { codecMistakes } from "./mistakes/codec.ts";
 import { storageMistakes } from "./mistakes/storage.ts";
 import { transportMistakes } from "./mistakes/transport.ts";
-
-beforeAll(buildDependencies);
 
 test.each([
   { template: "archive", inapplicable: 1, isDurable: true },

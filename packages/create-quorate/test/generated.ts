@@ -2,7 +2,7 @@
 
 import { readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { type Ended, run, start } from "@quorate/testkit/processes";
+import { type Ended, start } from "@quorate/testkit/processes";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { createPackage } from "../src/create-package.ts";
 
@@ -10,12 +10,6 @@ import { createPackage } from "../src/create-package.ts";
 export type Edit = readonly [file: string, before: string, after: string];
 
 const ownFolder = join(import.meta.dirname, "..");
-
-/** Builds the packages that adapters import, unless turbo has done so. */
-export async function buildDependencies(): Promise<void> {
-  if (process.env["QUORATE_BUILT"] === "true") return;
-  await run(["tsc", "-b", "../conformance"], { cwd: ownFolder });
-}
 
 /** Returns the folder of a new package. */
 export function generate(template: string, edits: readonly Edit[] = []): string {

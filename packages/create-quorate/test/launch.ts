@@ -14,7 +14,7 @@ export async function launch(template: string, variables: Readonly<Record<string
   const [port] = await findFreePorts(1);
   const cache = process.env["NODE_COMPILE_CACHE"];
   const env = { NODE_COMPILE_CACHE: cache, PORT: String(port), QUORATE_ADMIN: "0", ...variables };
-  const child = spawn(process.execPath, ["--conditions=quorate-source", main], { cwd, env });
+  const child = spawn(process.execPath, [main], { cwd, env });
   let output = "";
   for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (output += text));
   const ended = once(child, "close").then(() => ({ exitCode: child.exitCode, output }));

@@ -3,8 +3,7 @@ import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 
-const node = (...args: string[]) =>
-  spawnSync(process.execPath, ["--conditions=quorate-source", ...args], { encoding: "utf8" });
+const node = (...args: string[]) => spawnSync(process.execPath, args, { encoding: "utf8" });
 
 test.each(["app", "sqlite"])("the template %s passes its tests", (template) => {
   const suite = join(import.meta.dirname, "../templates", template, "test/conformance.ts");

@@ -152,8 +152,8 @@ function linearizability(...args: readonly string[]) {
 }
 
 function run(args: readonly string[], input: string) {
-  const program = join(import.meta.dirname, "../src/cli.ts");
-  const nodeArgs = ["--conditions=quorate-source", program, ...args];
+  const program = join(import.meta.dirname, "../dist/cli.js");
+  const nodeArgs = [program, ...args];
   return spawnSync(process.execPath, nodeArgs, {
     encoding: "utf8",
     input,

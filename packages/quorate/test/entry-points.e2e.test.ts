@@ -1,22 +1,37 @@
 // Each entry point loads only what its users need.
 
 import { execFileSync } from "node:child_process";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { archiveKeys } from "@quorate/testkit/archive-keys";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";
 
-/** Returns the URLs of all modules that an import loads, in a new process. */
-function modulesOf(specifier: string): readonly string[] {
+/** Returns the URLs of all the files that the imports load, in a new process. */
+function filesOf(...specifiers: readonly string[]): readonly string[] {
   return linesOf(`
     import { registerHooks } from "node:module";
     registerHooks({ load: (url, context, next) => (console.log(url), next(url, context)) });
-    await import("${specifier}");`);
+    for (const specifier of ${JSON.stringify(specifiers)}) await import(specifier);`);
 }
+
+/** Like `filesOf`, but replaces each of our bundles with the source files that it contains. */
+function modulesOf(...specifiers: readonly string[]): readonly string[] {
+  return filesOf(...specifiers).flatMap((url) => {
+    const map = new URL(`${url}.map`);
+    if (!isOurs(url) || !existsSync(map)) return url;
+    const { sources }: { sources: string[] } = JSON.parse(readFileSync(map, "utf8"));
+    return sources.map((source) => new URL(source, map).href);
+  });
+}
+
+const isOurs = (url: string) => url.startsWith("file:") && !url.includes("/node_modules/");
+const raftAndAdapters = ["raft", "storage-file", "transport-tcp", "codec-msgpack"];
+const library = raftAndAdapters.map((name) => `@quorate/${name}`);
 
 /** Runs a program in a new process and returns its output. */
 function linesOf(program: string): readonly string[] {
-  const flags = ["--conditions=quorate-source", "--input-type=module", "--eval", program];
+  const flags = ["--input-type=module", "--eval", program];
   const cwd = join(import.meta.dirname, "..");
   return execFileSync(process.execPath, flags, { cwd, encoding: "utf8" }).trim().split("\n");
 }
@@ -38,15 +53,18 @@ test("the steps of a start load no server and no transport in advance", () => {
 });
 
 test("Raft with a storage and a transport loads nothing of tables, server or SQLite", () => {
-  const names = ["raft", "storage-file", "transport-tcp", "codec-msgpack"];
-  const modules = names.flatMap((name) => modulesOf(`@quorate/${name}`));
+  const modules = modulesOf(...library);
   const loaded = modules.flatMap((url) => /\/packages\/([\w-]+)\/src/.exec(url)?.[1] ?? []);
-  expect(new Set(loaded)).toEqual(new Set([...names, "core", "contracts", "connection"]));
+  expect(new Set(loaded)).toEqual(new Set([...raftAndAdapters, "core", "contracts", "connection"]));
+});
+
+test("Raft with a storage and a transport loads at most 45 of our files", () => {
+  expect(filesOf(...library).filter(isOurs).length).toBeLessThanOrEqual(45);
 });
 
 test("the entry point for browsers loads no module of Node and no node", () => {
   const modules = modulesOf("quorate/client");
-  expect(modules).toContainEqual(expect.stringContaining("/quorate/src/state.ts"));
+  expect(modules).toContainEqual(expect.stringContaining("/packages/client/src/"));
   expect(modules.filter((url) => /^node:|\/packages\/node\//.test(url))).toEqual([]);
 });
 

@@ -20,7 +20,7 @@ export function newProject(program: string) {
   const lines: string[] = [];
   const launch = (variables: Readonly<Record<string, string | undefined>> = {}) => {
     const env = { NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"], ...variables };
-    const flags = ["--conditions=quorate-source", "app.mjs"];
+    const flags = ["app.mjs"];
     const child = spawn(process.execPath, flags, { cwd: folder, env });
     const exitCode = once(child, "close").then(() => child.exitCode);
     const own: string[] = [];

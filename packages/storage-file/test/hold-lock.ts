@@ -1,7 +1,7 @@
 // A program that opens a directory, prints "open" or the error's code, and runs until it is killed.
 
 import { codeOf } from "@quorate/contracts";
-import { fileLogStorage } from "../src/index.ts";
+import { fileLogStorage } from "@quorate/storage-file";
 
 const storage = fileLogStorage({ directory: process.argv[2] ?? "", segmentBytes: 64 * 1024 });
 try {

@@ -22,7 +22,7 @@ async function startHolder(
   directory: string,
 ): Promise<{ readonly child: ChildProcess; readonly said: string }> {
   const script = join(import.meta.dirname, "hold-lock.ts");
-  const child = spawn(process.execPath, ["--conditions=quorate-source", script, directory], {
+  const child = spawn(process.execPath, [script, directory], {
     stdio: ["ignore", "pipe", "inherit"],
   });
   children.push(child);
@@ -45,7 +45,7 @@ test("a worker of node:cluster locks a directory with a long path", async () => 
   const settings = {
     exec: join(import.meta.dirname, "hold-lock.ts"),
     args: [directory],
-    execArgv: ["--conditions=quorate-source"],
+    execArgv: [],
   };
   const primary = `const cluster = require("node:cluster");
     cluster.setupPrimary(${JSON.stringify(settings)});

@@ -1,6 +1,6 @@
 // A program that opens a directory, prints "open" or its error, and runs until it is killed.
 
-import { sqliteLogStorage } from "../src/index.ts";
+import { sqliteLogStorage } from "@quorate/storage-sqlite";
 
 try {
   await sqliteLogStorage({ directory: process.argv[2] ?? "" }).load();

@@ -22,7 +22,7 @@ async function startHolder(
   directory: string,
 ): Promise<{ readonly child: ChildProcess; readonly said: string }> {
   const script = join(import.meta.dirname, "hold-lock.ts");
-  const child = spawn(process.execPath, ["--conditions=quorate-source", script, directory], {
+  const child = spawn(process.execPath, [script, directory], {
     stdio: ["ignore", "pipe", "inherit"],
   });
   children.push(child);

@@ -15,7 +15,7 @@ beforeEach(skipWithoutNatsServer);
 /** Starts a process with one transport. */
 function startProcess(url: string) {
   const script = new URL("./fixtures/start-and-close.ts", import.meta.url).pathname;
-  const child = spawn(process.execPath, ["--conditions=quorate-source", script, url], {
+  const child = spawn(process.execPath, [script, url], {
     stdio: ["pipe", "pipe", "inherit"],
   });
   onTestFinished(() => void child.kill("SIGKILL"));

@@ -14,7 +14,7 @@ type Line = { readonly type: string; readonly round?: number };
 /** A server in a process that can be stopped. */
 function startListener(url: string) {
   const script = new URL("./fixtures/listener.ts", import.meta.url).pathname;
-  const child = spawn(process.execPath, ["--conditions=quorate-source", script, url], {
+  const child = spawn(process.execPath, [script, url], {
     stdio: ["ignore", "pipe", "inherit"],
   });
   onTestFinished(() => void child.kill("SIGKILL"));

@@ -30,7 +30,7 @@ test.each(["running", "paused"])(
   "a broker that is %s is gone when its parent was killed",
   async (state) => {
     const script = new URL("./fixtures/start-broker.ts", import.meta.url).pathname;
-    const parent = spawn(process.execPath, ["--conditions=quorate-source", script, state], {
+    const parent = spawn(process.execPath, [script, state], {
       stdio: ["ignore", "pipe", "inherit"],
     });
     onTestFinished(() => void parent.kill("SIGKILL"));

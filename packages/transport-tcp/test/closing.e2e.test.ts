@@ -8,7 +8,7 @@ import { addressOf, append, beat, Stage } from "./stage.ts";
 
 test("a process whose transports are closed ends by itself", async () => {
   const script = new URL("./fixtures/start-and-close.ts", import.meta.url).pathname;
-  const child = spawn(process.execPath, ["--conditions=quorate-source", script], {
+  const child = spawn(process.execPath, [script], {
     stdio: ["ignore", "pipe", "inherit"],
   });
   const output: Buffer[] = [];

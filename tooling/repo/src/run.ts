@@ -6,6 +6,8 @@ import { root } from "./workspace.ts";
 export interface Command {
   readonly program: string;
   readonly args: readonly string[];
+  /** Replaces this process's environment variables. */
+  readonly env?: NodeJS.ProcessEnv;
   /**
    * Where to send the program's output. Defaults to `"inherit"`.
    *
@@ -16,8 +18,8 @@ export interface Command {
 }
 
 /** Resolves to the program's exit code, or 1 if it fails to start or is killed by a signal. */
-export async function run({ program, args, output = "inherit" }: Command): Promise<number> {
-  const child = spawn(program, args, { cwd: root, stdio: streamsFor(output) });
+export async function run({ program, args, env, output = "inherit" }: Command): Promise<number> {
+  const child = spawn(program, args, { cwd: root, env, stdio: streamsFor(output) });
   const chunks: Buffer[] = [];
   child.stdout?.on("data", (chunk: Buffer) => chunks.push(chunk));
   child.stderr?.on("data", (chunk: Buffer) => chunks.push(chunk));

@@ -2,6 +2,7 @@
 
 export const tiers = [
   { name: "fast", suffix: ".test.ts", task: "test" },
+  { name: "slow", suffix: ".slow.test.ts", task: "test:slow" },
   { name: "lint", suffix: ".lint.test.ts", task: "lint" },
   { name: "e2e", suffix: ".e2e.test.ts", task: "test:e2e" },
   { name: "search", suffix: ".search.test.ts", task: "test:search" },

@@ -1,5 +1,5 @@
 // The Vitest configuration shared by all packages, with one project per test tier. Packages import
-// each other's source directly, so you don't need to build before running tests.
+// each other's source directly, so only the tiers that start real processes need a build.
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { TestUserConfig, ViteUserConfig } from "vitest/config";
@@ -19,9 +19,6 @@ type Overrides = TestUserConfig & {
 /** The tier being run, if Vitest was started by Turbo. */
 const turboTier =
   "TURBO_HASH" in process.env ? tierOfTask(process.env["npm_lifecycle_event"]) : undefined;
-
-// Turbo runs the build before the e2e tier, so these tests can use the built service and site.
-if (turboTier?.name === "e2e") process.env["QUORATE_BUILT"] = "true";
 
 shareCompileCache();
 
@@ -70,8 +67,12 @@ export const exactGarbageCollection: TestUserConfig = {
  */
 export const onlyComputing: TestUserConfig = { testTimeout: 0, hookTimeout: 0 };
 
+/** The tiers that build the package first, so that their child processes run what users get. */
+const builtTiers: readonly Tier["name"][] = ["e2e", "deep", "deploy"];
+
 const settingsOfTier: Readonly<Record<Tier["name"], TestUserConfig>> = {
   fast: {},
+  slow: {},
   lint: onlyComputing,
   // End-to-end tests can modify their own process, and a single file starts enough child processes
   // to saturate the host.
@@ -128,8 +129,14 @@ function projectOf(tier: Tier, overrides: TestUserConfig): ViteUserConfig {
       expect: { poll: { timeout: conditionMs } },
       ...settingsOfTier[tier.name],
       ...overrides,
+      ...(builtTiers.includes(tier.name) && afterBuilding(overrides)),
     },
   };
+}
+
+function afterBuilding({ globalSetup = [] }: TestUserConfig): TestUserConfig {
+  const build = resolve(import.meta.dirname, "build-first.ts");
+  return { globalSetup: [build, globalSetup].flat(), env: { QUORATE_BUILT: "true" } };
 }
 
 /**

@@ -6,7 +6,7 @@ import { skipWithoutS3Server } from "@quorate/testkit/s3-server";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { until } from "../../src/wait.ts";
 
-const program = fileURLToPath(new URL("../../src/main.ts", import.meta.url));
+const program = fileURLToPath(new URL("../../dist/main.js", import.meta.url));
 
 /** Starts the demo without a terminal. */
 function startDemo(...args: readonly string[]) {
@@ -14,7 +14,7 @@ function startDemo(...args: readonly string[]) {
 }
 
 function startDemoIn(env: NodeJS.ProcessEnv, ...args: readonly string[]) {
-  const child = spawn(process.execPath, ["--conditions=quorate-source", program, ...args], {
+  const child = spawn(process.execPath, [program, ...args], {
     stdio: ["ignore", "pipe", "pipe"],
     env,
   });

@@ -21,10 +21,7 @@ export type TestCluster = {
 
 export type TransportName = "tcp" | "tcp+tls" | "nats";
 
-/**
- * The bundle that users run, if the test command of the workspace has just built it. Otherwise the
- * sources.
- */
+/** The bundle that users run, except in the fast tier, which runs the source. */
 export const testedCommand = serverCommand();
 
 export const allTransports: readonly TransportName[] = ["tcp", "tcp+tls", "nats"];

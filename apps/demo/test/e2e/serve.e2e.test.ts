@@ -11,7 +11,7 @@ import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
 import { findFreePorts, findTakenPorts, fixedPorts } from "../../src/ports.ts";
 
-const program = join(import.meta.dirname, "../../src/main.ts");
+const program = join(import.meta.dirname, "../../dist/main.js");
 const readme = readFileSync(join(import.meta.dirname, "../../../../README.md"), "utf8");
 const [, curlLines = "false", shownResponses = ""] =
   /```sh\n(curl [^`]+)\n```\s+```text\n([^`]+)\n```/.exec(readme) ?? [];
@@ -76,7 +76,7 @@ async function freeFirstPort(): Promise<number> {
 }
 
 function launch() {
-  const args = ["--conditions=quorate-source", program, "--serve", "--port", String(port)];
+  const args = [program, "--serve", "--port", String(port)];
   // A terminal sends Ctrl-C to a whole process group, so the command gets a group of its own.
   const child = spawn(process.execPath, args, { cwd, detached: true });
   const exitCode = once(child, "close").then(([code]) => code);

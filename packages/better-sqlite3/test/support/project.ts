@@ -14,10 +14,10 @@ type Variables = NodeJS.ProcessEnv;
 const PACKAGE = join(import.meta.dirname, "../..");
 const ORIGINAL = "node_modules/better-sqlite3";
 
-const common = { NODE_OPTIONS: "--conditions=quorate-source", QUORATE_OPTIONS_FILE: "options.mjs" };
+const common = { QUORATE_OPTIONS_FILE: "options.mjs" };
 
 export const preload = {
-  NODE_OPTIONS: `${common.NODE_OPTIONS} --import @quorate/better-sqlite3/register`,
+  NODE_OPTIONS: "--import @quorate/better-sqlite3/register",
   QUORATE_DATABASE: "shop.db",
 };
 

@@ -11,7 +11,7 @@ test.each([
   { moment: "after a write", flags: ["--write"], exitCode: 4 },
 ])("a crash $moment ends with $exitCode", { timeout: 30_000 }, ({ flags, exitCode }) => {
   const options = { encoding: "utf8", timeout: 25_000 } as const;
-  const argv = ["--conditions=quorate-source", program, "act", ...flags];
+  const argv = [program, "act", ...flags];
   const { status, stderr } = spawnSync(process.execPath, argv, options);
   expect(stderr).toContain("the disk is full");
   expect(status).toBe(exitCode);

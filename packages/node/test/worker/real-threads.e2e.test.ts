@@ -133,20 +133,20 @@ async function outputOf(entry: URL): Promise<string> {
     } catch (error) {
       console.log(error.code, error.details.reason, error.hint);
     }`;
-  const flags = ["--conditions=quorate-source", "--max-old-space-size=256", "--input-type=module"];
+  const flags = ["--max-old-space-size=256", "--input-type=module"];
   return (await promisify(execFile)(process.execPath, [...flags, "--eval", program])).stdout;
 }
 
 test("a process with flags that workers reject starts a node, and ends after close", async () => {
-  expect(await outputOf(new URL("../../src/index.ts", import.meta.url))).toBe("closed\n");
+  expect(await outputOf(new URL("../../dist/index.js", import.meta.url))).toBe("closed\n");
 });
 
 test("without the worker's file, the start says what to keep external", async () => {
   const directory = temporaryDirectory();
   const root = join(import.meta.dirname, "../..");
-  const filter = (path: string) => !path.endsWith("main.ts");
-  await cp(join(root, "src"), join(directory, "src"), { recursive: true, filter });
+  const filter = (path: string) => !path.endsWith("main.js");
+  await cp(join(root, "dist"), join(directory, "dist"), { recursive: true, filter });
   await symlink(join(root, "node_modules"), join(directory, "node_modules"));
-  const output = await outputOf(pathToFileURL(join(directory, "src/index.ts")));
+  const output = await outputOf(pathToFileURL(join(directory, "dist/index.js")));
   expect(output).toMatch(/^QUORATE_WORKER_FAILED notStarted .*@quorate\/node.* external/);
 });

@@ -108,11 +108,11 @@ describe("SQLite's own checkpoints", () => {
     async (exit) => {
       const data = temporaryDirectory();
       const program = `
-        import { openDatabase } from "${new URL("../../src/index.ts", import.meta.url).href}";
+        import { openDatabase } from "${new URL("../../dist/index.js", import.meta.url).href}";
         const db = await openDatabase({ data: process.argv[1] });
         await db.sql\`create table t as select 1 as a\`;
         ${exit};`;
-      const flags = ["--conditions=quorate-source", "-e", program, data];
+      const flags = ["-e", program, data];
       await once(spawn(process.execPath, flags, { stdio: "inherit" }), "exit");
       const file = databasePath({ directory: join(data, "sqlite"), generation: 0 });
 

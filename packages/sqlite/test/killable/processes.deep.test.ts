@@ -29,7 +29,7 @@ test.for([
   const data = temporaryDirectory();
   const script = `
     import { subscribe } from "node:diagnostics_channel";
-    import { openDatabase } from "${new URL("../../src/index.ts", import.meta.url).href}";
+    import { openDatabase } from "${new URL("../../dist/index.js", import.meta.url).href}";
     subscribe("child_process", (child) => child.process.on("spawn", () => console.log("%s", child.process.pid)));
     const die = () => void setImmediate(() => process.kill(process.pid, "SIGKILL"));
     const db = await openDatabase({ data: "${data}", setup: (c) => c.function("began", die) });
@@ -38,7 +38,7 @@ test.for([
     ${rest}`;
   const file = `${temporaryDirectory()}/script.mjs`;
   writeFileSync(file, script);
-  const child = spawn(process.execPath, ["--conditions=quorate-source", file]);
+  const child = spawn(process.execPath, [file]);
   onTestFinished(() => void child.kill("SIGKILL"));
   const [output] = await Promise.all([text(child.stdout), once(child, "exit")]);
   expect(output).toMatch(/^\d+\n$/);

@@ -16,11 +16,7 @@ export type Variables = Readonly<Record<string, string>>;
  * engine.
  */
 const usersOwn = /^(QUORATE_|AWS_|DOCKER_CONTEXT$|BUILDX_BUILDER$|COMPOSE_(?!BAKE$))/;
-const cli = [
-  process.execPath,
-  "--conditions=quorate-source",
-  join(root, "packages/cli/src/bin.ts"),
-];
+const cli = [process.execPath, join(root, "packages/cli/dist/bin.js")];
 const preamble = `set -euo pipefail; quorate() { ${quote(cli)} "$@"; }`;
 
 export class Shell {

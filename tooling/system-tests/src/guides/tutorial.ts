@@ -48,17 +48,13 @@ async function withFreePorts(blocks: readonly Snippet[]): Promise<readonly Snipp
   }));
 }
 
-function terminalIn(cwd: string, env = process.env) {
-  return { cwd, env: { ...env, NODE_OPTIONS: "--conditions=quorate-source" } };
-}
-
 /**
  * Runs a script that starts a server on its last line. The server is stopped when the test ends.
  */
 export function launch(project: string, script: string) {
   // Use `exec` so that signals go to the server rather than the shell.
   const command = script.replace(/.+$/, "exec env $& 2>&1");
-  const child = spawn("sh", ["-c", command], terminalIn(project));
+  const child = spawn("sh", ["-c", command], { cwd: project });
   const closed = once(child, "close");
   let output = "";
   child.stdout.on("data", (bytes) => (output += bytes));
@@ -81,6 +77,6 @@ export async function expectCommentedOutput(
   script: string,
   env = process.env,
 ): Promise<void> {
-  const { stdout } = await promisify(execFile)("sh", ["-ec", script], terminalIn(project, env));
+  const { stdout } = await promisify(execFile)("sh", ["-ec", script], { cwd: project, env });
   expect(stdout.trim().split("\n")).toEqual(script.match(/(?<=# ).+/g));
 }

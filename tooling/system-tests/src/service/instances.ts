@@ -49,7 +49,7 @@ export class Instances {
     const line = `start --config ~/cluster.json ${listen} --listen-client ${client} ${flags}`;
     const words = line.split(" ").map((word) => this.#site.path(word));
     const setUp = this.#dns === undefined ? [] : [flagForDnsServer(this.#dns)];
-    const child = spawn(process.execPath, ["--conditions=quorate-source", ...setUp, bin, ...words]);
+    const child = spawn(process.execPath, [...setUp, bin, ...words]);
     for (const stream of [child.stdout, child.stderr]) {
       stream.on("data", (text) => (this.log += String(text)));
     }

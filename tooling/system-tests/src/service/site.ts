@@ -115,7 +115,7 @@ export class Site {
       this.logs[id] = (this.logs[id] ?? "") + text;
       isReady ||= text.includes('"msg":"ready"');
     };
-    const child = spawn(process.execPath, ["--conditions=quorate-source", bin, ...words]);
+    const child = spawn(process.execPath, [bin, ...words]);
     const closed = once(child, "close");
     for (const stream of [child.stdout, child.stderr]) stream.setEncoding("utf8").on("data", write);
     this.#running.set(id, (signal) => {

@@ -6,8 +6,8 @@ import { join } from "node:path";
 import { root } from "@quorate/repo/workspace";
 import { run } from "@quorate/testkit/processes";
 
-/** The `NODE_OPTIONS` value that preloads the driver from this workspace's source code. */
-export const PRELOAD = "--conditions=quorate-source --import @quorate/better-sqlite3/register";
+/** The `NODE_OPTIONS` value that preloads the driver. */
+export const PRELOAD = "--import @quorate/better-sqlite3/register";
 
 export async function install(
   source: "sqlite-tools" | "sqlite-tools/strapi" | "sqlite-tools/hocuspocus",

@@ -46,7 +46,7 @@ export async function startServer(
   const cwd = mkdtempSync(join(project, "run-"));
   const env = { ...variables, PORT: String(port) };
   const place = { cwd, env, deadlineMs: 3_600_000 };
-  const started = start([process.execPath, "--conditions=quorate-source", ...args], place);
+  const started = start([process.execPath, ...args], place);
   onTestFinished(() => started[Symbol.asyncDispose]());
   await started.printed("listening");
   return { url: `http://127.0.0.1:${port}`, process: started };

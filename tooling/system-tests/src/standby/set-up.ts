@@ -76,7 +76,6 @@ export class Machine {
     files.replace("variables", "=3000", `=${this.port}`);
     files.replace("variables", /10\.0\.0\.1.*/, peers);
     files.replace("variables", /\/(var\/lib|etc\/sv)\/app/g, files.folder);
-    files.replace("variables", "--import", "--conditions=quorate-source --import");
     files.replace("variables", "2020-01-01T00:00Z", new Date(Date.now() + 3_600_000).toISOString());
 
     files.write("stored-edits", "");

@@ -66,7 +66,7 @@ async function startCluster(): Promise<Host> {
 
 /** The guides assume an open cluster, so supply the token and CA without changing the commands. */
 async function setUpClients(shell: Shell, url: string): Promise<Shell> {
-  const cli = `"${process.execPath}" --conditions=quorate-source "${root}/apps/counter/src/bin.ts"`;
+  const cli = `"${process.execPath}" "${root}/apps/counter/dist/bin.js"`;
   shell.write("quorate-counter", `#!/bin/sh\nexec ${cli} "$@"\n`);
   await shell.run("chmod +x quorate-counter");
   const curlOptions = [
@@ -145,7 +145,7 @@ async function runProgram({ shell, url }: Host, code: string): Promise<void> {
   const PROGRAM = code
     .replace(urlInGuides, url)
     .replace("endpoints:", `token: ${token}, tls: { ca: ${ca} }, endpoints:`);
-  const node = `"${process.execPath}" --conditions=quorate-source --input-type=module-typescript`;
+  const node = `"${process.execPath}" --input-type=module-typescript`;
   // Run it in this package, where its imports can be resolved.
   await shell.in(import.meta.dirname, { PROGRAM }).run(`${node} --eval "$PROGRAM"`);
 }

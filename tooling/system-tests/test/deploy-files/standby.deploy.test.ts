@@ -64,7 +64,7 @@ async function startEditing() {
 
 async function untilHealthy({ machines }: SetUp): Promise<void> {
   const endpoints = machines.map(({ adminPort }) => `http://127.0.0.1:${adminPort}`).join();
-  const cli = ["node", "--conditions=quorate-source", "packages/cli/src/bin.ts"] as const;
+  const cli = ["node", "packages/cli/dist/bin.js"] as const;
   const status = () => run([...cli, "status", "--endpoints", endpoints], { cwd: root });
   await expect.poll(status).toMatch(/tolerates 1 more failure.*active node/s);
 }

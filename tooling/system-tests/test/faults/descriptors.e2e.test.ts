@@ -10,7 +10,7 @@ const program = fileURLToPath(new URL("../../src/faults/without-descriptors.ts",
 test.each(["file", "sqlite"])(
   "a database on the storage %s keeps running",
   async (type) => {
-    const node = [process.execPath, "--conditions=quorate-source", program];
+    const node = [process.execPath, program];
     const limited = ["sh", "-c", 'ulimit -n 512; exec "$@"', "sh"] as const;
 
     const output = await run([...limited, ...node, type, temporaryDirectory()]);

@@ -28,12 +28,7 @@ describe("after a loss of power", () => {
       const acknowledged: Acknowledged = { entry: 0, snapshot: 0, base: 0 };
       try {
         for (let cut = 1; cut <= cuts; cut += 1) {
-          const writer = start([
-            process.execPath,
-            "--conditions=quorate-source",
-            program,
-            join(point, "data"),
-          ]);
+          const writer = start([process.execPath, program, join(point, "data")]);
           // On a busy machine, a life that only the clock measures may end before the first write.
           await writer.printed("warm ");
           await new Promise((resolve) => setTimeout(resolve, 20 + Math.random() * longestLifeMs));

@@ -104,7 +104,7 @@ async function runScript(root: string, name: string): Promise<void> {
   const placeholder = `import { SqliteMachine as OrdersMachine } from "${example}";\n`;
   writeFileSync(join(root, "script.mts"), placeholder + code);
   symlinkSync(join(import.meta.dirname, "../../node_modules"), join(root, "node_modules"));
-  const args = ["--conditions=quorate-source", "script.mts"];
+  const args = ["script.mts"];
   await promisify(execFile)(process.execPath, args, { cwd: root });
 }
 

@@ -8,7 +8,7 @@ import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";
 import { PRELOAD } from "../../src/sqlite-tools/install.ts";
 
-const RESTORE = [process.execPath, join(root, "packages/cli/src/bin.ts"), "restore"] as const;
+const RESTORE = [process.execPath, join(root, "packages/cli/dist/bin.js"), "restore"] as const;
 
 function program(options: string, call: string) {
   const open = `require("@quorate/better-sqlite3")(process.env.QUORATE_DATABASE, ${options})`;

@@ -9,12 +9,12 @@ import { expect, test, vi } from "vitest";
 
 const root = new URL("../../../../", import.meta.url);
 const sources = {
-  "@quorate/cli": "packages/cli/src/index.ts",
-  "@quorate/counter/main": "apps/counter/src/main.ts",
+  "@quorate/cli": "packages/cli/dist/index.js",
+  "@quorate/counter/main": "apps/counter/dist/main.js",
   "./dist/src/index.js": "packages/create-quorate/templates/storage/src/index.ts",
 };
 const start = [
-  "--conditions=quorate-source service.mjs start --id n1 --data data",
+  "service.mjs start --id n1 --data data",
   "--members n1=127.0.0.1:1,127.0.0.1:2 --listen-peer 127.0.0.1:0 --listen-http 127.0.0.1:0",
 ].flatMap((words) => words.split(" "));
 const patience = { timeout: 60_000 };
@@ -27,7 +27,7 @@ test("a generated storage keeps the counters of a killed service, and is recover
   const withFiles = spawnSync(process.execPath, start, { cwd, encoding: "utf8", ...patience });
   expect(withFiles.stderr).toContain('"journal" storage, not "file"');
 
-  const recover = "--conditions=quorate-source service.mjs recover --into new --id n1 --yes";
+  const recover = "service.mjs recover --into new --id n1 --yes";
   const recovered = spawnSync(process.execPath, recover.split(" "), { cwd, ...patience });
   expect(String(recovered.stdout)).toContain('with storage type "journal"');
   renameSync(join(cwd, "data"), join(cwd, "old"));

@@ -12,8 +12,8 @@ const source = (path: string) => new URL(`../../../../${path}`, import.meta.url)
 const template = (name: string) => source(`packages/create-quorate/templates/${name}/src/index.ts`);
 
 const service = `
-  import { runCli } from "${source("packages/cli/src/index.ts")}";
-  import { program } from "${source("apps/counter/src/main.ts")}";
+  import { runCli } from "${source("packages/cli/dist/index.js")}";
+  import { program } from "${source("apps/counter/dist/main.js")}";
   import { textCodec } from "${template("codec")}";
   import { journal } from "${template("storage")}";
   import { socketTransport } from "${template("transport")}";
@@ -73,7 +73,6 @@ async function prepare() {
   const place = { cwd, env: { QUORATE_ENDPOINTS } };
   const commandOf = (line: string): Command => [
     process.execPath,
-    "--conditions=quorate-source",
     "service.mjs",
     ...line.trim().split(" "),
   ];

@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { publishedPackages, root } from "@quorate/repo/workspace";
 
-/** Returns each entry point with its source file. Those without a built file are not published. */
+/** Returns each entry point with its built file. Those without one aren't published. */
 export function entryPoints(): readonly { readonly entry: string; readonly file: string }[] {
   return publishedPackages().flatMap(({ folder, manifest }) =>
     Object.entries(manifest.exports ?? {}).flatMap(([path, target]) => {
@@ -10,7 +10,7 @@ export function entryPoints(): readonly { readonly entry: string; readonly file:
       // A preload is for `node --import`. It exports nothing, and must change its host.
       if (path === "./register") return [];
       const entry = join(manifest.name.replace("@quorate/", ""), path);
-      return [{ entry, file: join(root, folder, target["quorate-source"] ?? "") }];
+      return [{ entry, file: join(root, folder, target["default"]) }];
     }),
   );
 }

@@ -16,7 +16,7 @@ function run(program: string): { readonly status: number | null; readonly stderr
     const modules = ${JSON.stringify(modules)};
     const load = (entry) => import(modules[entry]);
     ${program}`;
-  const flags = ["--conditions=quorate-source", "--no-warnings", "--input-type=module"];
+  const flags = ["--no-warnings", "--input-type=module"];
   const options = { input: source, encoding: "utf8" } as const;
   const { status, stderr } = spawnSync(process.execPath, [...flags, "--import", guard], options);
   return { status, stderr };
@@ -43,8 +43,8 @@ test("no import of a published module changes the host", () => {
 
 test("the counter service only replaces `Response` when it's started as an executable", () => {
   const prepare = `process.argv = [process.execPath, "quorate-counter", "start", "--help"];`;
-  const main = import.meta.resolve("@quorate/counter/main");
-  const executable = run(`${prepare} await import("${new URL("bin.ts", main).href}");`);
+  const main = modules["counter/main"];
+  const executable = run(`${prepare} await import("${new URL("bin.js", main).href}");`);
   const embedded = run(`${prepare} await (await import("${main}")).main([]);`);
   expect(executable.stderr).toContain("Response");
   expect(embedded.stderr).not.toContain("Response");
@@ -64,8 +64,7 @@ test("the packages that no example uses do not change the host while they work",
     });
     await service.node.ready();
     await fetch(service.url + "/v1/counters/hits/increments", { method: "POST" });
-    // Not the page: when the sources run, a bundler makes it. The published page is bundled.
-    for (const path of ["/metrics", "/openapi.json"]) {
+    for (const path of ["/", "/metrics", "/openapi.json"]) {
       await (await fetch(service.url + path)).text();
     }
     await service.close();

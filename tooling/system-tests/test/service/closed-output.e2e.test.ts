@@ -19,13 +19,7 @@ test.each(["counter watch", "status --watch"])(
     const node = await startNode({ cluster: "c", id: "a", members, state: serviceState, ...place });
     await using service = await serve(node, { http: 0 });
     await node.call.counters.add({ name: "hits", by: 1 });
-    const argv = [
-      "--conditions=quorate-source",
-      bin,
-      ...words.split(" "),
-      "--endpoints",
-      service.url ?? "",
-    ];
+    const argv = [bin, ...words.split(" "), "--endpoints", service.url ?? ""];
     const child = spawn(process.execPath, argv);
     onTestFinished(() => void child.kill());
     child.stdout.destroy();

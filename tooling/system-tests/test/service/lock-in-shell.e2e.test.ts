@@ -29,7 +29,7 @@ const env = {
   SHELL: "/bin/sh",
   NODE_COMPILE_CACHE: cache,
   QUORATE_ENDPOINTS: service.url,
-  LOCK: `${process.execPath} --conditions=quorate-source ${bin} lock --ttl-ms 600000`,
+  LOCK: `${process.execPath} ${bin} lock --ttl-ms 600000`,
 };
 const helpers = "await() { until [ -s $1 ]; do sleep 0.02; done; }\n";
 /** A program that writes its process id to the file `started`, and runs until `end` exists. */

@@ -24,7 +24,7 @@ let bucket: S3Server;
 
 beforeAll(async () => {
   await install("sqlite-tools", project.path);
-  const script = `#!/bin/sh\nexec node "${join(root, "packages/cli/src/bin.ts")}" "$@"\n`;
+  const script = `#!/bin/sh\nexec node "${join(root, "packages/cli/dist/bin.js")}" "$@"\n`;
   writeFileSync(join(commands, "quorate"), script, { mode: 0o755 });
 });
 afterAll(() => project[Symbol.dispose]());

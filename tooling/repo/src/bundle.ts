@@ -1,0 +1,84 @@
+// Builds a package's JavaScript as one file per entry point, plus the chunks that they share.
+// Node.js takes about a millisecond to load an ES module, however small it is, so publishing one
+// file per source file would make startup several times slower.
+import { globSync, readFileSync, rmSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { build, type Plugin } from "rolldown";
+import { parseSource } from "./tidy/source.ts";
+import type { Manifest } from "./workspace.ts";
+
+/**
+ * Replaces the JavaScript in the package's `dist` directory.
+ *
+ * @param loadedByPath Source files that nothing imports, such as a worker thread's entry point.
+ */
+export async function bundlePackage(
+  folder: string,
+  loadedByPath: readonly string[] = [],
+): Promise<void> {
+  const inFolder = (file: string): string => resolve(folder, file);
+  const manifest: Manifest = JSON.parse(readFileSync(inFolder("package.json"), "utf8"));
+  const sources = globSync("src/**/*.ts", { cwd: folder }).map(inFolder);
+  const fixedInPlace = sources.filter(usesImportMeta);
+  const entries = [...publishedSources(manifest), ...loadedByPath].map(inFolder);
+
+  for (const file of globSync("dist/**/*.{js,js.map}", { cwd: folder })) rmSync(inFolder(file));
+  const sourceRoot = inFolder("src");
+  const outputName = (file: string): string => file.slice(sourceRoot.length + 1, -".ts".length);
+  await build({
+    cwd: folder,
+    input: Object.fromEntries(
+      [...entries, ...fixedInPlace].map((file) => [outputName(file), file]),
+    ),
+    // Dependencies stay separate, but the helpers that `using` compiles to have to be included.
+    external: /^(?!@oxc-project\/runtime)[\w@][^\\]*$/,
+    plugins: [keepSeparate(fixedInPlace)],
+    platform: "neutral",
+    preserveEntrySignatures: "strict",
+    transform: { target: "node22" },
+    output: {
+      dir: "dist",
+      // By default, a chunk is named after one of its modules, which misleads in a stack trace.
+      chunkFileNames: "chunk-[hash].js",
+      minifyInternalExports: false,
+      // Annotations tell an application's bundler which calls to drop and which imports to skip.
+      comments: { annotation: true, jsdoc: false, legal: false },
+      sourcemap: true,
+      // The maps point to the `src` directory, which is published too.
+      sourcemapExcludeSources: true,
+    },
+  });
+}
+
+/** Returns the source files of the package's published entry points and executables. */
+function publishedSources({ exports = {}, bin = {} }: Manifest): readonly string[] {
+  const exported = Object.values(exports).flatMap((target) =>
+    typeof target === "string" ? [] : (target["default"] ?? []),
+  );
+  const outputs = [...exported, ...Object.values(bin)];
+  return outputs.map((file) => file.replace(/^\.\/dist\/(.+)\.js$/, "src/$1.ts"));
+}
+
+/**
+ * A module that uses `import.meta` depends on its own path, either to find a worker's file or so
+ * that a worker can import it again (see `portable`).
+ */
+function usesImportMeta(file: string): boolean {
+  const text = readFileSync(file, "utf8");
+  return text.includes("import.meta") && parseSource(file, text).module.importMetas.length > 0;
+}
+
+/** Makes other modules import these files by path, so that they're never moved into a chunk. */
+function keepSeparate(files: readonly string[]): Plugin {
+  return {
+    name: "keep-separate",
+    resolveId(specifier, importer) {
+      if (importer === undefined) return undefined;
+      const file = resolve(dirname(importer), specifier);
+      if (!files.includes(file)) return undefined;
+      return { id: file.replace(/\.ts$/, ".js"), external: "relative" };
+    },
+  };
+}
+
+if (import.meta.main) await bundlePackage(process.cwd(), process.argv.slice(2));
