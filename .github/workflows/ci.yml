@@ -11,7 +11,7 @@ defaults:
     shell: bash
 
 jobs:
-  # Runs all the tests, the demo and a release rehearsal, in three parallel jobs. The rehearsal also
+  # Runs all the tests, the demo and a release rehearsal, in two parallel jobs. The rehearsal also
   # tests the packages in Bun, Deno and Chromium.
   debian:
     name: Debian, ${{ matrix.name }}
@@ -23,8 +23,6 @@ jobs:
         include:
           - name: tests and demo
             command: .ci/run
-          - name: search tests
-            command: npx -y pnpm@12.21.0 test:search
           - name: release rehearsal
             command: npx -y pnpm@12.21.0 release-check
     container:
@@ -81,8 +79,8 @@ jobs:
       - run: npx -y pnpm@12.21.0 test
       - run: npx -y pnpm@12.21.0 demo --once
 
-  # Runs the libraries' fast tests on each Node.js version in the matrix, rather than on the version
-  # that the workspace pins.
+  # Runs the libraries' fast and slow tests on each Node.js version in the matrix, rather than on
+  # the version that the workspace pins.
   libraries:
     name: ${{ matrix.os }}, Node ${{ matrix.node }}
     runs-on: ${{ matrix.os }}
@@ -116,7 +114,8 @@ jobs:
         run: |
           failed=0
           for package in $PACKAGES; do
-            (cd "packages/$package" && node node_modules/vitest/vitest.mjs run --project fast) ||
+            (cd "packages/$package" &&
+              node node_modules/vitest/vitest.mjs run --project fast --project slow) ||
               failed=1
           done
           exit "$failed"

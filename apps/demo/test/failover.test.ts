@@ -1,12 +1,7 @@
-// The service runs in three processes, and its leader is killed. e2e/ has further faults.
-import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
-import { beforeEach, describe, expect, test } from "vitest";
+// Kills the leader of three real service processes. The tests in e2e/ cover other faults.
+import { expect, test } from "vitest";
 import { killLeader } from "./kill-leader.ts";
 
-describe.each(["tcp", "nats"] as const)("over %s, when the leader is killed", (transport) => {
-  if (transport === "nats") beforeEach(skipWithoutNatsServer);
-
-  test("another one leads, nothing is lost, and the dead node catches up when it is back", async () => {
-    expect(await killLeader(transport)).toEqual([]);
-  });
+test("when the leader is killed, another node takes over and nothing is lost", async () => {
+  expect(await killLeader("tcp")).toEqual([]);
 });

@@ -1,12 +1,20 @@
-// Prints the summary line at the end of a CI run. Each additional command counts as one test.
+// Prints the summary line at the end of a CI run, from the files that its steps left in `reports`.
+// A step that doesn't run any tests counts as one test.
 //
-// Usage: node ci.ts TEST_EXIT_CODE NAME=EXIT_CODE...
+// Usage: node ci.ts TEST_STEP,... OTHER_STEP,...
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { combine, finish } from "./report.ts";
+import { addResults, countCheck, countSuite, finish } from "./report.ts";
 import { root } from "./workspace.ts";
 
-const [testCode, ...checks] = process.argv.slice(2);
-const path = join(root, "reports/summary.json");
-const summary = existsSync(path) ? readFileSync(path, "utf8") : undefined;
-finish(combine({ testCode, summary, checks }));
+const [suites = [], checks = []] = process.argv.slice(2).map((names) => names.split(","));
+finish(addResults([...suites.map(stepOf).map(countSuite), ...checks.map(stepOf).map(countCheck)]));
+
+function stepOf(name: string) {
+  return { name, exitCode: read(`${name}.exit`)?.trim(), summary: read(`${name}.json`) };
+}
+
+function read(file: string): string | undefined {
+  const path = join(root, "reports", file);
+  return existsSync(path) ? readFileSync(path, "utf8") : undefined;
+}

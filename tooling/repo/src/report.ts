@@ -56,13 +56,13 @@ interface TestFile {
   readonly assertionResults: readonly Assertion[];
 }
 
-export interface CiRun {
-  /** The test command's exit code, as passed on the command line. */
-  readonly testCode: string | undefined;
-  /** The contents of reports/summary.json, if the test command wrote it. */
-  readonly summary: string | undefined;
-  /** A `NAME=EXIT_CODE` pair for each additional command. */
-  readonly checks: readonly string[];
+/** One of the commands in `.ci/run`. */
+export interface CiStep {
+  readonly name: string;
+  /** Undefined if the step didn't finish. */
+  readonly exitCode: string | undefined;
+  /** The totals that `run-tasks.ts` saved, as JSON. */
+  readonly summary?: string | undefined;
 }
 
 export const nothing: Result = { passed: 0, failed: 0, problems: [], skips: [] };
@@ -134,33 +134,25 @@ export function countReport(taskId: string, text: string | undefined): Result {
   };
 }
 
-/**
- * Totals a CI run, which only passes if the test summary has no failures and every command exited
- * with code 0.
- */
-export function combine({ testCode, summary = "", checks }: CiRun): Result {
-  const others = checks.map((check) => {
-    const [name, code] = check.split("=");
-    return code === "0" ? { ...nothing, passed: 1 } : failure(`${name} exited with code ${code}`);
-  });
+/** Totals a CI step that runs tests. It fails unless both its summary and its exit code are good. */
+export function countSuite({ name, exitCode, summary = "" }: CiStep): Result {
   const fields = fieldsOf(summary);
   const { passed, failed } = fields;
-  const skips = stringsOf(fields["skips"]);
-  if (!isCount(passed) || !isCount(failed)) {
-    return addResults([failure("the tests didn't write a summary"), ...others]);
-  }
-  // The test command has already printed these problems, but repeat them so that they're at the end
-  // of the log.
+  if (!isCount(passed) || !isCount(failed)) return failure(`${name}: didn't write a summary`);
+  // The step has already printed these problems, but repeat them so that they're at the end of the
+  // log.
   const problems = stringsOf(fields["problems"]);
-  if (failed > 0 && problems.length === 0) problems.push(`tests: ${failed} failed`);
-  if (failed === 0 && testCode !== "0") {
-    problems.push(`the test command exited with code ${testCode}`);
-  }
-  if (passed === 0) problems.push("no tests passed");
-  return addResults([
-    { passed, failed: Math.max(failed, problems.length), problems, skips },
-    ...others,
-  ]);
+  if (failed > 0 && problems.length === 0) problems.push(`${name}: ${failed} failed`);
+  if (failed === 0 && exitCode !== "0") problems.push(`${name} exited with code ${exitCode}`);
+  if (passed === 0) problems.push(`${name}: no tests passed`);
+  const skips = stringsOf(fields["skips"]);
+  return { passed, failed: Math.max(failed, problems.length), problems, skips };
+}
+
+/** Counts any other CI step as a single test. */
+export function countCheck({ name, exitCode }: CiStep): Result {
+  if (exitCode === "0") return { ...nothing, passed: 1 };
+  return failure(`${name} exited with code ${exitCode}`);
 }
 
 /** Prints the skipped tests, the failures and finally the totals, and sets the exit code. */

@@ -28,7 +28,8 @@ const total = countRun({
 
 // Save the totals so that the CI script can include them in its own summary.
 mkdirSync(join(root, "reports"), { recursive: true });
-writeFileSync(join(root, "reports/summary.json"), JSON.stringify(total));
+const summaryName = process.env["QUORATE_SUMMARY"] ?? "summary";
+writeFileSync(join(root, `reports/${summaryName}.json`), JSON.stringify(total));
 finish(total);
 
 /**

@@ -1,21 +1,17 @@
-// A CI run is green only if the summary and every exit code say so.
+// A CI step only passes if both its summary and its exit code say so.
 import { expect, test } from "vitest";
-import { combine } from "../src/report.ts";
+import { countCheck, countSuite } from "../src/report.ts";
 
-const green = {
-  testCode: "0",
-  summary: '{"passed":7,"failed":0}',
-  checks: ["demo=0", "release-check=0"],
-};
+const green = { name: "fast", exitCode: "0", summary: '{"passed":7,"failed":0}' };
 
-test("tests and further commands add up", () => {
-  expect(combine(green)).toEqual({ passed: 9, failed: 0, problems: [], skips: [] });
+test("a suite contributes the totals in its summary", () => {
+  expect(countSuite(green)).toEqual({ passed: 7, failed: 0, problems: [], skips: [] });
 });
 
-test("a further command that failed counts as one failed check", () => {
-  const result = combine({ ...green, checks: ["demo=1", "release-check=0"] });
-  expect(result).toEqual({
-    passed: 8,
+test("any other step counts as one test", () => {
+  expect(countCheck({ name: "demo", exitCode: "0" })).toMatchObject({ passed: 1, failed: 0 });
+  expect(countCheck({ name: "demo", exitCode: "1" })).toEqual({
+    passed: 0,
     failed: 1,
     problems: ["demo exited with code 1"],
     skips: [],
@@ -23,17 +19,19 @@ test("a further command that failed counts as one failed check", () => {
 });
 
 test("failed tests keep their number", () => {
-  expect(combine({ ...green, testCode: "1", summary: '{"passed":7,"failed":3}' }).failed).toBe(3);
+  const summary = '{"passed":7,"failed":3}';
+  expect(countSuite({ ...green, exitCode: "1", summary }).failed).toBe(3);
 });
 
-test("a test command that died after a green summary is a failure", () => {
-  expect(combine({ ...green, testCode: "137" }).failed).toBe(1);
+test.each(["137", undefined])("a step fails if its exit code is %s", (exitCode) => {
+  expect(countSuite({ ...green, exitCode }).failed).toBe(1);
+  expect(countCheck({ ...green, exitCode }).failed).toBe(1);
 });
 
 test.each([undefined, "", "{}", '{"passed":1'])("the summary %j is a failure", (summary) => {
-  expect(combine({ ...green, summary }).failed).toBe(1);
+  expect(countSuite({ ...green, summary }).failed).toBe(1);
 });
 
 test("a summary in which nothing passed is a failure", () => {
-  expect(combine({ ...green, summary: '{"passed":0,"failed":0}' }).failed).toBe(1);
+  expect(countSuite({ ...green, summary: '{"passed":0,"failed":0}' }).failed).toBe(1);
 });

@@ -39,7 +39,7 @@ export const targets: Readonly<Record<string, Target>> = {
       "packages/node/test/state-node.test.ts",
     ],
     omittedTests: [
-      "packages/node/test/calls/hard-commands.search.test.ts",
+      "packages/node/test/calls/hard-commands.slow.test.ts",
       "packages/node/test/state/memory.test.ts",
     ],
     omittedTitles: [
@@ -93,7 +93,7 @@ export const targets: Readonly<Record<string, Target>> = {
     folder: "packages/raft/src",
     files: "{loop/pauses,snapshots/blocking}.ts",
     tests: [
-      "packages/raft/test/driver/pauses.test.ts",
+      "packages/raft/test/driver/pauses.slow.test.ts",
       "packages/raft/test/snapshots/pause-estimates.test.ts",
     ],
     omittedTests: [],
