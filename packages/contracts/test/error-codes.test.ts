@@ -8,7 +8,7 @@ import {
   incidentCatalogue,
   QuorateError,
 } from "../src/index.ts";
-import { copyError } from "../src/internal/copy-error.ts";
+import { afterPossibleEffect, copyError } from "../src/internal/copy-error.ts";
 
 test("a code of Quorate must exist, and other codes are free", () => {
   const message = "the disk is full";
@@ -53,6 +53,14 @@ test("a copy with other details keeps the reason and all other fields", () => {
     details: { a: 1 },
   });
   expect(copy).toMatchObject({ ...fields, details: { a: 1, reason: "rejected" } });
+});
+
+test("an error from another copy of this package doesn't hide an earlier effect", () => {
+  const foreign = Object.assign(new Error("denied"), {
+    code: "QUORATE_FORBIDDEN",
+    outcome: "none",
+  });
+  expect(afterPossibleEffect(foreign)).toMatchObject({ code: foreign.code, outcome: "unknown" });
 });
 
 test("no code is in two catalogues", () => {

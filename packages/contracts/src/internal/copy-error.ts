@@ -2,7 +2,7 @@
 // or node. Copying by hand makes it easy to drop a field, which could lead a caller to retry a
 // write when that isn't safe.
 
-import { type ErrorFields, QuorateError, reasonOf } from "../errors.ts";
+import { type ErrorFields, isQuorateError, QuorateError, reasonOf } from "../errors.ts";
 
 /**
  * An error's fields as plain data, without the cause. Pass them to `new QuorateError` to recreate
@@ -45,5 +45,5 @@ export function copyError(
  * earlier steps may have taken effect.
  */
 export function afterPossibleEffect(error: unknown): unknown {
-  return error instanceof QuorateError ? copyError(error, { outcome: "unknown" }) : error;
+  return isQuorateError(error) ? copyError(error, { outcome: "unknown" }) : error;
 }
