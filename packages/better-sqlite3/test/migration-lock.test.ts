@@ -18,6 +18,8 @@ function twoNodes() {
     schemaVersion: 0,
     localReadEndsAtMs: -Infinity,
     hasWriteTransaction: false,
+    /** The next requests for the lock fail with these errors. */
+    failures: [] as QuorateError[],
     /** While this is set, requests for the lock time out. */
     outage: undefined as "longStatement" | "noQuorum" | undefined,
   };
@@ -25,6 +27,7 @@ function twoNodes() {
     shared.isLocked = false;
   };
   const tryAcquire = async () => {
+    if (shared.failures.length > 0) throw shared.failures.shift();
     if (shared.outage) throw new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", message: "" });
     if (shared.isLocked) return undefined;
     shared.isLocked = true;
@@ -132,4 +135,30 @@ test("a node waits for the lock during a long statement, but not during an outag
   shared.outage = "noQuorum";
   await vi.advanceTimersByTimeAsync(200);
   expect(onFailure.mock.calls).toMatchObject([[{ outcome: "none" }]]);
+});
+
+test.each(["QUORATE_LOG_CORRUPT", "QUORATE_CLOSED"])(
+  "a node stops waiting for the lock after %s",
+  async (code) => {
+    const { shared, first } = twoNodes();
+    const onFailure = vi.fn<(error: unknown) => void>();
+    shared.failures.push(new QuorateError({ code, message: "" }));
+
+    first.acquireFor(CREATE).catch(onFailure);
+    await vi.advanceTimersByTimeAsync(200);
+
+    expect(onFailure.mock.calls).toMatchObject([[{ code, outcome: "none" }]]);
+  },
+);
+
+test.each([
+  { after: "the leader has shut down", code: "QUORATE_CLOSED", retryable: true },
+  { after: "two leaders were lost", code: "QUORATE_POISON_COMMAND", retryable: false },
+])("a node asks for the lock again after $after", async ({ code, retryable }) => {
+  const { shared, first } = twoNodes();
+  shared.failures.push(new QuorateError({ code, message: "", retryable }));
+
+  await Promise.all([first.acquireFor(CREATE), vi.advanceTimersByTimeAsync(200)]);
+
+  expect(shared.isLocked).toBe(true);
 });

@@ -11,6 +11,7 @@
 
 import { backoffMs } from "@quorate/connection";
 import { isQuorateError, QuorateError } from "@quorate/contracts";
+import { isOverload } from "@quorate/contracts/internal";
 import { Attempts, type CallStart } from "@quorate/state/internal";
 import {
   type CallResult,
@@ -124,11 +125,6 @@ const FORWARD_AFTER_MS = 1000;
 const aboutLeader = new Set(["QUORATE_NO_LEADER", "QUORATE_NOT_LEADER", "QUORATE_CLOSED"]);
 /** Error codes that mean the node gave up waiting for the other nodes. */
 const timedOutAtNode = new Set(["QUORATE_PROPOSAL_TIMEOUT", "QUORATE_READ_TIMEOUT"]);
-/**
- * Error codes that mean the node is overloaded. No other node could serve the call, so it backs off
- * instead of moving on.
- */
-const overloaded = new Set(["QUORATE_BUSY", "QUORATE_RATE_LIMITED", "QUORATE_STORAGE_FULL"]);
 
 export class PendingCall {
   /**
@@ -311,7 +307,7 @@ export class PendingCall {
       result.type === "rejected" && result.message !== undefined ? errorOf(result) : undefined;
     // The leader doesn't record overload rejections, so an earlier attempt could still take effect.
     // Treat this as a failed attempt rather than as the call's result.
-    if (rejection !== undefined && overloaded.has(rejection.code)) {
+    if (rejection !== undefined && isOverload(rejection)) {
       this.onFailure(attempt, rejection);
       return;
     }
@@ -378,7 +374,8 @@ export class PendingCall {
       this.end(this.#interruption ?? error);
       return;
     }
-    if (overloaded.has(error.code)) {
+    // No other node could serve the call, so back off instead of moving on.
+    if (isOverload(error)) {
       this.#quickRounds = 0;
       this.#pause();
       return;

@@ -12,6 +12,16 @@ async function collect(leaderships: AsyncIterable<Lock>, into: Lock[]): Promise<
   for await (const lock of leaderships) into.push(lock);
 }
 
+/** Returns locks whose first request fails with `code`, and whose later requests succeed. */
+async function locksFailingOnce(code: string) {
+  const { node } = (await startCluster()).a;
+  const acquire = vi
+    .fn<typeof node.call.locks.acquire>(node.call.locks.acquire)
+    .mockRejectedValueOnce(new QuorateError({ code, message: "it failed" }));
+  const call = { locks: { ...node.call.locks, acquire } };
+  return locks({ call, read: node.read, watch: node.watch, signal: node.signal });
+}
+
 test("a lock is renewed until its scope ends, and the cluster is idle afterwards", async () => {
   const { a, b } = await startCluster();
   const lock = await settle(b.locks.acquire("x", { ttlMs }));
@@ -317,14 +327,21 @@ test("without a majority, tryAcquire rejects and acquire waits", async () => {
 });
 
 test("a call that was abandoned after two lost leaders is retried", async () => {
-  const { node } = (await startCluster()).a;
-  const abandoned = new QuorateError({ code: "QUORATE_POISON_COMMAND", message: "abandoned" });
-  const acquire = vi
-    .fn<typeof node.call.locks.acquire>(node.call.locks.acquire)
-    .mockRejectedValueOnce(abandoned);
-  const call = { locks: { ...node.call.locks, acquire } };
-  const caller = { call, read: node.read, watch: node.watch, signal: node.signal };
-  expect((await settle(locks(caller).acquire("x"))).signal.aborted).toBe(false);
+  const waiting = (await locksFailingOnce("QUORATE_POISON_COMMAND")).acquire("x");
+  expect((await settle(waiting)).signal.aborted).toBe(false);
+});
+
+test.each(["QUORATE_LOG_CORRUPT", "QUORATE_CLOSED"])(
+  "a waiter gives up on %s, and reports that the outcome is unknown",
+  async (code) => {
+    const waiting = (await locksFailingOnce(code)).acquire("x");
+    await expect(settle(waiting)).rejects.toMatchObject({ code, outcome: "unknown" });
+  },
+);
+
+test("a call whose session has expired is retried", async () => {
+  const waiting = (await locksFailingOnce("QUORATE_SESSION_UNKNOWN")).acquire("x");
+  expect((await settle(waiting)).signal.aborted).toBe(false);
 });
 
 test("the rejection of a second call does not hide that the first may have taken the lock", async () => {

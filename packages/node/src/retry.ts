@@ -1,7 +1,7 @@
 // Retries requests after transient failures, such as an election or a lost message. Reads use
 // `retry`, while the call layer has its own retry loop with the same timing.
 
-import { type Clock, isQuorateError, type QuorateError } from "@quorate/contracts";
+import { type Clock, isQuorateError } from "@quorate/contracts";
 import { aborted, type TimeSlicer } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
 import { DEFAULT_TIMEOUT_MS, outcomeUnknown } from "@quorate/raft/internal";
@@ -28,17 +28,6 @@ const MAX_PAUSE_MS = 200;
  */
 export function pauseMsAfter(pauses: number): number {
   return Math.min(FIRST_PAUSE_MS * 2 ** pauses, MAX_PAUSE_MS);
-}
-
-const leaderChangeCodes: ReadonlySet<string> = new Set([
-  "QUORATE_NO_LEADER",
-  "QUORATE_NOT_LEADER",
-  "QUORATE_PROPOSAL_DROPPED",
-]);
-
-/** Returns true if a request failed because of a leader change, and certainly had no effect. */
-export function isLeaderChange({ code, outcome }: QuorateError): boolean {
-  return outcome === "none" && leaderChangeCodes.has(code);
 }
 
 /**

@@ -11,7 +11,12 @@ import {
   type StoredSnapshot,
 } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { conditionOf, rethrowAtCaller, TimeSlicer } from "@quorate/contracts/internal";
+import {
+  conditionOf,
+  isLeaderChange,
+  rethrowAtCaller,
+  TimeSlicer,
+} from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type {
   AddressBook,
@@ -61,7 +66,7 @@ import type { OwnCallOptions } from "./calls/callers/own-calls.ts";
 import { DATABASE } from "./calls/format/effect-batch.ts";
 import { LeaderChanges } from "./leader-changes.ts";
 import { type CallHandlers, callTypes } from "./peer-calls.ts";
-import { isLeaderChange, retry } from "./retry.ts";
+import { retry } from "./retry.ts";
 import { NodeCalls } from "./calls/node-calls.ts";
 import { commitUnlessBlocked } from "./state/blocked-leader.ts";
 import { migrate } from "./migrations/migrate.ts";
@@ -467,7 +472,7 @@ export class StateNode<S extends State> implements AsyncDisposable {
     const deadlineMs = clock.now() + (options.timeoutMs ?? DEFAULT_TIMEOUT_MS);
     return querying.catch((error: unknown) => {
       const timeoutMs = deadlineMs - clock.now();
-      if (!isQuorateError(error) || !isLeaderChange(error) || timeoutMs <= 0) throw error;
+      if (!isLeaderChange(error) || timeoutMs <= 0) throw error;
       return this.#query(call, { ...options, timeoutMs });
     });
   }

@@ -6,8 +6,8 @@
 // starting, but every tool begins by inspecting the schema. So each process takes a lock before its
 // first schema-related statement, and holds it until it appears to have finished.
 
-import { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
-import { copyError } from "@quorate/contracts/internal";
+import { codeOf, QuorateError } from "@quorate/contracts";
+import { copyError, isTemporaryForBuiltIn } from "@quorate/contracts/internal";
 import type { Lock, Locks } from "@quorate/locks";
 import { rejection } from "../failures.ts";
 import { concernsSchema } from "../sql-text.ts";
@@ -181,7 +181,7 @@ export class MigrationLock {
           announcing ??= announceWaiting(locks, waiting.signal);
         } catch (error) {
           const silentMs = performance.now() - respondedAtMs;
-          if (!isTemporary(error) || !mayStillRespond(silentMs)) throw error;
+          if (!isTemporaryForBuiltIn(error) || !mayStillRespond(silentMs)) throw error;
         }
         await new Promise((resolve) => setTimeout(resolve, POLL_MS));
       }
@@ -200,9 +200,4 @@ async function announceWaiting(locks: Locks, signal: AbortSignal): Promise<void>
   } catch {
     // The node has stopped, which the next poll will report.
   }
-}
-
-function isTemporary(error: unknown): boolean {
-  if (!isQuorateError(error) || error.code === "QUORATE_CLOSED") return false;
-  return error.retryable || error.outcome === "unknown";
 }

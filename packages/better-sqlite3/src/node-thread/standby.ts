@@ -11,7 +11,7 @@
 // 4. A node only holds the role once, and then restarts. Otherwise a pending write from the old
 //    instance could pick up the next token. The application then exits (see ../activation.ts).
 
-import { isQuorateError } from "@quorate/contracts";
+import { isTemporaryForBuiltIn } from "@quorate/contracts/internal";
 import type { Database } from "@quorate/sqlite";
 import { pause } from "@quorate/sqlite/internal";
 import { ActiveRole, BEHIND_MS, IS_BEHIND } from "./active-role.ts";
@@ -110,8 +110,7 @@ export class Standby {
 
   /** Retries temporary errors silently, since the node already reports when there's no leader. */
   #onError(error: unknown): void {
-    const isTemporary = isQuorateError(error) && (error.retryable || error.outcome === "unknown");
-    if (!isTemporary || this.#parts.database.signal.aborted) throw error;
+    if (!isTemporaryForBuiltIn(error) || this.#parts.database.signal.aborted) throw error;
     this.#showActive(undefined);
     // If our claim has committed but this node can't apply it, the other nodes will keep waiting
     // for this process until it restarts.

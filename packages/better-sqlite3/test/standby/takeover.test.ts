@@ -120,12 +120,33 @@ describe("the first active node", () => {
     const lasting = new QuorateError({ ...problem, outcome: "none" });
     vi.spyOn(leader.router.link, "raiseFence")
       .mockRejectedValueOnce(new QuorateError({ ...problem, outcome: "none", retryable: true }))
-      .mockRejectedValueOnce(new QuorateError({ ...problem, outcome: "unknown" }))
+      .mockRejectedValueOnce(new QuorateError({ ...problem, code: "QUORATE_SESSION_UNKNOWN" }))
       .mockRejectedValueOnce(lasting);
 
     const { standby } = cluster.startApplication(leader);
 
     await expect(cluster.settle(standby.active)).rejects.toBe(lasting);
+  });
+
+  test("stops on a permanent error even though its outcome is unknown", async () => {
+    const cluster = await StandbyCluster.startNodes();
+    const corrupt = new QuorateError({ code: "QUORATE_LOG_CORRUPT", message: "it failed" });
+    vi.spyOn(cluster.leader.router.link, "raiseFence").mockRejectedValueOnce(corrupt);
+
+    const { standby } = cluster.startApplication(cluster.leader);
+
+    await expect(cluster.settle(standby.active)).rejects.toBe(corrupt);
+  });
+
+  test("claims the role again if its claim was abandoned after two lost leaders", async () => {
+    const cluster = await StandbyCluster.startNodes();
+    const { link } = cluster.leader.router;
+    const abandoned = new QuorateError({ code: "QUORATE_POISON_COMMAND", message: "abandoned" });
+    vi.spyOn(link, "raiseFence").mockRejectedValueOnce(abandoned);
+
+    await cluster.settle(cluster.startApplication(cluster.leader).standby.active);
+
+    expect(link.fencingToken).toBe(1);
   });
 });
 

@@ -5,7 +5,11 @@
 //   leader          receives ─────────────── ttl ───────────────► may grant to the next claim
 
 import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
-import { afterPossibleEffect, inEmptyContext } from "@quorate/contracts/internal";
+import {
+  afterPossibleEffect,
+  inEmptyContext,
+  isTemporaryForBuiltIn,
+} from "@quorate/contracts/internal";
 import type { CallOptions, InternalCaller } from "../caller.ts";
 import { waitingTtlMs } from "../state/claims.ts";
 import type { ClaimInput } from "../state/inputs.ts";
@@ -206,7 +210,7 @@ export class Lease {
       } catch (error) {
         signal.throwIfAborted();
         if (isQuorateError(error) && error.outcome === "none") this.#callsInDoubt -= 1;
-        if (!isTemporary(error) || clock.now() >= giveUpMs) {
+        if (!isTemporaryForBuiltIn(error) || clock.now() >= giveUpMs) {
           throw this.#callsInDoubt === 0 ? error : afterPossibleEffect(error);
         }
         this.#lastError = error;
@@ -368,19 +372,6 @@ export class Lease {
     await promise;
     cancelTimer();
   }
-}
-
-/**
- * Returns true if a failed call should be retried.
- *
- * `QUORATE_POISON_COMMAND` is normally permanent. It means that two consecutive leaders were lost
- * during the call, so the cluster suspects the command of crashing them. Lock commands are known to
- * be harmless though, and a lease shouldn't be lost just because there were two elections.
- */
-function isTemporary(error: unknown): boolean {
-  if (!isQuorateError(error)) return false;
-  if (error.retryable || error.outcome === "unknown") return true;
-  return error.code === "QUORATE_POISON_COMMAND";
 }
 
 /**

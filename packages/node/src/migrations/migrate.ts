@@ -10,7 +10,7 @@
 //   outdated-node.ts     stops a node that's missing a breaking step from acting as leader
 
 import { fullCodeOf, isQuorateError, QuorateError } from "@quorate/contracts";
-import { afterPossibleEffect, conditionOf } from "@quorate/contracts/internal";
+import { afterPossibleEffect, conditionOf, isTemporary } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { CallOptions } from "@quorate/raft";
 import { DEFAULT_TIMEOUT_MS } from "@quorate/raft/internal";
@@ -93,7 +93,7 @@ async function runSliceWithRetries(migrator: Migrator, step: Step, options: Call
     } catch (error) {
       const isOver = ending.signal.aborted || signal?.aborted === true;
       const isLate = clock.now() + PAUSE_MS >= deadlineMs;
-      if (isOver || isLate || machine.outdated !== undefined || !isTemporary(error)) throw error;
+      if (isOver || isLate || machine.outdated !== undefined || !isWorthWaiting(error)) throw error;
       if (attempts === 0) {
         const detail = `migration "${step.name}" is waiting: ${error.message}`;
         const hint =
@@ -124,13 +124,9 @@ async function runSlice(migrator: Migrator, step: Step, options: CallOptions): P
   return (result as { isDone: boolean }).isDone; // as returned by `migratePath`
 }
 
-function isTemporary(error: unknown): error is QuorateError {
-  if (!isQuorateError(error)) return false;
-  return (
-    error.retryable ||
-    error.outcome === "unknown" ||
-    fullCodeOf(error) === "QUORATE_NOT_DEFINED/command"
-  );
+/** A leader that doesn't define the step will be replaced by one that does during the rollout. */
+function isWorthWaiting(error: unknown): error is QuorateError {
+  return isTemporary(error) || fullCodeOf(error) === "QUORATE_NOT_DEFINED/command";
 }
 
 /**

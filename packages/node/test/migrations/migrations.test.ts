@@ -1,8 +1,10 @@
 // Migrations in a cluster whose members have different releases.
 
+import { QuorateError } from "@quorate/contracts";
 import { healthOf } from "@quorate/raft";
 import { defineState } from "@quorate/state";
-import { afterEach, beforeEach, expect, test } from "vitest";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
+import { NodeCalls } from "../../src/calls/node-calls.ts";
 import { Cluster, counters, hit, members } from "../support/state-cluster.ts";
 
 type Release = typeof counters;
@@ -97,6 +99,30 @@ test("a waiting migration ends with its signal, and with its node", async () => 
     { reason: { code: "QUORATE_ABORTED" } },
     { reason: { code: "QUORATE_CLOSED" } },
   ]);
+});
+
+/** Makes the next call from any node fail with `code`. */
+function failNextCall(code: string): void {
+  const spy = vi.spyOn(NodeCalls.prototype, "call");
+  spy.mockRejectedValueOnce(new QuorateError({ code, message: "it failed" }));
+  onTestFinished(() => spy.mockRestore());
+}
+
+test.each(["QUORATE_LOG_CORRUPT", "QUORATE_CLOSED"])(
+  "a migration gives up on %s, and reports that the outcome is unknown",
+  async (code) => {
+    await start(compatible, compatible, compatible);
+    failNextCall(code);
+    const migrating = cluster.settle(cluster.node("a").migrate());
+    await expect(migrating).rejects.toMatchObject({ code, outcome: "unknown" });
+  },
+);
+
+test("a migration carries on after its session has expired", async () => {
+  await start(compatible, compatible, compatible);
+  failNextCall("QUORATE_SESSION_UNKNOWN");
+  await cluster.settle(cluster.node("a").migrate());
+  expect(await hitsAt("a")).toBe(3);
 });
 
 test("a breaking step names the members that lack it or are silent, learners too", async () => {

@@ -1,9 +1,9 @@
 // Helpers that Hono handlers use to call the replicated state and send the result. They take the
 // idempotency key, consistency level and user from the request context.
 
-import { codeOf, isQuorateError, type QuorateError } from "@quorate/contracts";
+import { codeOf, type QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { copyError, needsLeader, rethrowAtCaller } from "@quorate/contracts/internal";
+import { copyError, isTemporary, needsLeader, rethrowAtCaller } from "@quorate/contracts/internal";
 import type { BatchOptions, Call, State } from "@quorate/state";
 import {
   batchCaller,
@@ -215,8 +215,7 @@ export async function streamChanges(
   const body = await changes.open(table, { ...view, after }).catch((error: unknown) => {
     // Browsers never reconnect after an error response, so report retryable errors as an event
     // instead.
-    const isTemporary = isQuorateError(error) && error.retryable;
-    if (lastEventId !== undefined && isTemporary) return formatEvents([problemEvent(error)]);
+    if (lastEventId !== undefined && isTemporary(error)) return formatEvents([problemEvent(error)]);
     throw error;
   });
   return c.body(endingWithRequest(c, body), 200, {

@@ -7,13 +7,12 @@
 // - With `retry`, it numbers the call in a session of its own, which lets it retry safely across a
 //   failover. This is for plain HTTP clients, which may not send an idempotency key.
 
-import { type Clock, isQuorateError, type Outcome, QuorateError } from "@quorate/contracts";
-import { aborted } from "@quorate/contracts/internal";
+import { type Clock, type Outcome, QuorateError } from "@quorate/contracts";
+import { aborted, isLeaderChange } from "@quorate/contracts/internal";
 import type { CallOptions, Proposed } from "@quorate/raft";
 import { DEFAULT_TIMEOUT_MS, type Operation, Waiting } from "@quorate/raft/internal";
 import type { TracedNode } from "@quorate/state/internal";
 import { type CallRequest, type CallResult, type Request, TABLES } from "@quorate/state/protocol";
-import { isLeaderChange } from "../../retry.ts";
 import { callsIn, type Destination } from "../submission.ts";
 import { ClientRequest, proposed } from "./client-request.ts";
 import type { ForwardedSubmission } from "./forwarding.ts";
@@ -67,7 +66,7 @@ export class ClientRequests {
     const deadlineMs = clock.now() + (options.timeoutMs ?? DEFAULT_TIMEOUT_MS);
     return running.catch((error: unknown) => {
       const timeoutMs = deadlineMs - clock.now();
-      if (!isQuorateError(error) || !isLeaderChange(error) || timeoutMs <= 0) throw error;
+      if (!isLeaderChange(error) || timeoutMs <= 0) throw error;
       return this.#forward(request, { ...options, timeoutMs });
     });
   }

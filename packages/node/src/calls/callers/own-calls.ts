@@ -9,7 +9,7 @@
 // only retries to survive a failover, and otherwise gives clients the leader's answer at once.
 
 import { type Clock, type Outcome, QuorateError } from "@quorate/contracts";
-import { aborted } from "@quorate/contracts/internal";
+import { aborted, isOverload } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
 import {
   busy,
@@ -82,8 +82,6 @@ type OwnCallsDependencies = {
  */
 const UNACKNOWLEDGED_BYTES = 64 * 1024;
 const ACKNOWLEDGE_AFTER_MS = 1000;
-/** The errors with which a leader asks its callers to back off. */
-const overloadCodes: ReadonlySet<string> = new Set(["QUORATE_BUSY", "QUORATE_STORAGE_FULL"]);
 
 export class OwnCalls implements CallOwner {
   readonly isForClients: boolean;
@@ -352,7 +350,7 @@ export class OwnCalls implements CallOwner {
 
   #retryLater(call: OutgoingCall, error: QuorateError): void {
     // Pass backpressure on to clients, unless a retry is the only way to learn the call's outcome.
-    if (this.isForClients && overloadCodes.has(error.code) && call.withdraw() === "none") {
+    if (this.isForClients && isOverload(error) && call.withdraw() === "none") {
       call.reject(error);
       return;
     }

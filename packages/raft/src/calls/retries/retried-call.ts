@@ -2,23 +2,17 @@
 // any other `Waiting`, and doesn't need to know that a rejection might lead to a retry.
 
 import { isQuorateError, type Outcome, QuorateError } from "@quorate/contracts";
+import { isLeaderChange } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { CallOptions } from "../../api.ts";
 import { Waiting } from "../../loop/waiting.ts";
 import type { Operation } from "../../monitor/measurements.ts";
 
-/** The errors that a leader change can cause without the call having taken effect. */
-const CODES_OF_LEADER_CHANGE = [
-  "QUORATE_NO_LEADER",
-  "QUORATE_NOT_LEADER",
-  "QUORATE_PROPOSAL_DROPPED",
-  "QUORATE_CLOSED",
-];
-
 /** Returns true if a call failed because of a leader change and certainly had no effect. */
 export function isSafeToRetry(error: unknown): boolean {
   if (!isQuorateError(error) || error.outcome !== "none") return false;
-  return CODES_OF_LEADER_CHANGE.includes(error.code);
+  // A leader that is shutting down rejects the calls that were forwarded to it.
+  return isLeaderChange(error) || error.code === "QUORATE_CLOSED";
 }
 
 export type NewCall<T> = {
