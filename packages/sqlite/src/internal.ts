@@ -28,5 +28,4 @@ export {
 export { temporaryRoot } from "./sql/temporary-files.ts";
 export { tokensOf } from "./sql/tokens.ts";
 export { hashOfFile, versionOfFile } from "./start/read-without-trace.ts";
-export { pause } from "./start/pause.ts";
 export { hasRestarted } from "./start/restart-check.ts";

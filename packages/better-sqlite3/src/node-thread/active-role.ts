@@ -2,9 +2,8 @@
 // this node, and stops the application's calls once another instance may have started.
 
 import type { QuorateError } from "@quorate/contracts";
-import { copyError } from "@quorate/contracts/internal";
+import { copyError, sleep } from "@quorate/contracts/internal";
 import type { Database } from "@quorate/sqlite";
-import { pause } from "@quorate/sqlite/internal";
 import { rejection } from "../failures.ts";
 
 type Parts = {
@@ -76,7 +75,7 @@ export class ActiveRole {
       this.#keepLeadership();
       void this.#catchUp();
       const startMs = router.clock.now();
-      await pause(router.clock, POLL_MS);
+      await sleep(router.clock, POLL_MS);
       if (this.#hasEnded || signal.aborted) return;
       // After a long statement, the Raft status is out of date and doesn't show a leader.
       if (router.clock.now() - startMs < BLOCKED_MS) this.#countTime();

@@ -11,9 +11,8 @@
 // 4. A node only holds the role once, and then restarts. Otherwise a pending write from the old
 //    instance could pick up the next token. The application then exits (see ../activation.ts).
 
-import { isTemporaryForBuiltIn } from "@quorate/contracts/internal";
+import { isTemporaryForBuiltIn, sleep } from "@quorate/contracts/internal";
 import type { Database } from "@quorate/sqlite";
-import { pause } from "@quorate/sqlite/internal";
 import { ActiveRole, BEHIND_MS, IS_BEHIND } from "./active-role.ts";
 import { VacancyCheck } from "./vacancy.ts";
 
@@ -79,7 +78,7 @@ export class Standby {
         this.#showActive(database.node.id);
         return this.role;
       }
-      await pause(database.router.clock, POLL_MS);
+      await sleep(database.router.clock, POLL_MS);
     }
   }
 

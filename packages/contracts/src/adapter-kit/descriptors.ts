@@ -4,6 +4,7 @@
 
 import { systemClock } from "../clock.ts";
 import { codeOf } from "../errors.ts";
+import { sleep } from "../internal/sleep.ts";
 import * as schema from "./schema.ts";
 
 const RETRY_MS = 50;
@@ -32,7 +33,6 @@ export async function whenDescriptorIsFree<Result>(
     } catch (error) {
       if (!lacksDescriptor(error) || signal.aborted) throw error;
     }
-    const retryAtMs = systemClock.now() + RETRY_MS;
-    await new Promise<void>((resolve) => void systemClock.schedule(retryAtMs, resolve));
+    await sleep(systemClock, RETRY_MS);
   }
 }

@@ -7,6 +7,7 @@
 import { type Clock, systemClock } from "../clock.ts";
 import type { Incident } from "../conditions.ts";
 import { codeOf, fullCodeOf, isQuorateError, type QuorateError } from "../errors.ts";
+import { sleep } from "../internal/sleep.ts";
 import { anyObject, callback, checkArgument } from "./schema.ts";
 
 /**
@@ -49,7 +50,7 @@ export async function afterPredecessor<Acquired>(
       if (inUse === undefined) onWaiting?.(waitingFor(error));
       inUse = error;
     }
-    await new Promise<void>((resolve) => void clock.schedule(clock.now() + pauseMs, resolve));
+    await sleep(clock, pauseMs);
     if (signal?.aborted === true) throw inUse;
   }
 }

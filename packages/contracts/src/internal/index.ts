@@ -27,7 +27,8 @@ export { snapshotBytes, snapshotChunks } from "./snapshot-content.ts";
 export { hex } from "../adapter-kit/bytes.ts";
 export { RecentMap } from "./recent-map.ts";
 
-// Time-slicing bursts of work
+// Sleeping, and time-slicing bursts of work
+export { sleep } from "./sleep.ts";
 export { TimeSlicer } from "./time-slicer.ts";
 
 // Message size limits

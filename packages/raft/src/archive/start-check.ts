@@ -9,12 +9,12 @@
 // (With the `witness` option, it does wait for a different check. See witness/catch-up.ts.)
 
 import { type Archive, isQuorateError, messageOf } from "@quorate/contracts";
+import { sleep } from "@quorate/contracts/internal";
 import type { Loop } from "../loop/loop.ts";
 import type { ArchiveWaitReason } from "../members/bootstrap/bootstrap.ts";
 import { BoundedArchive } from "./bounded-archive.ts";
 import type { KeyGuard } from "./encryption/key-guard.ts";
 import { clusterIdsIn } from "./format/clusters.ts";
-import { pause } from "./upload/pause.ts";
 import type { Reports } from "./upload/reports.ts";
 
 type Parts = {
@@ -71,7 +71,7 @@ export class StartCheck {
         reports.onFailure("access", error);
       }
       if (!this.#hasData) loop.scheduleTurn();
-      if (!this.#isComplete) await pause(loop.clock, REPEAT_MS, signal);
+      if (!this.#isComplete) await sleep(loop.clock, REPEAT_MS, signal);
     }
   }
 

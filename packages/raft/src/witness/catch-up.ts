@@ -11,9 +11,10 @@
 // the old and new clusters would otherwise both accept writes.
 
 import type { Archive } from "@quorate/contracts";
+import { sleep } from "@quorate/contracts/internal";
 import { isReplaced } from "../archive/format/clusters.ts";
 import { type Listed, objectsFrom } from "../archive/format/keys.ts";
-import { pause, ROUND_MS } from "../archive/upload/pause.ts";
+import { ROUND_MS } from "../archive/upload/segment-plan.ts";
 import type { Loop } from "../loop/loop.ts";
 import { type ArchiveAccess, bounded } from "./objects.ts";
 
@@ -59,7 +60,7 @@ export class CatchUp {
     this.#onChange();
     // Keep checking, so that the node can resume if the operator removes the restored cluster.
     while (this.#isReplaced && !signal.aborted) {
-      await pause(loop.clock, ROUND_MS, signal);
+      await sleep(loop.clock, ROUND_MS, signal);
       await this.#checkForSuccessor(signal).catch(() => {});
       this.#onChange();
     }

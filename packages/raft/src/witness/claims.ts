@@ -6,9 +6,9 @@
 // avoids relying on conditional writes, which some servers silently ignore.
 
 import { messageOf, type Random } from "@quorate/contracts";
+import { sleep } from "@quorate/contracts/internal";
 import { votersOf } from "@quorate/core/internal";
 import { isReplaced } from "../archive/format/clusters.ts";
-import { pause } from "../archive/upload/pause.ts";
 import { randomId } from "../members/identity/random-id.ts";
 import { laterObjects } from "./catch-up.ts";
 import {
@@ -141,7 +141,7 @@ export class Claims {
     // every attempt, so each retry would otherwise produce a new log line.
     const obstacle = previous?.obstacle.type === latest.type ? previous.obstacle : latest;
     this.#failure = { ticket, obstacle, pauseMs };
-    return pause(this.#access.loop.clock, pauseMs, this.#signal);
+    return sleep(this.#access.loop.clock, pauseMs, this.#signal);
   }
 
   /**

@@ -3,8 +3,8 @@
 // would go unnoticed until a failover was needed.
 
 import { messageOf, type Random } from "@quorate/contracts";
+import { sleep } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
-import { pause } from "../archive/upload/pause.ts";
 import type { PeerCalls } from "../loop/peer-calls.ts";
 import {
   type ArchiveAccess,
@@ -92,7 +92,7 @@ export class Tickets {
       if (signal.aborted) return;
       if (result !== "silent") this.#onResult(result, task);
       if (result === undefined && task.partnerId === undefined) return;
-      await pause(loop.clock, result === undefined ? CHECK_EVERY_MS : retryMs, signal);
+      await sleep(loop.clock, result === undefined ? CHECK_EVERY_MS : retryMs, signal);
       // Back off unless the archive is merely unreachable. A failed probe won't pass until an
       // operator intervenes, and every request costs money.
       const backsOff = this.problem !== undefined && this.problem.reason !== "unreachable";
@@ -106,7 +106,7 @@ export class Tickets {
    */
   async #limitPromotionWait(task: Task, dueMs: number): Promise<void> {
     const { clock } = this.#parts.loop;
-    await pause(clock, Math.max(0, dueMs - clock.now()), task.signal);
+    await sleep(clock, Math.max(0, dueMs - clock.now()), task.signal);
     if (!task.signal.aborted && !task.hasOffered) this.#offer(task, undefined);
   }
 
@@ -185,7 +185,7 @@ export class Tickets {
 
   async #createTicket({ own, term, signal }: Task): Promise<string> {
     const { clock } = this.#parts.loop;
-    await pause(clock, Math.max(0, this.#nextTicketAtMs - clock.now()), signal);
+    await sleep(clock, Math.max(0, this.#nextTicketAtMs - clock.now()), signal);
     const ticket = this.#newName(term);
     await own.put(`${ticket}/${OPEN}`);
     this.#nextTicketAtMs = clock.now() + TICKET_PAUSE_MS;

@@ -3,13 +3,13 @@
 // succeed during a long period without elections.
 
 import { type Clock, codeOf } from "@quorate/contracts";
+import { sleep } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
 import type { StatementRouter } from "../calls/statement-router.ts";
 import { encodePayload, type ImportedPages } from "../engine/requests.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
 import { checksumOf, PAGE_BYTES, setJournalMode } from "../pages/page.ts";
 import type { OpenFile } from "../wal/open-file.ts";
-import { pause } from "./pause.ts";
 
 export type Sender = {
   readonly router: StatementRouter;
@@ -51,7 +51,7 @@ async function sendMissingPages({ file, hash }: Copy, sender: Sender, options: C
     // See engine/importer.ts for what each result means.
     let result = await send(pages);
     while (result === "pause") {
-      await pause(sender.clock, PAUSE_MS);
+      await sleep(sender.clock, PAUSE_MS);
       result = await send(noPages);
     }
     if (result === "exists") break;

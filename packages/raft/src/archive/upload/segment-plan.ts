@@ -3,8 +3,9 @@
 
 import type { Entry } from "@quorate/contracts";
 import type { SnapshotWork } from "../../snapshots/snapshots.ts";
-import { ROUND_MS } from "./pause.ts";
 
+/** The default interval between iterations of the archive's background tasks. */
+export const ROUND_MS = 1000;
 export const DEFAULT_INTERVAL_MS = 1000;
 /**
  * Upload early once nearly a full segment is pending. Waiting longer would save few requests and

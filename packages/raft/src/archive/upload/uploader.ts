@@ -10,6 +10,7 @@
 // entries are held back until the next write, so that an idle cluster doesn't pay for requests.
 
 import { type Archive, QuorateError, reasonOf, type SnapshotReader } from "@quorate/contracts";
+import { sleep } from "@quorate/contracts/internal";
 import { BoundedArchive } from "../bounded-archive.ts";
 import type { KeyGuard, KeyMarker } from "../encryption/key-guard.ts";
 import { isWrongKey } from "../encryption/wrong-key.ts";
@@ -17,10 +18,9 @@ import { isReplaced } from "../format/clusters.ts";
 import type { Listed, Writer } from "../format/keys.ts";
 import { tryReadHeader } from "../format/object.ts";
 import { LineageKeeper } from "./lineage-keeper.ts";
-import { pause, ROUND_MS } from "./pause.ts";
 import type { Progress } from "./progress.ts";
 import type { Reports } from "./reports.ts";
-import type { SegmentPlan } from "./segment-plan.ts";
+import { ROUND_MS, type SegmentPlan } from "./segment-plan.ts";
 import { SnapshotPlan } from "./snapshot-plan.ts";
 import { Source, type SourceParts } from "./source.ts";
 import { type Survey, surveyArchive } from "./survey.ts";
@@ -129,7 +129,7 @@ export class Uploader {
         const lacksWrite = progress.reached.settledIndex < this.source.commitIndex;
         if (!lacksWrite || reasonOf(error) !== "unreachable") return;
       }
-      await pause(loop.clock, retryMs, signal);
+      await sleep(loop.clock, retryMs, signal);
     }
   }
 
@@ -144,7 +144,7 @@ export class Uploader {
     const { voters } = loop.raft.configurationAt(this.source.commitIndex);
     const hasPredecessor = voters.length > 1 && this.source.writer.inheritedIndex > 0;
     if (hasPredecessor && segmentPlan.headStartMs > 0) {
-      await pause(loop.clock, segmentPlan.headStartMs, this.#leading.signal);
+      await sleep(loop.clock, segmentPlan.headStartMs, this.#leading.signal);
     }
     await this.#repeat("log", () => this.#uploadLog());
   }
@@ -279,7 +279,7 @@ export class Uploader {
       if (round === MAX_WAITING_ROUNDS) {
         throw new Error("timed out waiting for the entries before a snapshot to be uploaded");
       }
-      await pause(this.#parts.loop.clock, ROUND_MS, this.#leading.signal);
+      await sleep(this.#parts.loop.clock, ROUND_MS, this.#leading.signal);
     }
   }
 
@@ -318,7 +318,7 @@ export class Uploader {
         nextMs = loop.clock.now() + retryMs;
         retryMs = Math.min(2 * retryMs, MAX_RETRY_MS[task]);
       }
-      await pause(loop.clock, Math.max(0, nextMs - loop.clock.now()), signal);
+      await sleep(loop.clock, Math.max(0, nextMs - loop.clock.now()), signal);
     }
   }
 
