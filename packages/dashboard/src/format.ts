@@ -21,9 +21,15 @@ export function formatDuration(ms: number): string {
   return ms < 120_000 ? `${(ms / 1000).toFixed(1)} s` : `${formatNumber(ms / 60_000)} min`;
 }
 
-export function formatBytes(bytes: number): string {
-  const isSmall = bytes < 10 * 2 ** 20;
-  return isSmall ? `${formatNumber(bytes / 1024)} KiB` : `${formatNumber(bytes / 2 ** 20)} MiB`;
+/** Formats a byte count to about three significant digits, in units from B to TiB. */
+export function formatSize(bytes: number): string {
+  const units = ["B", "KiB", "MiB", "GiB", "TiB"];
+  const power = Math.max(
+    0,
+    units.findLastIndex((_unit, at) => bytes >= 1024 ** at),
+  );
+  const amount = bytes / 1024 ** power;
+  return `${amount.toFixed(power > 0 && amount < 100 ? 1 : 0)} ${units[power]}`;
 }
 
 /** Joins names as in "n1, n2 and n3". */

@@ -134,7 +134,7 @@ test("the title has the name of the active node", () => {
 
 test("the title has the size of a database", () => {
   const status = { ...calm, database: { sizeBytes: 2048 * 2 ** 20 } };
-  expect(pictureOf(status, new History()).title).toContain("2,048 MiB database");
+  expect(pictureOf(status, new History()).title).toContain("2.0 GiB database");
 });
 
 test("the page of a suspended node shows the cause, and promises no election", () => {

@@ -1,9 +1,9 @@
 // The Node tab, which shows this node's version, disk usage, quotas and certificates.
 
 import type { ComponentChildren, JSX } from "preact";
-import { formatCount, formatNumber } from "../../format.ts";
+import { formatCount, formatNumber, formatSize } from "../../format.ts";
 import { translated } from "../../language.ts";
-import { Failure, formatDate, formatSize } from "./parts.tsx";
+import { Failure, formatDate } from "./parts.tsx";
 import { useJson } from "./use-json.ts";
 
 type Quota = { readonly used: number; readonly limit: number };

@@ -1,4 +1,4 @@
-// Components and formatters shared by the data tabs: tables, error notices, dates and sizes.
+// Components and formatters shared by the data tabs: tables, error notices and dates.
 
 import type { ComponentChildren, JSX } from "preact";
 import { language, translated } from "../../language.ts";
@@ -77,15 +77,4 @@ export function Failure({ error }: { readonly error: unknown }): JSX.Element | n
 export function formatDate(timeMs: number): string {
   const options = { dateStyle: "medium", timeStyle: "medium", hour12: false } as const;
   return new Date(timeMs).toLocaleString(language.get(), options);
-}
-
-/** Formats a byte count to about three significant digits, in units from B to TiB. */
-export function formatSize(bytes: number): string {
-  const units = ["B", "KiB", "MiB", "GiB", "TiB"];
-  const power = Math.max(
-    0,
-    units.findLastIndex((_unit, at) => bytes >= 1024 ** at),
-  );
-  const amount = bytes / 1024 ** power;
-  return `${amount.toFixed(power > 0 && amount < 100 ? 1 : 0)} ${units[power]}`;
 }

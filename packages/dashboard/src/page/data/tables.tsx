@@ -2,10 +2,9 @@
 
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { formatCount, formatDuration, formatNumber } from "../../format.ts";
+import { formatCount, formatDuration, formatNumber, formatSize } from "../../format.ts";
 import { translated } from "../../language.ts";
 import { type Freshness, Listing } from "./listing.tsx";
-import { formatSize } from "./parts.tsx";
 import { type Contents, tabTexts } from "./tabs.tsx";
 
 /** The result of the built-in `quorate.rows` query. */
