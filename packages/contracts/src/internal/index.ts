@@ -27,7 +27,8 @@ export { snapshotBytes, snapshotChunks } from "./snapshot-content.ts";
 export { hex } from "../adapter-kit/bytes.ts";
 export { RecentMap } from "./recent-map.ts";
 
-// Time-slicing bursts of work
+// Sleeping, and time-slicing bursts of work
+export { sleep } from "./sleep.ts";
 export { TimeSlicer } from "./time-slicer.ts";
 
 // Message size limits
@@ -46,6 +47,7 @@ export { isInUse } from "../adapter-kit/predecessor.ts";
 // Errors and conditions
 export { conditionOf, remedyOf } from "../conditions.ts";
 export { descriptionOf } from "../error-catalogue.ts";
+export { isLeaderChange, isOverload, isTemporary, isTemporaryForBuiltIn } from "../error-kinds.ts";
 export { afterPossibleEffect, copyError, type ErrorData, fieldsOf } from "./copy-error.ts";
 export { serviceHintOf, withServiceHint } from "./service-hints.ts";
 export { replaceIds } from "./replace-ids.ts";
