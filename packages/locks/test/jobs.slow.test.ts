@@ -1,4 +1,4 @@
-// Jobs on three members in virtual time. schedulers.search.test.ts covers the guards.
+// Jobs on three members in virtual time. schedulers.slow.test.ts covers the guards.
 
 import { expect, test, vi } from "vitest";
 import type { JobRun, RunOptions } from "../src/index.ts";

@@ -1,4 +1,4 @@
-// The cases of `lost-clients.search.test.ts`, over the real sockets of Node's HTTP server.
+// The cases of `lost-clients.slow.test.ts`, over the real sockets of Node's HTTP server.
 
 import { once } from "node:events";
 import { connect } from "node:net";

@@ -70,7 +70,7 @@ describe("a failed run explains itself", () => {
     const failure = await failureWith(() => new Throwing(), { faults: "none" });
     expect(failure.property).toBe("unexpected stop");
     expect(failure.finding).toMatch(/no such command; .* command at index \d+ \(".+"\)/);
-    expect(failure.finding).toContain("failure-report.test.ts");
+    expect(failure.finding).toContain("failure-report.slow.test.ts");
   });
 
   test("a state machine that cannot be restored from its snapshot is found", async () => {

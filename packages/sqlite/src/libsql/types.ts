@@ -1,5 +1,5 @@
 // Copies of the `@libsql/client` types, so that this package doesn't have to depend on it.
-// test/libsql/client.test.ts checks that they're compatible with the originals.
+// test/libsql/client.slow.test.ts checks that they're compatible with the originals.
 
 /**
  * The JavaScript type used for INTEGER values in results. With `number`, reading a value above 2^53
