@@ -9,5 +9,5 @@ archiveConformance(onlyChildProcesses, {
   name: "directoryArchive",
   newLocation: temporaryDirectory,
   open: directoryArchive,
-  module: new URL("../src/index.ts", import.meta.url),
+  module: new URL("../dist/index.js", import.meta.url),
 });

@@ -24,7 +24,7 @@ archiveConformance(
     name: "s3Archive",
     newLocation: () => server.urlOf(crypto.randomUUID()),
     open: s3Archive,
-    module: new URL("../src/index.ts", import.meta.url),
+    module: new URL("../dist/index.js", import.meta.url),
     // Each child process loads the SDK, which takes a second.
     maxFaults: 4,
     openDenied() {

@@ -10,7 +10,7 @@ import { scenarioText } from "../src/run/scenario.ts";
 import { addTotals, describeTotals, emptyTotals, missedGoals } from "../src/cli/totals.ts";
 import { type Ended, runProgram } from "./support/run-program.ts";
 
-const run = (...args: readonly string[]): Promise<Ended> => runProgram("src/cli.ts", ...args);
+const run = (...args: readonly string[]): Promise<Ended> => runProgram("dist/cli.js", ...args);
 
 const held = {
   ...emptyTotals,

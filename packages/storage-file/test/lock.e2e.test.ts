@@ -45,7 +45,6 @@ test("a worker of node:cluster locks a directory with a long path", async () => 
   const settings = {
     exec: join(import.meta.dirname, "hold-lock.ts"),
     args: [directory],
-    execArgv: [],
   };
   const primary = `const cluster = require("node:cluster");
     cluster.setupPrimary(${JSON.stringify(settings)});

@@ -1,7 +1,7 @@
 // Opens the stores for the conformance suites, which import this module in child processes too.
 
 import type { LogStorage, SnapshotStore } from "@quorate/contracts";
-import { fileLogStorage, fileSnapshotStore } from "../src/index.ts";
+import { fileLogStorage, fileSnapshotStore } from "@quorate/storage-file";
 
 export const module: string = import.meta.url;
 

@@ -4,7 +4,7 @@
 import { readFileSync, writeSync } from "node:fs";
 import { deserialize } from "node:v8";
 import { callStorage, type StorageCall } from "@quorate/conformance";
-import { sqliteLogStorage } from "../src/index.ts";
+import { sqliteLogStorage } from "@quorate/storage-sqlite";
 
 const [directory = "", file = ""] = process.argv.slice(2);
 const say = (line: string): void => void writeSync(1, `${line}\n`);

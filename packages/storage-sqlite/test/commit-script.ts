@@ -2,7 +2,7 @@
 // count the syncs of each phase.
 
 import { writeSync } from "node:fs";
-import { sqliteLogStorage } from "../src/index.ts";
+import { sqliteLogStorage } from "@quorate/storage-sqlite";
 import { command } from "./logs.ts";
 
 const say = (line: string): void => void writeSync(1, `${line}\n`);

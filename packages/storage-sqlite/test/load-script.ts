@@ -2,7 +2,7 @@
 
 import { writeSync } from "node:fs";
 import { join } from "node:path";
-import { sqliteLogStorage } from "../src/index.ts";
+import { sqliteLogStorage } from "@quorate/storage-sqlite";
 
 await sqliteLogStorage({ directory: join(...process.argv.slice(2)), sealAfterMs: 60_000 }).load();
 writeSync(1, "loaded\n");

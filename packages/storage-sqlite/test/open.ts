@@ -1,7 +1,7 @@
 // Opens the stores for the conformance suites, which import this module in child processes too.
 
 import type { LogStorage, SnapshotStore } from "@quorate/contracts";
-import { sqliteLogStorage, sqliteSnapshotStore } from "../src/index.ts";
+import { sqliteLogStorage, sqliteSnapshotStore } from "@quorate/storage-sqlite";
 
 export const module: string = import.meta.url;
 

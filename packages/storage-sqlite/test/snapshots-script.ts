@@ -4,7 +4,7 @@
 import { readFileSync, writeSync } from "node:fs";
 import { deserialize } from "node:v8";
 import type { SnapshotToWrite } from "@quorate/conformance";
-import { sqliteSnapshotStore } from "../src/index.ts";
+import { sqliteSnapshotStore } from "@quorate/storage-sqlite";
 
 const [directory = "", file = ""] = process.argv.slice(2);
 const say = (line: string): void => void writeSync(1, `${line}\n`);

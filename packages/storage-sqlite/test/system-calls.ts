@@ -38,13 +38,7 @@ export async function traceScript(
   const place = mkdtempSync(join(tmpdir(), "quorate-trace-"));
   const output = join(place, "calls");
   const calls = "openat,close,pwrite64,write,ftruncate,fsync,fdatasync,unlink,unlinkat";
-  const node = [
-    process.execPath,
-    "--conditions=quorate-source",
-    join(import.meta.dirname, script),
-    directory,
-    ...more,
-  ];
+  const node = [process.execPath, join(import.meta.dirname, script), directory, ...more];
   try {
     const options = [
       "-f",

@@ -1,5 +1,5 @@
-// The Vitest configuration shared by all packages, with one project per test tier. Packages import
-// each other's source directly, so only the tiers that start real processes need a build.
+// The Vitest configuration shared by all packages, with one project per test tier. Most tiers
+// import the other packages' source directly, so you don't need to build before running them.
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import type { TestUserConfig, ViteUserConfig } from "vitest/config";
@@ -32,8 +32,8 @@ if (existsSync("node_modules/fast-check")) {
 
 // Leave out the "module" condition, because some packages (such as the AWS SDK) use it for files
 // that only bundlers can load.
-const conditions = ["quorate-source", "node", "development|production"];
-const execArgv = ["--conditions=quorate-source"];
+const builtConditions = ["node", "development|production"];
+const sourceConditions = ["quorate-source", ...builtConditions];
 
 /** A last-resort timeout for tests that hang. Waits for a specific condition time out sooner. */
 const hangMs = 600_000;
@@ -58,7 +58,7 @@ export const loadedByVite: TestUserConfig = { experimental: { viteModuleRunner: 
  * startup.
  */
 export const exactGarbageCollection: TestUserConfig = {
-  execArgv: [...execArgv, "--expose-gc", "--no-concurrent-recompilation"],
+  execArgv: ["--expose-gc", "--no-concurrent-recompilation"],
 };
 
 /**
@@ -67,7 +67,10 @@ export const exactGarbageCollection: TestUserConfig = {
  */
 export const onlyComputing: TestUserConfig = { testTimeout: 0, hookTimeout: 0 };
 
-/** The tiers that build the package first, so that their child processes run what users get. */
+/**
+ * These tiers build the packages first, and resolve package names to the result. That way their
+ * threads and child processes run the files that users get, which also start much faster.
+ */
 const builtTiers: readonly Tier["name"][] = ["e2e", "deep", "deploy"];
 
 const settingsOfTier: Readonly<Record<Tier["name"], TestUserConfig>> = {
@@ -104,6 +107,9 @@ export function packageTests(given: Overrides = {}): ViteUserConfig {
 
 function projectOf(tier: Tier, overrides: TestUserConfig): ViteUserConfig {
   const otherTiers = tiers.filter((other) => other !== tier && other.name !== "fast");
+  const isBuilt = builtTiers.includes(tier.name);
+  // Vitest passes these conditions on to Node.js.
+  const conditions = isBuilt ? builtConditions : sourceConditions;
   return {
     resolve: { conditions },
     ssr: { resolve: { conditions } },
@@ -121,7 +127,6 @@ function projectOf(tier: Tier, overrides: TestUserConfig): ViteUserConfig {
       isolate: false,
       // Leave some cores free, because Turbo tests several packages in parallel.
       maxWorkers: "50%",
-      execArgv,
       setupFiles,
       allowOnly: false,
       testTimeout: hangMs,
@@ -129,7 +134,7 @@ function projectOf(tier: Tier, overrides: TestUserConfig): ViteUserConfig {
       expect: { poll: { timeout: conditionMs } },
       ...settingsOfTier[tier.name],
       ...overrides,
-      ...(builtTiers.includes(tier.name) && afterBuilding(overrides)),
+      ...(isBuilt && afterBuilding(overrides)),
     },
   };
 }
