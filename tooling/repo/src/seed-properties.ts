@@ -1,4 +1,5 @@
 // Seeds every property-based test in a package from QUORATE_SEED.
 import { configureGlobal } from "fast-check";
+import { seedOfRun } from "./seeds.ts";
 
-configureGlobal({ seed: Number(process.env["QUORATE_SEED"]) });
+configureGlobal({ seed: seedOfRun() });

@@ -5,6 +5,7 @@ import { resolve } from "node:path";
 import type { TestUserConfig, ViteUserConfig } from "vitest/config";
 import { shareCompileCache } from "./compile-cache.ts";
 import { ReporterWithErrors } from "./reporter.ts";
+import { seedOfRun } from "./seeds.ts";
 import { reportPath, type Tier, tierOfTask, tiers } from "./tiers.ts";
 
 /**
@@ -27,7 +28,7 @@ shareCompileCache();
 
 // Use a fixed seed so that a given commit always gets the same result. Set QUORATE_SEED to try
 // other random inputs.
-process.env["QUORATE_SEED"] ??= "1";
+process.env["QUORATE_SEED"] = String(seedOfRun());
 const setupFiles = [resolve(import.meta.dirname, "compare-bytes.ts")];
 if (existsSync("node_modules/fast-check")) {
   setupFiles.push(resolve(import.meta.dirname, "seed-properties.ts"));
