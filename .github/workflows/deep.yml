@@ -1,4 +1,5 @@
 # Runs the search tests nightly, at a depth that would be too slow to run on every change.
+# `test:deep` derives its seeds from the date, and prints a command that replays each failure.
 name: Deep tests
 on:
   schedule:

@@ -2,12 +2,13 @@
 //
 // A task counts as failed if it runs no tests, doesn't write a report, or has an error outside a
 // test. This stops a run that tested nothing from passing.
+import { type Replay, replayCommand } from "./replay.ts";
 import { reportPath, tierOfTask } from "./tiers.ts";
 
 export interface Result {
   readonly passed: number;
   readonly failed: number;
-  /** A one-line description of each failure. */
+  /** A one-line description of each failure, which may be followed by a replay command. */
   readonly problems: readonly string[];
   /** The titles of tests that were selected but skipped. */
   readonly skips: readonly string[];
@@ -40,11 +41,17 @@ export interface TurboRun {
   /** Reads a file in the workspace, returning undefined if it doesn't exist. */
   readonly read: (path: string) => string | undefined;
   readonly isCi: boolean;
+  /** True if QUORATE_SEED is set, in which case a plain rerun wouldn't reproduce a failure. */
+  readonly showsReplay?: boolean;
 }
+
+/** Returns the text to append to a failure's description. */
+type DescribeReplay = (failed: Pick<Replay, "file" | "title">) => string;
 
 interface Assertion {
   readonly status: string;
   readonly fullName: string;
+  readonly title: string;
   /** Vitest's report doesn't otherwise include the reason that a running test passes to `skip`. */
   readonly meta?: { readonly skipReason?: string };
 }
@@ -72,7 +79,7 @@ export const nothing: Result = { passed: 0, failed: 0, problems: [], skips: [] }
  * a reason.
  */
 export function countRun(run: TurboRun): Result {
-  const total = addResults(run.tasks.map((task) => countTask(task, run.read)));
+  const total = addResults(run.tasks.map((task) => countTask(task, run)));
   const problem = total.failed === 0 ? problemOfRun(run, total) : undefined;
   if (problem !== undefined) return addResults([total, failure(problem)]);
   if (!run.isCi) return total;
@@ -89,23 +96,33 @@ function problemOfRun(run: TurboRun, total: Result): string | undefined {
   return isEmpty && !run.mayBeEmpty ? "no tests ran; check the filter" : undefined;
 }
 
-function countTask(turboTask: TurboTask, read: TurboRun["read"]): Result {
+function countTask(turboTask: TurboTask, { read, showsReplay }: TurboRun): Result {
   const { taskId, task, directory, execution } = turboTask;
+  const replay: DescribeReplay = (failed) =>
+    showsReplay === true && task.startsWith("test")
+      ? `\n  Replay: ${replayCommand({ directory, task, ...failed })}`
+      : "";
   const ending =
-    execution.exitCode === 0 ? nothing : failure(`${taskId} failed; see its output above`);
+    execution.exitCode === 0
+      ? nothing
+      : failure(`${taskId} failed; see its output above${replay({})}`);
   const tier = tierOfTask(task);
   if (tier === undefined) return ending;
   const report = read(`${directory}/${reportPath(tier)}`);
   // Ignore a report left by an earlier run, or it would hide that this run crashed before writing
   // its own.
   const isStale = Number(fieldsOf(report ?? "")["startTime"]) < execution.startTime;
-  const tests = countReport(taskId, isStale ? undefined : report);
+  const tests = countReport(taskId, isStale ? undefined : report, replay);
   return tests.failed > 0 ? tests : addResults([tests, ending]);
 }
 
 /** Counts the tests in a Vitest report. `text` is undefined if the task didn't write one. */
-export function countReport(taskId: string, text: string | undefined): Result {
-  if (text === undefined) return failure(`${taskId}: didn't write a report`);
+export function countReport(
+  taskId: string,
+  text: string | undefined,
+  replay: DescribeReplay = () => "",
+): Result {
+  if (text === undefined) return failure(`${taskId}: didn't write a report${replay({})}`);
   const { success, testResults, unhandledErrors } = fieldsOf(text);
   if (success === undefined || !Array.isArray(testResults)) {
     return failure(`${taskId}: couldn't parse the report`);
@@ -117,10 +134,16 @@ export function countReport(taskId: string, text: string | undefined): Result {
     (file) => file.status !== "passed" && !file.assertionResults.some(isFailure),
   );
   const problems = [
-    ...tests.filter(isFailure).map(({ status, fullName }) => `${taskId}: ${status}: ${fullName}`),
-    ...broken.map(({ name, message = "" }) => `${taskId}: failed to run: ${name} ${message}`),
-    ...stringsOf(unhandledErrors).map((message) => `${taskId}: unhandled error: ${message}`),
-  ];
+    ...files.flatMap(({ name: file, assertionResults }) =>
+      assertionResults
+        .filter(isFailure)
+        .map(({ status, fullName, title }) => `${status}: ${fullName}${replay({ file, title })}`),
+    ),
+    ...broken.map(
+      ({ name: file, message = "" }) => `failed to run: ${file} ${message}${replay({ file })}`,
+    ),
+    ...stringsOf(unhandledErrors).map((message) => `unhandled error: ${message}${replay({})}`),
+  ].map((problem) => `${taskId}: ${problem}`);
   if (tests.length === 0 && problems.length === 0) problems.push(`${taskId}: didn't run any tests`);
   if (success !== true && problems.length === 0) {
     problems.push(`${taskId}: errors occurred outside the tests`);

@@ -2,14 +2,22 @@
 import { existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { shareCompileCache } from "./compile-cache.ts";
+import { byDepth } from "./depth.ts";
 import { countRun, finish, type TurboRun } from "./report.ts";
 import { run } from "./run.ts";
+import { chooseNightlySeed, seedOfRun } from "./seeds.ts";
 import { root } from "./workspace.ts";
 
 const turboSummaries = () => globSync(".turbo/runs/*.json", { cwd: root });
 
 // Without the compile cache, Node.js would recompile Vitest for every package.
 shareCompileCache();
+
+// Deep runs explore new seeds every day. Reading the seed here also rejects a bad value once,
+// instead of once per package.
+const seed = byDepth({ normal: seedOfRun, deep: chooseNightlySeed })();
+const showsReplay = Boolean(process.env["QUORATE_SEED"]);
+if (showsReplay) console.log(`Running with QUORATE_SEED=${seed}`);
 
 const earlier = turboSummaries();
 const args = ["run", "--continue=always", "--log-order=grouped", "--summarize=true"];
@@ -23,6 +31,7 @@ const total = countRun({
   ...(path === undefined ? { tasks: [], unfinished: 0 } : takeSummary(join(root, path))),
   read,
   isCi: process.env["CI"] === "true",
+  showsReplay,
   mayBeEmpty: process.argv.includes("--affected"),
 });
 

@@ -1,5 +1,5 @@
 // The summary must not turn green over anything that is not a passed test.
-import { expect, test } from "vitest";
+import { afterEach, expect, test, vi } from "vitest";
 import {
   addResults,
   combine,
@@ -8,6 +8,8 @@ import {
   describeCounts,
   describeSkips,
 } from "../src/report.ts";
+
+afterEach(() => void vi.unstubAllEnvs());
 
 const passed = { status: "passed", fullName: "works" };
 
@@ -128,4 +130,19 @@ test.each([
   ["no root in CI", runOf({ tests: explained, isCi: true }), "0 passed, 0 failed, 1 skipped"],
 ])("the last line accounts for %s", (_, run, line) => {
   expect(describeCounts(countRun(run))).toBe(line);
+});
+
+const failed = { status: "failed", fullName: "a lock isn't lost (7)", title: "isn't lost (7)" };
+
+test.each([
+  ["a failed test", runOf({ tests: [failed] }), "test a.test.ts -t 'isn.t lost .7.'"],
+  ["a crash without a report", runOf({ task: "test:search", exitCode: 1 }), "test:search"],
+  ["a crash after the report", runOf({ exitCode: 1 }), "test"],
+])("with a chosen seed, %s is followed by a replay command", (_, run, args) => {
+  vi.stubEnv("QUORATE_SEED", "20270104");
+  vi.stubEnv("QUORATE_DEPTH", "deep");
+  const { problems } = countRun({ ...run, showsReplay: true });
+  expect(problems.map((problem) => problem.split("\n")[1])).toEqual([
+    `  Replay: QUORATE_SEED=20270104 QUORATE_DEPTH=deep pnpm -C p ${args}`,
+  ]);
 });

@@ -1,5 +1,7 @@
 // Works out from the progress log which test and seed are hanging, and how to replay them.
 import { relative } from "node:path";
+import { replayCommand } from "../replay.ts";
+import { seedOfRun } from "../seeds.ts";
 import type { Progress } from "./progress.ts";
 
 /** Returns undefined if the search is still within its time limit, or no test file is running. */
@@ -11,14 +13,11 @@ export function describeHang(log: readonly Progress[], stalledMs: number): strin
   const path = relative(process.cwd(), file.path);
   const name = runningTest(log);
   const subject = name === undefined ? `Code outside the tests in ${path}` : `"${name}" in ${path}`;
-  const seed = `QUORATE_SEED=${process.env["QUORATE_SEED"]}`;
-  const depth = `QUORATE_DEPTH=${process.env["QUORATE_DEPTH"] || "normal"}`;
-  // The filter is a regular expression, so use a wildcard for anything that would need escaping.
-  const filter = name === undefined ? "" : ` -t '${name.replaceAll(/[^\w ,:]/g, ".")}'`;
+  const replay = { directory: process.cwd(), task: "test:search", file: path, title: name };
   return [
     `${subject} made no progress for ${limit.limitMs / 1000} s, so it was killed.`,
-    `Seed: ${describeSeeds(latestSeeds(log)) ?? seed}`,
-    `Replay: ${seed} ${depth} pnpm -C ${process.cwd()} test:search ${path}${filter}`,
+    `Seed: ${describeSeeds(latestSeeds(log)) ?? `QUORATE_SEED=${seedOfRun()}`}`,
+    `Replay: ${replayCommand(replay)}`,
   ].join("\n");
 }
 

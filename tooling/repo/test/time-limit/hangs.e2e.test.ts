@@ -36,8 +36,8 @@ test("a search that hangs fails with its name and seed, and leaves no process be
   expect(stderr).toContain(`outside the tests in microtasks.fixture.ts ${killed} QUORATE_SEED=42`);
   expect(stderr).toContain(`"waits for a child" in child.fixture.ts ${killed} 17\n`);
   expect(stderr).toContain(
-    `Replay: QUORATE_SEED=42 QUORATE_DEPTH=normal pnpm -C ${cwd} test:search ` +
-      "promise.fixture.ts -t 'waits .forever.'",
+    "Replay: QUORATE_SEED=42 QUORATE_DEPTH=normal pnpm -C tooling/repo/test/time-limit/hangs " +
+      "test:search promise.fixture.ts -t 'waits .forever.'",
   );
   await childExited;
 });
