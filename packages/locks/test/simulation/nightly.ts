@@ -1,18 +1,20 @@
 // The long simulations: 500 hours of locks and a week of a job. `--hours` and `--job-hours` change
-// these durations, and `--first` sets the first seed.
+// these durations, and `--first` sets the first seed, which otherwise changes every day.
 //
 // Every fifth seed has the default timeouts of Raft and lasts a minute. The other seeds multiply
 // the timeouts and the duration by `--stretch`, which costs the same CPU time.
 
 import { parseArgs } from "node:util";
+import { chooseNightlySeed, moveSeed } from "@quorate/repo/seeds";
 import { simulateHolders } from "./holders.ts";
 import { simulateJobRules } from "./job-rules.ts";
 import { simulateSchedule } from "./schedule.ts";
 
+console.log(`QUORATE_SEED=${chooseNightlySeed()}`);
 const { values } = parseArgs({
   options: {
     hours: { type: "string", default: "500" },
-    first: { type: "string", default: "1" },
+    first: { type: "string", default: String(moveSeed(1)) },
     stretch: { type: "string", default: "10" },
     "job-hours": { type: "string", default: "168" },
   },

@@ -1,12 +1,15 @@
-// The long simulation. `nightly --first 17 --seeds 1 --trace` repeats the seed 17 with its events.
+// The long simulation, which runs different seeds each day. To replay seed 17 and see its events,
+// run `nightly --first 17 --seeds 1 --trace`.
 
 import { parseArgs } from "node:util";
+import { chooseNightlySeed, moveSeed } from "@quorate/repo/seeds";
 import { simulate } from "./simulate.ts";
 import type { Counts } from "./world.ts";
 
+console.log(`QUORATE_SEED=${chooseNightlySeed()}`);
 const { values } = parseArgs({
   options: {
-    first: { type: "string", default: "1" },
+    first: { type: "string", default: String(moveSeed(1)) },
     seeds: { type: "string", default: "1500" },
     trace: { type: "boolean", default: false },
   },
