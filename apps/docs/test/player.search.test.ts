@@ -155,7 +155,7 @@ test("whatever the reader does, no error occurs and committed entries agree", ()
       expect(state).toEqual(peer?.state);
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 200 });
+  fc.assert(property, { numRuns: 200 });
 });
 
 test("a look at a message does not hold back the reader's next action", () => {

@@ -4,11 +4,12 @@ import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
 import { fuzzCodec } from "@quorate/conformance";
 import { byDepth } from "@quorate/repo/depth";
+import { moveSeed } from "@quorate/repo/seeds";
 import { beforeAll, expect, test } from "vitest";
 import { msgpackCodec } from "../src/index.ts";
 
 const runs = byDepth({ normal: 100_000, deep: 1_000_000 });
-const seed = Number(process.env["QUORATE_SEED"]);
+const seed = moveSeed(1);
 const megabyte = 1024 * 1024;
 
 let collectGarbage: () => void;

@@ -2,6 +2,7 @@
 
 import { byDepth } from "@quorate/repo/depth";
 import { reportSeed } from "@quorate/repo/progress";
+import { search, seedsOf } from "@quorate/repo/seeds";
 import { expect, test } from "vitest";
 import {
   type CheckResult,
@@ -84,18 +85,24 @@ test.each([
     stringRule,
     25_000,
   ],
-] as const)("on %s, both checkers agree", (_, verdictOf, object, rule, deepCount) => {
+] as const)("on %s, both checkers agree", async (_, verdictOf, object, rule, deepCount) => {
   const count = byDepth({ normal: deepCount / 5, deep: deepCount });
-  const seen = { linearizable: 0, "not-linearizable": 0, undecided: 0 };
-  for (let seed = 1; seed <= count; seed += 1) {
-    reportSeed(seed);
-    const history = randomSmall(seed, object);
-    const verdict = verdictOf(history);
-    seen[verdict] += 1;
-    expectVerdict({ seed, history, verdict, expected: bruteForce(history, object, rule) });
-  }
-  expect(seen.undecided).toBe(0);
-  expect(Math.min(seen.linearizable, seen["not-linearizable"])).toBeGreaterThan(count / 10);
+  await search({
+    seeds: seedsOf(count),
+    run: (seed) => {
+      reportSeed(seed);
+      const history = randomSmall(seed, object);
+      const verdict = verdictOf(history);
+      expectVerdict({ seed, history, verdict, expected: bruteForce(history, object, rule) });
+      return verdict;
+    },
+    expectGoals: (verdicts) => {
+      const seen = { linearizable: 0, "not-linearizable": 0, undecided: 0 };
+      for (const verdict of verdicts) seen[verdict] += 1;
+      expect(seen.undecided).toBe(0);
+      expect(Math.min(seen.linearizable, seen["not-linearizable"])).toBeGreaterThan(count / 10);
+    },
+  });
 });
 
 test.each([
@@ -103,7 +110,7 @@ test.each([
   ["the model gives no hints", { ...counter(), hints: () => ({}) }, "all"],
 ] as const)("if %s, the search agrees all the same", (_, model, hintUse) => {
   const object = simulatedCounter((random) => random.below(5) - 2);
-  for (let seed = 1; seed <= 5000; seed += 1) {
+  for (const seed of seedsOf(5000)) {
     reportSeed(seed);
     const history = randomSmall(seed, object);
     const verdict = searchVerdict(model, history, hintUse);
@@ -112,7 +119,7 @@ test.each([
 });
 
 test("a linearizable history stays linearizable when operations are made optional", () => {
-  for (let seed = 1; seed <= 8000; seed += 1) {
+  for (const seed of seedsOf(8000)) {
     reportSeed(seed);
     const random = seeded(seed);
     const history = simulate({
@@ -133,18 +140,27 @@ test("a linearizable history stays linearizable when operations are made optiona
   }
 });
 
-test("the search that reuses unknown operations never rejects a linearizable history", () => {
+test("the search that reuses unknown operations never rejects a linearizable history", async () => {
   const object = simulatedRegister(smallValues(3));
-  let rejected = 0;
-  for (let seed = 1; seed <= 5000; seed += 1) {
-    reportSeed(seed);
-    const history = randomSmall(seed, object);
-    const verdict = searchVerdict(register(), history, "all", true);
-    rejected += verdict === "not-linearizable" ? 1 : 0;
-    if (verdict === "linearizable") continue;
-    expectVerdict({ seed, history, verdict, expected: bruteForce(history, object, registerRule) });
-  }
-  expect(rejected).toBeGreaterThan(500);
+  await search({
+    seeds: seedsOf(5000),
+    run: (seed) => {
+      reportSeed(seed);
+      const history = randomSmall(seed, object);
+      const verdict = searchVerdict(register(), history, "all", true);
+      if (verdict === "linearizable") return verdict;
+      expectVerdict({
+        seed,
+        history,
+        verdict,
+        expected: bruteForce(history, object, registerRule),
+      });
+      return verdict;
+    },
+    expectGoals: (verdicts) => {
+      expect(verdicts.filter((each) => each === "not-linearizable").length).toBeGreaterThan(500);
+    },
+  });
 });
 
 function verdictWith<State>(

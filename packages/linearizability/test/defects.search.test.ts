@@ -2,6 +2,7 @@
 // the bugs must be found although each result alone looks plausible.
 
 import { reportSeed } from "@quorate/repo/progress";
+import { pinnedSeeds, search, seedsOf } from "@quorate/repo/seeds";
 import { expect, test } from "vitest";
 import {
   checkHistory,
@@ -66,15 +67,20 @@ const cases: readonly Case[] = [
 ];
 
 const shape = { clients: 50, operations: 5000, keys: 10, unknownShare: 0.01 };
-const seeds = [1, 2, 3];
 
 test.each(cases)(
   "%s of 50 clients, thousands of operations: without a defect linearizable",
-  (_, verdictOf, object) => {
-    for (const seed of seeds) {
-      reportSeed(seed);
-      expect(verdictOf(simulate({ ...shape, seed, object })), `seed ${seed}`).toBe("linearizable");
-    }
+  async (_, verdictOf, object) => {
+    await search({
+      seeds: seedsOf(3),
+      run: (seed) => {
+        reportSeed(seed);
+        const verdict = verdictOf(simulate({ ...shape, seed, object }));
+        expect(verdict, `seed ${seed}`).not.toBe("not-linearizable");
+        return verdict;
+      },
+      expectGoals: (verdicts) => expect(new Set(verdicts)).toEqual(new Set(["linearizable"])),
+    });
   },
 );
 
@@ -82,7 +88,7 @@ test.each(cases)(
   "%s of 50 clients, thousands of operations: defects are found",
   (_, verdictOf, object, defects) => {
     for (const defect of defects) {
-      const verdicts = seeds.map((seed) => {
+      const verdicts = pinnedSeeds(3).map((seed) => {
         reportSeed(seed);
         const broken = defective(object, { defect, share: 0.003, seed, after: 1000 });
         return verdictOf(simulate({ ...shape, seed, object: broken }));

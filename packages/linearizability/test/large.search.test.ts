@@ -1,6 +1,7 @@
 // Large histories that are linearizable by construction, and the same with one result altered.
 
 import { reportSeed } from "@quorate/repo/progress";
+import { search, seedsOf } from "@quorate/repo/seeds";
 import { expect, test } from "vitest";
 import {
   checkHistory,
@@ -65,11 +66,17 @@ const cases: readonly Case[] = [
 
 test.each(cases)(
   "%s: a history that is linearizable by construction passes",
-  (_, verdictOf, plan) => {
-    for (const seed of [1, 2, 3]) {
-      reportSeed(seed);
-      expect(verdictOf(simulate({ ...plan, seed })), `seed ${seed}`).toBe("linearizable");
-    }
+  async (_, verdictOf, plan) => {
+    await search({
+      seeds: seedsOf(3),
+      run: (seed) => {
+        reportSeed(seed);
+        const verdict = verdictOf(simulate({ ...plan, seed }));
+        expect(verdict, `seed ${seed}`).not.toBe("not-linearizable");
+        return verdict;
+      },
+      expectGoals: (verdicts) => expect(new Set(verdicts)).toEqual(new Set(["linearizable"])),
+    });
   },
 );
 

@@ -1,13 +1,14 @@
 // The cases of docs/deploy/application.md: members that restart on empty disks, one after the
 // other or together.
 
+import { seedsOf } from "@quorate/repo/seeds";
 import { expect, test, vi } from "vitest";
 import { pass, settle, startCluster } from "./support/cluster.ts";
 
 const run = { dueAt: 1 };
 const work = () => {};
 
-test.each([1, 2, 3])("two deploys on empty disks keep data and votes (seed %i)", async (seed) => {
+test.each(seedsOf(3))("two deploys on empty disks keep data and votes (seed %i)", async (seed) => {
   const { a, all, startMember } = await startCluster(seed);
   await settle(a.locks.runOnce("job", run, work));
   for (const position of [0, 1, 2, 2, 1, 0]) {

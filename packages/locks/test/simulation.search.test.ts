@@ -2,6 +2,7 @@
 // long versions.
 
 import { byDepth } from "@quorate/repo/depth";
+import { pinnedSeeds, search, seedsOf } from "@quorate/repo/seeds";
 import { expect, test } from "vitest";
 import { definition } from "../src/state/definition.ts";
 import { simulateHolders, type Variant } from "./simulation/holders.ts";
@@ -10,7 +11,6 @@ import { simulateOutages } from "./simulation/outages.ts";
 import { simulateSchedule } from "./simulation/schedule.ts";
 import { simulateWrongClocks } from "./simulation/wrong-clocks.ts";
 
-const seeds = (length: number) => Array.from({ length }, (_, at) => at + 1);
 const { commands } = definition;
 const withCommands = (changed: Partial<typeof commands>) => ({
   ...definition,
@@ -80,15 +80,18 @@ const mistakes: readonly (readonly [string, RegExp, Variant])[] = [
   ],
 ];
 
-test.each(seeds(byDepth({ normal: 2, deep: 30 })))(
+test.each(seedsOf(byDepth({ normal: 2, deep: 10, deepest: 30 })))(
   "two holders never act under the same or a lower token (seed %i)",
-  async (seed) => {
-    const { counts } = await simulateHolders({ seed, stretch: seed % 3 === 1 ? 1 : 10 });
-    expect(counts.grants).toBeGreaterThan(5);
+  async (chosenSeed) => {
+    await search({
+      seeds: [chosenSeed],
+      run: (seed) => simulateHolders({ seed, stretch: seed % 3 === 1 ? 1 : 10 }),
+      expectGoals: ([result]) => expect(result?.counts.grants).toBeGreaterThan(5),
+    });
   },
 );
 
-test.each(seeds(byDepth({ normal: 1, deep: 10 })))(
+test.each(seedsOf(byDepth({ normal: 1, deep: 4, deepest: 10 })))(
   "a lock passes on while any one node is down (seed %i)",
   async (seed) => expect(await simulateOutages(seed)).toEqual([]),
 );
@@ -111,27 +114,31 @@ test("a seed gives the same run twice", async () => {
 });
 
 test.each(mistakes)("the simulation finds %s", async (_mistake, property, variant) => {
-  const search = async () => {
-    for (const seed of seeds(20)) await simulateHolders({ seed: 2 * seed, stretch: 10 }, variant);
+  const hunt = async () => {
+    for (const seed of pinnedSeeds(20)) {
+      await simulateHolders({ seed: 2 * seed, stretch: 10 }, variant);
+    }
   };
-  await expect(search()).rejects.toMatchObject({ property: expect.stringMatching(property) });
+  await expect(hunt()).rejects.toMatchObject({ property: expect.stringMatching(property) });
 });
 
 test("no due time of a job starts twice, and each incomplete one is reported and has a cause", async () => {
-  const { complete, missed } = await simulateSchedule({
-    seed: 1,
-    hours: byDepth({ normal: 2, deep: 12 }),
+  await search({
+    seeds: seedsOf(1),
+    run: (seed) => simulateSchedule({ seed, hours: byDepth({ normal: 2, deep: 12 }) }),
+    expectGoals: ([result]) => {
+      expect(result?.complete).toBeGreaterThan(100);
+      expect(result?.missed).toBeGreaterThan(0);
+    },
   });
-  expect(complete).toBeGreaterThan(100);
-  expect(missed).toBeGreaterThan(0);
 });
 
 test("a job survives clocks that jump, if it is reset when it is reported as blocked", async () => {
-  const results = [];
-  for (const seed of seeds(byDepth({ normal: 2, deep: 6 }))) {
-    results.push(await simulateWrongClocks(seed));
-  }
-  expect(results.some(({ resets }) => resets > 0)).toBe(true);
+  await search({
+    seeds: seedsOf(byDepth({ normal: 2, deep: 6 })),
+    run: (seed) => simulateWrongClocks(seed),
+    expectGoals: (results) => expect(results.some(({ resets }) => resets > 0)).toBe(true),
+  });
 });
 
 test("the simulation finds a blocked job that is not reported", async () => {
@@ -141,18 +148,19 @@ test("the simulation finds a blocked job that is not reported", async () => {
       return input.dueAt < latestDueAt ? {} : commands.startRun(tables, input, context);
     },
   });
-  const search = async () => {
-    for (const seed of seeds(10)) await simulateWrongClocks(seed, { state });
+  const hunt = async () => {
+    for (const seed of pinnedSeeds(10)) await simulateWrongClocks(seed, { state });
   };
-  await expect(search()).rejects.toMatchObject({ property: "job continues" });
+  await expect(hunt()).rejects.toMatchObject({ property: "job continues" });
 });
 
 test("runs never overlap and are retried, while nodes fail and close", async () => {
-  const results = [];
-  for (const seed of seeds(byDepth({ normal: 2, deep: 4 }))) {
-    results.push(await simulateJobRules(seed));
-  }
-  expect(results.some(({ retried, closed }) => retried > 0 && closed > 0)).toBe(true);
+  await search({
+    seeds: seedsOf(byDepth({ normal: 2, deep: 4 })),
+    run: (seed) => simulateJobRules(seed),
+    expectGoals: (results) =>
+      expect(results.some(({ retried, closed }) => retried > 0 && closed > 0)).toBe(true),
+  });
 });
 
 test.each<readonly [string, string, Partial<typeof commands>]>([
@@ -185,8 +193,10 @@ test.each<readonly [string, string, Partial<typeof commands>]>([
     },
   ],
 ])("the simulation finds %s", async (_mistake, property, changed) => {
-  const search = async () => {
-    for (const seed of seeds(20)) await simulateJobRules(seed, { state: withCommands(changed) });
+  const hunt = async () => {
+    for (const seed of pinnedSeeds(20)) {
+      await simulateJobRules(seed, { state: withCommands(changed) });
+    }
   };
-  await expect(search()).rejects.toMatchObject({ property });
+  await expect(hunt()).rejects.toMatchObject({ property });
 });

@@ -3,11 +3,11 @@
 
 import { codeOf } from "@quorate/contracts";
 import { type Lock, locks } from "@quorate/locks";
+import { seedsOf } from "@quorate/repo/seeds";
 import { expect, onTestFinished, test } from "vitest";
 import { type Client, Cluster } from "./support/cluster.ts";
 
-const firstSeed = Number(process.env["QUORATE_SEED"] ?? 1);
-const seeds = Array.from({ length: 8 }, (_, at) => firstSeed + at);
+const seeds = seedsOf(8);
 const CLUSTERS = 4;
 
 /** The callers of one run, and the violations that they have found. */

@@ -2,6 +2,7 @@
 // scripts, n1 wins the first election.
 import type { Message } from "@quorate/contracts";
 import { checkHistory, register } from "@quorate/linearizability";
+import { seedsOf } from "@quorate/repo/seeds";
 import { expect, test } from "vitest";
 import { registers, simulate, type SimulationOptions, type TimedAction } from "../src/index.ts";
 import { execute } from "../src/run/run.ts";
@@ -63,7 +64,7 @@ test.each([
 });
 
 test.each([3, 5])("every property holds in mostly idle clusters of %i nodes", async (nodes) => {
-  for (let seed = 1; seed <= 15; seed++) {
+  for (const seed of seedsOf(15)) {
     const { history } = await simulate({
       ...calm,
       seed,

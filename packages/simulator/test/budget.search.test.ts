@@ -1,13 +1,19 @@
 // The large set of seeds that every change must pass. Together, the runs include every kind of
-// fault and every rare situation. All seeds run in a deep search, and otherwise a sample.
+// fault and every rare situation. Deep searches run many more seeds.
 import { byDepth } from "@quorate/repo/depth";
+import { moveSeed } from "@quorate/repo/seeds";
 import { afterAll, expect, test } from "vitest";
-import type { CliTotals } from "../src/cli/totals.ts";
+import { addTotals, type CliTotals, missedGoals } from "../src/cli/totals.ts";
 import { runProgramWith } from "./support/run-program.ts";
 
 const isDeep = byDepth({ normal: false, deep: true });
 const MINUTE_MS = 60_000;
 const HOUR_MS = 60 * MINUTE_MS;
+
+const FIRST_SHORT_SEED = 1_000_000;
+/** Together, this many default seeds are known to reach every goal. */
+const PINNED_SEEDS = 1_400;
+const BATCH_SEEDS = 50;
 
 /** In a large young generation, most objects are garbage before a collection copies them. */
 const nodeFlags = ["--min-semi-space-size=64", "--max-semi-space-size=64"];
@@ -26,6 +32,21 @@ async function run(...args: readonly string[]): Promise<CliTotals> {
   return totals;
 }
 
+/**
+ * Returns the faults and situations that never occur. A night's seeds can miss a rare one by
+ * chance, so this continues with the default seeds until nothing is missing.
+ */
+async function unreachableGoals(soFar: CliTotals): Promise<readonly string[]> {
+  let totals = soFar;
+  const missed = () => missedGoals(totals, { least: 1, hasBuilds: false });
+  for (let done = 0; done < PINNED_SEEDS && missed().length > 0; done += BATCH_SEEDS) {
+    const batch = [`--first=${FIRST_SHORT_SEED + done}`, `--seeds=${BATCH_SEEDS}`];
+    console.log(`Running ${batch.join(" ")} to reach these goals: ${missed().join(", ")}`);
+    totals = addTotals(totals, await run(...batch));
+  }
+  return missed();
+}
+
 afterAll(() =>
   console.log(
     `${all.seeds} seeds, ${(all.simulatedMs / HOUR_MS).toFixed(1)} cluster-hours simulated`,
@@ -33,28 +54,24 @@ afterAll(() =>
 );
 
 test("no property fails in many short runs with busy clients and all kinds of faults", async () => {
-  const seeds = byDepth({ normal: 50, deep: 1_400 });
-  const totals = await run(
-    "--first",
-    "1000000",
-    "--seeds",
-    String(seeds),
-    "--goals",
-    byDepth({ normal: "0", deep: "1" }),
-  );
+  const seeds = byDepth({ normal: 50, deep: 470, deepest: PINNED_SEEDS });
+  const totals = await run(`--first=${moveSeed(FIRST_SHORT_SEED)}`, `--seeds=${seeds}`);
   expect(totals.seeds).toBe(seeds);
   expect(totals.reruns).toBeGreaterThan(0);
+  expect(isDeep ? await unreachableGoals(totals) : []).toEqual([]);
 });
 
 test("no property fails in long runs", async () => {
-  const seeds = byDepth({ normal: 2, deep: 150 });
+  const seeds = byDepth({ normal: 2, deep: 50, deepest: 150 });
   const long = ["--duration-ms", String(5 * MINUTE_MS), "--think-ms", "4000"];
-  const totals = await run("--first", "2000000", "--seeds", String(seeds), ...long);
+  const totals = await run(`--first=${moveSeed(2_000_000)}`, `--seeds=${seeds}`, ...long);
   expect(totals.seeds).toBe(seeds);
   expect(totals.simulatedMs).toBeGreaterThan(seeds * 5 * MINUTE_MS);
 });
 
-test(`the runs add up to ${isDeep ? "1,500 seeds and fifteen cluster-hours" : "a sample"}`, () => {
-  expect(all.seeds).toBeGreaterThan(byDepth({ normal: 50, deep: 1_500 }));
-  expect(all.simulatedMs).toBeGreaterThan(byDepth({ normal: 0.25, deep: 15 }) * HOUR_MS);
+test(`the runs add up to ${isDeep ? "at least 500 seeds and five cluster-hours" : "a sample"}`, () => {
+  expect(all.seeds).toBeGreaterThan(byDepth({ normal: 50, deep: 500, deepest: 1_500 }));
+  expect(all.simulatedMs).toBeGreaterThan(
+    byDepth({ normal: 0.25, deep: 5, deepest: 15 }) * HOUR_MS,
+  );
 });

@@ -1,5 +1,6 @@
 // Clusters whose nodes move between builds under faults. The simulator must detect builds that are
 // incompatible.
+import { search, seedsOf } from "@quorate/repo/seeds";
 import { describe, expect, test } from "vitest";
 import {
   type Build,
@@ -31,14 +32,16 @@ describe("a cluster of two builds", () => {
     const later = secondWith({
       onWrite: (fields) => ({ ...fields, priority: 7, hints: ["later"] }),
     });
-    const results = [];
-    for (let seed = 1; seed <= 10; seed++) {
-      results.push(await simulate({ seed, faults: "all", builds: [first, later], ...registers() }));
-    }
-    expect(sumOf(results, ({ faults }) => faults.upgrade)).toBeGreaterThan(10);
-    expect(sumOf(results, ({ reached }) => reached.rollbacks)).toBeGreaterThan(0);
-    expect(sumOf(results, ({ reached }) => reached.mixedElections)).toBeGreaterThan(0);
-    expect(sumOf(results, ({ reached }) => reached.mixedCommits)).toBeGreaterThan(10);
+    await search({
+      seeds: seedsOf(10),
+      run: (seed) => simulate({ seed, faults: "all", builds: [first, later], ...registers() }),
+      expectGoals: (results) => {
+        expect(sumOf(results, ({ faults }) => faults.upgrade)).toBeGreaterThan(10);
+        expect(sumOf(results, ({ reached }) => reached.rollbacks)).toBeGreaterThan(0);
+        expect(sumOf(results, ({ reached }) => reached.mixedElections)).toBeGreaterThan(0);
+        expect(sumOf(results, ({ reached }) => reached.mixedCommits)).toBeGreaterThan(10);
+      },
+    });
   });
 
   test("gives the same trace again, even when it follows its own script", async () => {

@@ -1,6 +1,7 @@
 // `simulateDeploys` and its check of the writes. To repeat the seed 17, run
 // `pnpm --filter @quorate/simulator deploys --first 17 --seeds 1`.
 import { byDepth } from "@quorate/repo/depth";
+import { search, seedsOf } from "@quorate/repo/seeds";
 import { describe, expect, test } from "vitest";
 import { steps } from "../src/deploys/steps.ts";
 import { Writes } from "../src/deploys/writes.ts";
@@ -11,20 +12,29 @@ import { runProgram } from "./support/run-program.ts";
 const SEEDS = byDepth({ normal: 20, deep: 40 });
 
 test("deploys keep one cluster and all writes, and end with the wanted voters", async () => {
-  const runs: DeployResult[] = [];
-  for (let seed = 1; seed <= SEEDS; seed += 1) runs.push(await simulateDeploys({ seed }));
-  // Only every third seed has a broker, so these few seeds may not draw its steps.
+  const withBroker: DeployResult[] = [];
+  // Only every third seed has a broker, so the seeds below may not draw its steps.
   for (const step of ["splitBroker", "brokerOutage"] as const) {
-    runs.push(await simulateDeploys({ seed: 2, broker: true, steps: [step] }));
+    withBroker.push(await simulateDeploys({ seed: 2, broker: true, steps: [step] }));
   }
-  expect(new Set(runs.flatMap((run) => run.steps))).toEqual(new Set(Object.keys(steps)));
+  await search({
+    seeds: seedsOf(SEEDS),
+    run: (seed) => simulateDeploys({ seed }),
+    expectGoals: (runs) => {
+      const taken = [...runs, ...withBroker].flatMap((run) => run.steps);
+      expect(new Set(taken)).toEqual(new Set(Object.keys(steps)));
+    },
+  });
 });
 
 test("deploys of a pair keep one cluster and all writes", async () => {
-  for (let seed = 1; seed <= byDepth({ normal: 1, deep: 6 }); seed += 1) {
-    const { acknowledgedWrites } = await simulateDeploys({ seed, voters: 2 });
-    expect(acknowledgedWrites).toBeGreaterThan(0);
-  }
+  await search({
+    seeds: seedsOf(byDepth({ normal: 1, deep: 6 })),
+    run: (seed) => simulateDeploys({ seed, voters: 2 }),
+    expectGoals: (runs) => {
+      for (const run of runs) expect(run.acknowledgedWrites).toBeGreaterThan(0);
+    },
+  });
 });
 
 test("a seed repeats its run", async () => {

@@ -1,10 +1,11 @@
 // The same options give the same run, event for event. Without that, the seed of a failure would be
 // useless.
+import { seedsOf } from "@quorate/repo/seeds";
 import { describe, expect, test } from "vitest";
 import { registers, simulate } from "../src/index.ts";
 
 describe("a run can be repeated", () => {
-  test.each([1, 2, 3, 4, 5, 6, 7, 8])("seed %i gives the same trace twice", async (seed) => {
+  test.each(seedsOf(8))("seed %i gives the same trace twice", async (seed) => {
     const options = { seed, nodes: 5, faults: "all", ...registers() } as const;
     const first = await simulate(options);
     const second = await simulate(options);

@@ -3,6 +3,7 @@
 import { snapshotBytes } from "@quorate/contracts/internal";
 import { checkHistory, counter } from "@quorate/linearizability";
 import { byDepth } from "@quorate/repo/depth";
+import { search, seedsOf } from "@quorate/repo/seeds";
 import { describe, expect, test } from "vitest";
 import { simulate, SimulationFailure } from "../src/index.ts";
 import { sessionCounter } from "./support/session-counter.ts";
@@ -10,21 +11,22 @@ import { sumOf } from "./support/sums.ts";
 
 describe("a command that is retried takes effect once", () => {
   test("across faults, leader changes, snapshots and membership changes", async () => {
-    const results = [];
-    const seeds = byDepth({ normal: 18, deep: 60 });
-    for (let seed = 9_000; seed < 9_000 + seeds; seed++) {
-      results.push(await simulate({ seed, nodes: 3, thinkMs: 50, ...sessionCounter() }));
-    }
-    expect(sumOf(results, ({ reached }) => reached.retries)).toBeGreaterThan((500 * seeds) / 60);
-    expect(sumOf(results, ({ reached }) => reached.snapshotsInstalled)).toBeGreaterThan(0);
-    const verdicts = results.map(
-      ({ history }) =>
-        checkHistory(
-          history.filter(({ f }) => f !== "open"),
-          counter(),
-        ).verdict,
-    );
-    expect(verdicts.filter((verdict) => verdict !== "linearizable")).toEqual([]);
+    const seeds = byDepth({ normal: 18, deep: 20, deepest: 60 });
+    await search({
+      seeds: seedsOf(seeds, 9_000),
+      run: async (seed) => {
+        const result = await simulate({ seed, nodes: 3, thinkMs: 50, ...sessionCounter() });
+        const history = result.history.filter(({ f }) => f !== "open");
+        expect(checkHistory(history, counter()).verdict, `seed ${seed}`).toBe("linearizable");
+        return result;
+      },
+      expectGoals: (results) => {
+        expect(sumOf(results, ({ reached }) => reached.retries)).toBeGreaterThan(
+          (500 * seeds) / 60,
+        );
+        expect(sumOf(results, ({ reached }) => reached.snapshotsInstalled)).toBeGreaterThan(0);
+      },
+    });
   });
 
   test("unless snapshots lose the sessions, which fails the run", async () => {

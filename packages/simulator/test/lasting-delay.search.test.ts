@@ -1,6 +1,7 @@
 // Clusters whose disks, links or event loops stay slow replace their leader. The time counts from
 // the crash until the successor has committed an entry.
 import { byDepth } from "@quorate/repo/depth";
+import { search, seedsOf } from "@quorate/repo/seeds";
 import { expect, test } from "vitest";
 import { type LastingDelay, registers, simulate } from "../src/index.ts";
 
@@ -9,17 +10,13 @@ const calm = { faults: "none", clients: 0, durationMs: 400, snapshots: false } a
 type Case = Partial<LastingDelay> &
   Pick<LastingDelay, "of" | "delayMs"> & { readonly nodes: number; readonly adaptive?: boolean };
 
-/** Returns the times of the seeds 1 to `seeds`, ascending. A run fails if it takes 60 s. */
-async function electionTimes(given: Case, seeds: number): Promise<readonly number[]> {
+/** Returns how long the election took. The run fails if it takes 60 s. */
+async function electionTimeMs(given: Case, seed: number): Promise<number> {
   const { nodes, adaptive = true, ...delay } = given;
   const lastingDelay = { members: "all", crash: "leader", ...delay } as const;
-  const timesMs: number[] = [];
-  for (let seed = 1; seed <= seeds; seed += 1) {
-    const options = { ...calm, seed, nodes, raft: { adaptive }, lastingDelay, shrinkRuns: 0 };
-    const { slowElectionMs = Infinity } = await simulate({ ...options, ...registers() });
-    timesMs.push(slowElectionMs);
-  }
-  return timesMs.toSorted((a, b) => a - b);
+  const options = { ...calm, seed, nodes, raft: { adaptive }, lastingDelay, shrinkRuns: 0 };
+  const { slowElectionMs = Infinity } = await simulate({ ...options, ...registers() });
+  return slowElectionMs;
 }
 
 test.each<Case>([
@@ -35,9 +32,15 @@ test.each<Case>([
   { of: "link", delayMs: 400, nodes: 3, crash: "all" },
   { of: "link", delayMs: 400, nodes: 3, adaptive: false },
 ])("19 in 20 seeds elect within 30 times the delay: %j", async (given) => {
-  const seeds = byDepth({ normal: 20, deep: 100 });
-  const timesMs = await electionTimes(given, seeds);
-  expect(timesMs[0.95 * seeds - 1]).toBeLessThan(Math.max(2000, 30 * given.delayMs));
+  const seeds = byDepth({ normal: 20, deep: 40, deepest: 100 });
+  await search({
+    seeds: seedsOf(seeds),
+    run: (seed) => electionTimeMs(given, seed),
+    expectGoals: (timesMs) => {
+      const ascending = timesMs.toSorted((a, b) => a - b);
+      expect(ascending[0.95 * seeds - 1]).toBeLessThan(Math.max(2000, 30 * given.delayMs));
+    },
+  });
 });
 
 test.each<Case>([
@@ -46,6 +49,7 @@ test.each<Case>([
   { of: "disk", delayMs: 2000, nodes: 3 },
   { of: "link", delayMs: 2000, nodes: 3 },
 ])("every seed elects within 60 s: %j", async (given) => {
-  const timesMs = await electionTimes(given, 10);
-  expect(timesMs.at(-1)).toBeLessThan(60_000);
+  for (const seed of seedsOf(10)) {
+    expect(await electionTimeMs(given, seed), `seed ${seed}`).toBeLessThan(60_000);
+  }
 });

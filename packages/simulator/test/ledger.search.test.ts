@@ -1,6 +1,7 @@
 // The real call layer under all faults, with three releases: see `ledger/audit.ts` for the
 // checks. `pnpm --filter @quorate/simulator ledger 17 1` repeats the seed 17.
 import { byDepth } from "@quorate/repo/depth";
+import { pinnedSeeds, search, seedsOf } from "@quorate/repo/seeds";
 import { expect, test } from "vitest";
 import { simulateLedger } from "./ledger/simulate-ledger.ts";
 import { sumOf } from "./support/sums.ts";
@@ -8,7 +9,7 @@ import { sumOf } from "./support/sums.ts";
 const MIN_SEEDS = 40;
 /**
  * The rarest situation occurs in one of twenty seeds, and any change of timing moves it to other
- * seeds. So the test continues until all situations have occurred.
+ * seeds. So the test continues with pinned seeds until all situations have occurred.
  */
 const MAX_SEEDS = 200;
 
@@ -45,8 +46,8 @@ const situations = [
 test("each call takes effect as its result says, in a linearizable order", async () => {
   const runs: Record<string, number>[] = [];
   const missing = () => situations.filter((name) => sumOf(runs, (run) => run[name] ?? 0) === 0);
-  for (let seed = 1; seed <= MAX_SEEDS; seed += 1) {
-    if (seed > MIN_SEEDS && missing().length === 0) break;
+  for (const seed of new Set([...seedsOf(MIN_SEEDS), ...pinnedSeeds(MAX_SEEDS)])) {
+    if (runs.length >= MIN_SEEDS && missing().length === 0) break;
     const { counts, faults, reached } = await simulateLedger(seed);
     runs.push({ ...counts, ...faults, ...reached });
   }
@@ -54,13 +55,14 @@ test("each call takes effect as its result says, in a linearizable order", async
 });
 
 test("the same holds when followers forward the requests of clients", async () => {
-  const runs: Record<string, number>[] = [];
-  for (let seed = 1; seed <= byDepth({ normal: 15, deep: 300 }); seed += 1) {
-    const { counts } = await simulateLedger(seed, { forwardsClients: true });
-    runs.push(counts);
-  }
-  const expected = ["forwarded once", "forwarded retry", "replayed", "outcome unknown"];
-  expect(expected.filter((name) => sumOf(runs, (run) => run[name] ?? 0) === 0)).toEqual([]);
+  await search({
+    seeds: seedsOf(byDepth({ normal: 15, deep: 100, deepest: 300 })),
+    run: async (seed) => (await simulateLedger(seed, { forwardsClients: true })).counts,
+    expectGoals: (runs) => {
+      const expected = ["forwarded once", "forwarded retry", "replayed", "outcome unknown"];
+      expect(expected.filter((name) => sumOf(runs, (run) => run[name] ?? 0) === 0)).toEqual([]);
+    },
+  });
 });
 
 test("a seed repeats its run", async () => {

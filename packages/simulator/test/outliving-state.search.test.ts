@@ -1,13 +1,14 @@
 // With a snapshot store, a state that outlives its process stays right, and causes no false alarm.
 import { byDepth } from "@quorate/repo/depth";
+import { search, seedsOf } from "@quorate/repo/seeds";
 import { expect, test } from "vitest";
 import { simulate } from "../src/index.ts";
 import { outlivingState } from "./support/outliving-state.ts";
 
-const seeds = Array.from({ length: byDepth({ normal: 20, deep: 300 }) }, (_, at) => at + 1);
+const seeds = seedsOf(byDepth({ normal: 20, deep: 100, deepest: 300 }));
 
-test.each(seeds)("seed %i ends with equal states", async (seed) => {
-  const result = await simulate({
+function run(seed: number) {
+  return simulate({
     seed,
     nodes: seed % 3 === 0 ? 5 : 3,
     // Every second run has only its first snapshot.
@@ -17,5 +18,12 @@ test.each(seeds)("seed %i ends with equal states", async (seed) => {
     shrinkRuns: 0,
     ...outlivingState(),
   });
-  expect(result.operations.ok).toBeGreaterThan(0);
+}
+
+test.each(seeds)("seed %i ends with equal states", async (seed) => {
+  await search({
+    seeds: [seed],
+    run,
+    expectGoals: ([result]) => expect(result?.operations.ok).toBeGreaterThan(0),
+  });
 });

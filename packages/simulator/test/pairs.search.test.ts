@@ -1,9 +1,10 @@
 // Two voters and a witness, under the faults that threaten them most. A run without a failover
 // would pass without testing anything, so each case counts the won tickets.
 import { byDepth } from "@quorate/repo/depth";
+import { search, seedsOf } from "@quorate/repo/seeds";
 import { expect, test } from "vitest";
-import { registers, type SimulationResult, simulate } from "../src/index.ts";
-import { verdictsOf } from "./support/linearizable.ts";
+import { registers, simulate } from "../src/index.ts";
+import { expectLinearizable } from "./support/linearizable.ts";
 import { sumOf } from "./support/sums.ts";
 
 const seeds = byDepth({ normal: 2, deep: 8 });
@@ -17,13 +18,17 @@ test.each([
   { name: "nodes read under leases", faults: { oneWay: 20, clockDrift: 0.1 }, leaseReaders: 1 },
   { name: "members change", faults: { membership: 60, isolate: 30, crashMidTurn: 10 } },
 ])("a pair keeps every property while $name", async ({ faults, leaseReaders = 0 }) => {
-  const results: SimulationResult[] = [];
-  for (let seed = 1; seed <= seeds; seed++) {
-    results.push(await simulate({ seed, ...pair, faults, leaseReaders }));
-  }
-  const verdicts = new Set(results.flatMap((result) => verdictsOf(result)));
-  expect(verdicts).toEqual(new Set(["linearizable"]));
-  expect(sumOf(results, ({ reached }) => reached.ticketsWon)).toBeGreaterThan(0);
+  await search({
+    seeds: seedsOf(seeds),
+    run: async (seed) => {
+      const result = await simulate({ seed, ...pair, faults, leaseReaders });
+      expectLinearizable(result);
+      return result;
+    },
+    expectGoals: (results) => {
+      expect(sumOf(results, ({ reached }) => reached.ticketsWon)).toBeGreaterThan(0);
+    },
+  });
 });
 
 test("no node continues alone if listings come from a cache", async () => {

@@ -1,6 +1,7 @@
 // Many seeds in clusters of one to seven nodes. Every property must hold, and every history must be
 // linearizable. Together, the runs inject every fault and reach every rare situation.
 import { byDepth } from "@quorate/repo/depth";
+import { pinnedSeeds, search, seedsOf } from "@quorate/repo/seeds";
 import { describe, expect, test } from "vitest";
 import {
   describeClasses,
@@ -11,12 +12,23 @@ import {
   type SimulationResult,
   simulate,
 } from "../src/index.ts";
-import { verdictsOf } from "./support/linearizable.ts";
+import { expectLinearizable } from "./support/linearizable.ts";
 import { sessionCounter } from "./support/session-counter.ts";
 import { sumOf } from "./support/sums.ts";
 
-/** The share of the seeds below that run. In a deep search, all of them run. */
-const share = byDepth({ normal: 0.3, deep: 1 });
+/** The share of each group's seeds that run. */
+const share = byDepth({ normal: 0.3, deep: 1 / 3, deepest: 1 });
+
+const groups = [
+  { nodes: 1, first: 1, count: 10, faults: "swarm", thinkMs: 200 },
+  { nodes: 2, first: 1_000, count: 20, faults: "swarm", thinkMs: 200 },
+  { nodes: 3, first: 2_000, count: 150, faults: "swarm", thinkMs: 200 },
+  { nodes: 4, first: 3_000, count: 20, faults: "swarm", thinkMs: 200 },
+  { nodes: 5, first: 4_000, count: 100, faults: "swarm", thinkMs: 200 },
+  { nodes: 7, first: 5_000, count: 20, faults: "swarm", thinkMs: 200 },
+  { nodes: 3, first: 7_000, count: 30, faults: "all", thinkMs: 20 },
+  { nodes: 2, first: 8_000, count: 40, faults: "swarm", thinkMs: 200, witness: true },
+] as const;
 
 /** All runs of this file. */
 const everything: SimulationResult[] = [];
@@ -26,40 +38,51 @@ const countsOf = ({ faults, reached }: SimulationResult): Record<string, number>
   ...reached,
 });
 
-const seedsOf = (first: number, count: number): readonly number[] =>
-  Array.from({ length: count }, (_, position) => first + position);
+function totalCounts(): Record<string, number> {
+  const names = new Set(everything.flatMap((result) => Object.keys(countsOf(result))));
+  return Object.fromEntries(
+    [...names].map((name) => [name, sumOf(everything, (result) => countsOf(result)[name] ?? 0)]),
+  );
+}
+
+function missingCounts(): readonly string[] {
+  const counts = totalCounts();
+  return Object.keys(counts).filter((name) => counts[name] === 0);
+}
+
+/** New seeds can miss a rare situation by chance, so let the default seeds fill any gaps. */
+async function fillGaps(): Promise<void> {
+  for (const { first, count, ...options } of groups) {
+    for (const seed of pinnedSeeds(Math.round(share * count), first)) {
+      if (missingCounts().length === 0) return;
+      everything.push(await simulate({ seed, ...options, ...registers() }));
+    }
+  }
+}
 
 describe("every property holds, and the cluster recovers", () => {
-  test.each([
-    { nodes: 1, first: 1, count: 10, faults: "swarm", thinkMs: 200 },
-    { nodes: 2, first: 1_000, count: 20, faults: "swarm", thinkMs: 200 },
-    { nodes: 3, first: 2_000, count: 150, faults: "swarm", thinkMs: 200 },
-    { nodes: 4, first: 3_000, count: 20, faults: "swarm", thinkMs: 200 },
-    { nodes: 5, first: 4_000, count: 100, faults: "swarm", thinkMs: 200 },
-    { nodes: 7, first: 5_000, count: 20, faults: "swarm", thinkMs: 200 },
-    { nodes: 3, first: 7_000, count: 30, faults: "all", thinkMs: 20 },
-    { nodes: 2, first: 8_000, count: 40, faults: "swarm", thinkMs: 200, witness: true },
-  ] as const)(
-    "$nodes nodes, $faults faults, seeds from $first",
+  test.each(groups)(
+    "$nodes nodes, $faults faults, default seeds from $first",
     async ({ first, count, ...options }) => {
-      const results: SimulationResult[] = [];
-      for (const seed of seedsOf(first, Math.round(share * count))) {
-        results.push(await simulate({ seed, ...options, ...registers() }));
-      }
-      everything.push(...results);
-      expect(sumOf(results, ({ operations }) => operations.ok)).toBeGreaterThan(
-        50 * results.length,
-      );
-      const verdicts = results.flatMap((result) =>
-        verdictsOf(result).map((verdict) => [result.seed, verdict]),
-      );
-      expect(verdicts.filter(([, verdict]) => verdict !== "linearizable")).toEqual([]);
+      await search({
+        seeds: seedsOf(Math.round(share * count), first),
+        run: async (seed) => {
+          const result = await simulate({ seed, ...options, ...registers() });
+          everything.push(result);
+          expectLinearizable(result);
+          return result;
+        },
+        expectGoals: (results) => {
+          const succeeded = sumOf(results, ({ operations }) => operations.ok);
+          expect(succeeded).toBeGreaterThan(50 * results.length);
+        },
+      });
     },
   );
 
   test("every class of faults was injected, and every rare situation occurred", async () => {
     const builds = [presentBuild, { ...presentBuild, name: "another" }];
-    for (const seed of seedsOf(1, 12)) {
+    for (const seed of pinnedSeeds(12)) {
       const options = {
         seed,
         nodes: 5,
@@ -70,32 +93,32 @@ describe("every property holds, and the cluster recovers", () => {
       } as const;
       everything.push(await simulate({ ...options, ...registers() }));
     }
-    for (const seed of seedsOf(20, 10)) {
+    for (const seed of pinnedSeeds(10, 20)) {
       const sessions = sessionCounter({ expireAfterTicks: 2 });
       everything.push(await simulate({ seed, faults: "all", thinkMs: 50, ...sessions }));
     }
     // Two leaders that change the members at the same time are too rare among other faults.
     // Without CheckQuorum, the old leader stays for longer.
-    for (const seed of seedsOf(20, 12)) {
+    for (const seed of pinnedSeeds(12, 20)) {
       const faults = { membership: 240, isolate: 120, transfer: 60, slowFlush: 0.3 };
       const options = { seed, nodes: 5, faults, raft: { checkQuorum: false }, clients: 1 };
       everything.push(await simulate({ ...options, ...registers() }));
     }
     // A snapshot contradicts a log mainly at a leader that was cut off with entries of its own.
-    for (const seed of seedsOf(10, 12)) {
+    for (const seed of pinnedSeeds(12, 10)) {
       const snapshots = { everyEntries: 2, retainEntries: 0, ballastBytes: 0 };
       const options = { seed, nodes: 3, faults: { isolate: 120 }, clients: 12, thinkMs: 500 };
       everything.push(await simulate({ ...options, snapshots, ...registers() }));
     }
     // A snapshot overtakes a forwarded proposal mainly if the follower's entries are lost.
-    for (const seed of seedsOf(1, 4)) {
+    for (const seed of pinnedSeeds(4)) {
       const snapshots = { everyEntries: 2, retainEntries: 0 };
       const options = { seed, faults: { loss: 0.2, duplicate: 0.2, crash: 30 }, snapshots };
       everything.push(await simulate({ ...options, forwardsProposals: true, ...registers() }));
     }
     // Initial voters outlive their lists, or fail the check for short lists, only in a growing
     // cluster.
-    for (const seed of seedsOf(1, 12)) {
+    for (const seed of pinnedSeeds(12)) {
       const faults = { membership: 240, wipeInitialVoters: 12, foreignStore: 30 };
       const growing = {
         nodes: 1,
@@ -108,17 +131,14 @@ describe("every property holds, and the cluster recovers", () => {
     const pair = { witness: true, clients: 0, ...registers() };
     everything.push(await simulate({ seed: 1, ...pair, faults: { bucketCache: 1 } }));
     // Both voters of a pair claim at the same time mainly if the bucket is slow.
-    for (const seed of seedsOf(1, 30)) {
+    for (const seed of pinnedSeeds(30)) {
       if (everything.some(({ reached }) => reached.ticketsTied > 0)) break;
       const faults = { isolate: 10, bucketDelay: 0.2 };
       everything.push(await simulate({ seed, ...pair, faults, durationMs: 40_000 }));
     }
-    const names = [...new Set(everything.flatMap((result) => Object.keys(countsOf(result))))];
-    const counts = Object.fromEntries(
-      names.map((name) => [name, sumOf(everything, (result) => countsOf(result)[name] ?? 0)]),
-    );
-    console.log(describeClasses(counts).join("\n"));
-    expect(names.filter((name) => counts[name] === 0)).toEqual([]);
+    await fillGaps();
+    console.log(describeClasses(totalCounts()).join("\n"));
+    expect(missingCounts()).toEqual([]);
   });
 
   test("every fault and every counter of a class exists", () => {

@@ -1,10 +1,11 @@
 // A few runs of whole clusters. QUORATE_SEED selects other seeds, and `test:search` runs many more.
+import { moveSeed } from "@quorate/repo/seeds";
 import { expect, test } from "vitest";
 import { registers, simulate } from "../src/index.ts";
 import { verdictsOf } from "./support/linearizable.ts";
 
 /** No search uses these seeds. */
-const firstSeed = 3_000_000 + 10 * Number(process.env["QUORATE_SEED"]);
+const firstSeed = moveSeed(3_000_010);
 
 test.each([1, 2, 3, 4, 5])("every property holds in a cluster of %i", async (nodes) => {
   const result = await simulate({ seed: firstSeed + nodes, nodes, ...registers() });

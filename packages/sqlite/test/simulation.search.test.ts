@@ -2,6 +2,7 @@
 // many more seeds, and `pnpm nightly --first 17 --seeds 1 --trace` shows the events of one.
 
 import { reportSeed } from "@quorate/repo/progress";
+import { moveSeed, pinnedSeeds, seedsOf } from "@quorate/repo/seeds";
 import { expect, it } from "vitest";
 import { operationWeights } from "./simulation/callers.ts";
 import { faultNames } from "./simulation/nemesis.ts";
@@ -9,8 +10,7 @@ import { type Run, simulate } from "./simulation/simulate.ts";
 import { situations } from "./simulation/situations.ts";
 
 const SEEDS = 10;
-const first = SEEDS * (Number(process.env["QUORATE_SEED"]) - 1) + 1;
-const seeds = Array.from({ length: SEEDS }, (_, at) => first + at);
+const seeds = seedsOf(SEEDS);
 const runs = new Map<number, Promise<Run>>();
 
 function runOf(seed: number): Promise<Run> {
@@ -43,8 +43,9 @@ it("reaches every fault, every operation and every hard situation", async () => 
     "QUORATE_PROPOSAL_TIMEOUT (unknown)",
   ];
   const missing = new Set(required);
-  // Any change of the timing draws other faults, so a rare fault may need further seeds.
-  for (let seed = first; missing.size > 0 && seed < first + 2 * SEEDS; seed += 1) {
+  // A rare fault may need more seeds. Those are pinned, so that this test can't fail by chance.
+  for (const seed of [...seeds, ...pinnedSeeds(2 * SEEDS)]) {
+    if (missing.size === 0) break;
     reportSeed(seed);
     const { counts, violations } = await runOf(seed);
     expect(violations).toEqual([]);
@@ -55,9 +56,9 @@ it("reaches every fault, every operation and every hard situation", async () => 
 });
 
 it("has the same events and the same files when a seed is repeated", async () => {
-  const { trace } = await runOf(first);
+  const { trace } = await runOf(moveSeed(1));
 
-  const repeated = await simulate(first);
+  const repeated = await simulate(moveSeed(1));
 
   expect(repeated.trace).toEqual(trace);
 });

@@ -5,6 +5,7 @@
 // during recovery, and 20 scripts.
 
 import { byDepth } from "@quorate/repo/depth";
+import { search, seedsOf } from "@quorate/repo/seeds";
 import { beforeAll, describe, expect, test } from "vitest";
 import {
   expectRecovered,
@@ -30,7 +31,7 @@ const operations = 200;
 const recoveryEvery = everywhere ? 10 : 150;
 /** After every nth step, a second process takes over. */
 const secondLifeEvery = everywhere ? 1 : 5;
-const moreSeeds = Array.from({ length: everywhere ? 20 : 2 }, (_, at) => 2 + at);
+const moreSeeds = seedsOf(everywhere ? 20 : 2, 2);
 
 let script: RecordedScript;
 
@@ -107,9 +108,16 @@ describe("after a crash, everything acknowledged is there and nothing in part", 
     expect(crashes).toBeGreaterThan(1000);
   });
 
-  test.each(moreSeeds)("in the script of seed %i", async (seed) => {
-    const recorded = await recordScript(seed, operations);
-    expect(await crashEverywhere(recorded, "boundaries", tryEvery)).toBeGreaterThan(1000);
-    expect(await crashEverywhere(recorded, "lost sectors", tryEvery)).toBeGreaterThan(1000);
+  test.each(moreSeeds)("in the script of seed %i", async (chosenSeed) => {
+    await search({
+      seeds: [chosenSeed],
+      run: async (seed) => {
+        const recorded = await recordScript(seed, operations);
+        const atBoundaries = await crashEverywhere(recorded, "boundaries", tryEvery);
+        const withLostSectors = await crashEverywhere(recorded, "lost sectors", tryEvery);
+        return Math.min(atBoundaries, withLostSectors);
+      },
+      expectGoals: ([crashes]) => expect(crashes).toBeGreaterThan(1000),
+    });
   });
 });

@@ -2,6 +2,7 @@
 // recover every acknowledged write, and no partial write.
 
 import type { LogStorage } from "@quorate/contracts";
+import { seedsOf } from "@quorate/repo/seeds";
 import { mulberry } from "@quorate/testkit/random";
 import { expect, test } from "vitest";
 import { openFileLogStorage } from "../src/log/file-log-storage.ts";
@@ -10,7 +11,7 @@ import { findIn } from "./logs.ts";
 import { TestDisk } from "./test-disk.ts";
 
 const segmentBytes = 64 * 1024;
-const seeds = Array.from({ length: 80 }, (_, offset) => 1 + offset);
+const seeds = seedsOf(80);
 
 test.each(seeds)(
   "after crashes everything acknowledged is there, and nothing in part (seed %i)",

@@ -1,6 +1,6 @@
 // Random histories on a slow disk that fills and empties, in virtual time: writes of all sizes,
 // truncations, compactions, metadata, snapshots, failed operations, closes and crashes overlap with
-// the work that the stores do in the background. SEED repeats a history; SEEDS runs more.
+// the work that the stores do in the background. Set SEEDS to run more histories.
 
 import { syncBuiltinESMExports } from "node:module";
 import { basename } from "node:path";
@@ -13,6 +13,7 @@ import {
   type LogStorage,
   type SnapshotStore,
 } from "@quorate/contracts";
+import { seedsOf } from "@quorate/repo/seeds";
 import { mulberry } from "@quorate/testkit/random";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { openFileLogStorage } from "../src/log/file-log-storage.ts";
@@ -31,9 +32,7 @@ import {
 import { take } from "./snapshots.ts";
 import { TestDisk } from "./test-disk.ts";
 
-const firstSeed = Number(process.env["SEED"] ?? 1);
-const seedCount = Number(process.env["SEEDS"] ?? (process.env["SEED"] === undefined ? 60 : 1));
-const seeds = Array.from({ length: seedCount }, (_, offset) => firstSeed + offset);
+const seeds = seedsOf(Number(process.env["SEEDS"] ?? 60));
 const segmentBytes = 8192;
 
 beforeEach(() => {

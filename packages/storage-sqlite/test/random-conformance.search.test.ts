@@ -6,6 +6,7 @@ import {
   snapshotStoreConformance,
   type TestFramework,
 } from "@quorate/conformance";
+import { moveSeed } from "@quorate/repo/seeds";
 import { directoryFiles } from "@quorate/testkit/directory-files";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, test } from "vitest";
@@ -20,6 +21,7 @@ describe("sqliteLogStorage", () => {
     name: "sqliteLogStorage",
     open: (directory) => sqliteLogStorage({ directory }),
     supports: { durable: true, reservesSpace: false },
+    seed: moveSeed(1),
     runs: 8,
   });
 });

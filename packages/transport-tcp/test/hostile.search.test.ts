@@ -1,5 +1,6 @@
 // Malformed frames and other abuse of an open port close only the offending connection.
 
+import { seedOfRun } from "@quorate/repo/seeds";
 import * as fc from "fast-check";
 import { setFlagsFromString } from "node:v8";
 import { runInNewContext } from "node:vm";
@@ -11,7 +12,7 @@ import type { TcpAddress } from "../src/index.ts";
 import { helloBytes, messageBytes, RawPeer } from "./raw-peer.ts";
 import { type Actor, addressOf, append, beat, eventOf, Stage } from "./stage.ts";
 
-const seed = Number(process.env["QUORATE_SEED"]);
+const seed = seedOfRun();
 const valid = messageBytes(append("n3", "n1", 200), { incarnation: "n3-i" });
 
 let collectGarbage: () => void;

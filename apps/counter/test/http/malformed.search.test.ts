@@ -1,12 +1,13 @@
 // A thousand malformed requests from one seed: every one is rejected as the client's error,
 // and none changes anything.
 
+import { moveSeed } from "@quorate/repo/seeds";
 import { replyOf } from "@quorate/server/fixtures";
 import { mulberry } from "@quorate/testkit/random";
 import { expect, test } from "vitest";
 import { FakeService } from "../support/fake-service.ts";
 
-const seed = Number(process.env["QUORATE_TEST_SEED"] ?? 20_261_122);
+const seed = moveSeed(20_261_122);
 const count = 1000;
 
 type Malformed = {

@@ -4,12 +4,13 @@
 import type { Archive } from "@quorate/contracts";
 import { faultyNetwork, memoryArchive } from "@quorate/memory";
 import { byDepth } from "@quorate/repo/depth";
+import { seedsOf } from "@quorate/repo/seeds";
 import { sleep } from "@quorate/sqlite/fixtures";
 import { mulberry } from "@quorate/testkit/random";
 import { describe, expect, test } from "vitest";
 import { SCHEMA, StandbyCluster } from "../support/standby-cluster.ts";
 
-const seeds = Array.from({ length: byDepth({ normal: 2, deep: 12 }) }, (_, at) => at + 1);
+const seeds = seedsOf(byDepth({ normal: 2, deep: 4, deepest: 12 }));
 
 class Simulation {
   readonly cluster = new StandbyCluster({ timeoutMs: 60_000 });

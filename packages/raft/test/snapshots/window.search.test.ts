@@ -3,6 +3,7 @@
 import { QuorateError, type SnapshotReader, systemClock } from "@quorate/contracts";
 import { crc32 } from "@quorate/contracts/adapter-kit";
 import { memorySnapshotStore } from "@quorate/memory";
+import { seedsOf } from "@quorate/repo/seeds";
 import { expect, test } from "vitest";
 import { ChecksumReader } from "../../src/snapshots/checksum.ts";
 import { WINDOW_CHUNKS } from "../../src/snapshots/window.ts";
@@ -91,7 +92,7 @@ test("duplicated and reordered messages don't restart or slow down a transfer", 
   expect(link.chunks).toHaveLength(100);
 });
 
-test.each([1, 2, 3, 4, 5, 6, 7, 8])(
+test.each(seedsOf(8))(
   "a transfer survives loss, duplicates, delays and restarts on both sides (seed %i)",
   async (seed) => {
     const random = seeded(seed);

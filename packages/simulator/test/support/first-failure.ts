@@ -1,19 +1,22 @@
 // Searches the seeds for a failure of a cluster that rolls between builds.
 import { type Build, registers, simulate, SimulationFailure } from "../../src/index.ts";
 
+type Options = {
+  readonly first?: number;
+  readonly seeds: number;
+  readonly passedOver?: readonly string[] | undefined;
+};
+
 /**
- * Returns the first failure in the seeds from 1 on. One mistake may violate several properties, and
- * the seed decides which is reported. `passedOver` lists the properties to skip for that reason.
+ * Returns the first failure in the seeds from `first` on. One mistake may violate several
+ * properties, and the seed decides which is reported, so `passedOver` lists the properties to skip.
  */
 export async function firstFailure(
   builds: readonly Build[],
-  {
-    seeds,
-    passedOver = [],
-  }: { readonly seeds: number; readonly passedOver?: readonly string[] | undefined },
+  { first = 1, seeds, passedOver = [] }: Options,
 ): Promise<SimulationFailure | undefined> {
   const faults = { upgrade: 40, crash: 20, isolate: 10 };
-  for (let seed = 1; seed <= seeds; seed++) {
+  for (let seed = first; seed < first + seeds; seed++) {
     try {
       await simulate({ seed, builds, faults, thinkMs: 50, shrinkRuns: 0, ...registers() });
     } catch (error) {

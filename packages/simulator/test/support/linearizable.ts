@@ -1,5 +1,6 @@
 // Checks the histories of the register workload, one for each cluster id of a run.
 import { checkHistory, register } from "@quorate/linearizability";
+import { expect } from "vitest";
 import type { HistoryEvent, SimulationResult } from "../../src/index.ts";
 
 /** Returns the verdict on the first cluster, and on each register of each later one. */
@@ -9,6 +10,11 @@ export function verdictsOf({ history, laterHistories }: SimulationResult): reado
   ]);
   const later = registers.map((events) => checkHistory(events, register(inheritedIn(events))));
   return [checkHistory(history, register()), ...later].map(({ verdict }) => verdict);
+}
+
+/** Fails, naming the seed, unless all of the run's histories are linearizable. */
+export function expectLinearizable(result: SimulationResult): void {
+  expect(new Set(verdictsOf(result)), `seed ${result.seed}`).toEqual(new Set(["linearizable"]));
 }
 
 /** Returns the value that a restored register began with: one that was seen, but never written. */

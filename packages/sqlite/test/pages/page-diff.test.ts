@@ -1,12 +1,13 @@
 // The differences between versions of a page, and the hash of all pages.
 
+import { seedOfRun } from "@quorate/repo/seeds";
 import { describe, expect, it } from "vitest";
 import { PAGE_BYTES } from "../../src/pages/page.ts";
 import { applyDifference, differenceOf, PageBuffer } from "../../src/pages/page-diff.ts";
 import { PageHash } from "../../src/pages/page-hash.ts";
 import { Chance } from "../simulation/chance.ts";
 
-const seed = Number(process.env["QUORATE_SEED"]);
+const seed = seedOfRun();
 
 /** Returns a random page, and a version of it in which the chosen bytes differ. */
 function versions(chance: Chance, isChanged: (offset: number) => boolean) {

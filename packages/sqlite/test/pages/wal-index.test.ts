@@ -4,6 +4,7 @@
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
+import { seedOfRun } from "@quorate/repo/seeds";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { checksumsPath, databasePath } from "../../src/pages/file-names.ts";
@@ -22,7 +23,7 @@ class MarkedRows {
   frames: { readonly row: number; readonly mark: number }[] = [];
   readonly #leaves: readonly { readonly pageNumber: number; readonly page: Buffer }[];
   readonly #pageCount: number;
-  readonly #chance = new Chance(Number(process.env["QUORATE_SEED"]));
+  readonly #chance = new Chance(seedOfRun());
   #lastMark = 0;
 
   constructor() {

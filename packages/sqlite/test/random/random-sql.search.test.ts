@@ -1,19 +1,19 @@
 // Runs the same random SQL on a cluster and on plain `node:sqlite`, and compares every outcome.
-// QUORATE_SEED selects the first seed.
+// QUORATE_SEED selects other seeds.
 
 import { createHash } from "node:crypto";
 import { DatabaseSync } from "node:sqlite";
 import { codeOf } from "@quorate/contracts";
 import { byDepth } from "@quorate/repo/depth";
+import { seedsOf } from "@quorate/repo/seeds";
+import { mulberry } from "@quorate/testkit/random";
 import { describe, expect, it } from "vitest";
 import type { Database, Executed, Queries } from "../../src/index.ts";
-import { randomOf } from "../store/databases.ts";
 import { expectEqualFiles } from "../support/equal-files.ts";
 import { smallLimits } from "../support/steps.ts";
 import { members, VirtualCluster } from "../support/virtual-cluster.ts";
 import { type Generated, Generator } from "./generator.ts";
 
-const firstSeed = Number(process.env["QUORATE_SEED"]);
 const seedCount = byDepth({ normal: 2, deepest: 200 });
 const ACTIONS = 200;
 const savepointStatements = ["savepoint s", "savepoint s", "rollback to s", "release s"];
@@ -21,16 +21,13 @@ const savepointStatements = ["savepoint s", "savepoint s", "rollback to s", "rel
 type Outcome = { rows: unknown[]; changes: number } | { errcode: unknown; message: unknown };
 
 describe("random SQL, schema changes included,", () => {
-  const offsets = Array.from({ length: seedCount }, (_, offset) => offset);
-
-  it.each(offsets.map((offset) => firstSeed + offset))(
+  it.each(seedsOf(seedCount))(
     "gives the same results as plain node:sqlite with the seed %i",
     async (seed) => {
       using plain = new DatabaseSync(":memory:");
       const node = { snapshots: { retainEntries: 0 }, limits: { maxCommandBytes: 65_536 } };
       const cluster = await VirtualCluster.start([], { limits: smallLimits, node });
-      // `randomOf` adds a multiple of QUORATE_SEED, with which a printed seed would not repeat.
-      const random = randomOf(seed * 7919 - firstSeed * 1_000_003);
+      const random = mulberry(seed * 7919);
       const comparison = new Comparison(cluster, plain, new Generator(random, plain));
 
       for (let done = 0; done < ACTIONS; done += 1) await comparison.act();

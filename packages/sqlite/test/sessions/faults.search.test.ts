@@ -2,6 +2,7 @@
 // the leader changes.
 
 import { byDepth } from "@quorate/repo/depth";
+import { seedsOf } from "@quorate/repo/seeds";
 import { seededRandom } from "@quorate/testkit/random";
 import { expect, it } from "vitest";
 import { libsql } from "../../src/libsql/index.ts";
@@ -10,7 +11,7 @@ import { sleep } from "../support/steps.ts";
 import { members, VirtualCluster } from "../support/virtual-cluster.ts";
 
 const FAULTS_MS = 3000;
-const seeds = Array.from({ length: byDepth({ normal: 6, deep: 60 }) }, (_, at) => at + 1);
+const seeds = seedsOf(byDepth({ normal: 6, deep: 20, deepest: 60 }));
 const schema = `
   create table log (node, number);
   create table counter (n);

@@ -2,6 +2,7 @@
 
 import { crc32 } from "node:zlib";
 import type { SnapshotPosition, SnapshotReader, SnapshotStore } from "@quorate/contracts";
+import { moveSeed } from "@quorate/repo/seeds";
 import type { FileSystem } from "@quorate/storage-file/internal";
 import { openFileSnapshotStore, TestDisk } from "@quorate/storage-file/fixtures";
 import { mulberry } from "@quorate/testkit/random";
@@ -27,7 +28,7 @@ export const noSpace = (): Error => Object.assign(new Error("no space"), { code:
 
 /** Returns random numbers in [0, 1). `QUORATE_SEED` selects other sequences. */
 export function randomOf(seed: number): () => number {
-  return mulberry(seed + Number(process.env["QUORATE_SEED"] ?? 0) * 1_000_003);
+  return mulberry(moveSeed(seed + 1_000_003));
 }
 
 export function positionAt(index: number): SnapshotPosition {

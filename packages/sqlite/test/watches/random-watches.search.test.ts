@@ -1,18 +1,18 @@
 // Runs random SQL under faults. After every step, each watch must have the rows of a fresh read.
-// QUORATE_SEED selects the first seed.
+// QUORATE_SEED selects other seeds.
 
 import { DatabaseSync } from "node:sqlite";
 import { isDeepStrictEqual } from "node:util";
 import { byDepth } from "@quorate/repo/depth";
+import { seedsOf } from "@quorate/repo/seeds";
+import { mulberry } from "@quorate/testkit/random";
 import { expect, test } from "vitest";
 import type { Database } from "../../src/index.ts";
 import { type Generated, Generator } from "../random/generator.ts";
-import { randomOf } from "../store/databases.ts";
 import { smallLimits } from "../support/steps.ts";
 import { members, VirtualCluster } from "../support/virtual-cluster.ts";
 import { DELIVERY_MS, Followed } from "./followed.ts";
 
-const firstSeed = Number(process.env["QUORATE_SEED"]);
 const seedCount = byDepth({ normal: 2, deep: 10, deepest: 200 });
 const STEPS = 100;
 const MAX_WATCHES = 24;
@@ -24,14 +24,13 @@ type Open = {
   readonly stop: AbortController;
 };
 
-test.each(Array.from({ length: seedCount }, (_, offset) => firstSeed + offset))(
+test.each(seedsOf(seedCount))(
   "watches have the rows of fresh reads after every step with the seed %i",
   async (seed) => {
     using plain = new DatabaseSync(":memory:");
     const node = { snapshots: { retainEntries: 0 }, limits: { maxCommandBytes: 65_536 } };
     const cluster = await VirtualCluster.start([], { limits: smallLimits, node });
-    // `randomOf` adds a multiple of QUORATE_SEED, with which a printed seed would not repeat.
-    const random = randomOf(seed * 7919 - firstSeed * 1_000_003);
+    const random = mulberry(seed * 7919);
     const run = new Run(cluster, plain, new Generator(random, plain));
 
     for (let done = 0; done < STEPS; done += 1) {

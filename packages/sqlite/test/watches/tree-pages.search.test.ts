@@ -1,10 +1,12 @@
 // Compares the list of a b-tree's pages with SQLite's own list, `dbstat`, under random writes. The
-// b-trees have several levels, and exchange their pages. QUORATE_SEED selects the first seed.
+// b-trees have several levels, and exchange their pages. QUORATE_SEED selects other seeds.
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { byDepth } from "@quorate/repo/depth";
+import { seedsOf } from "@quorate/repo/seeds";
+import { mulberry } from "@quorate/testkit/random";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";
 import { emptyDatabase, PAGE_BYTES, setJournalMode } from "../../src/pages/page.ts";
@@ -14,9 +16,7 @@ import {
   usableBytesOf,
 } from "../../src/watches/page-links.ts";
 import { type ReadLinks, TreePages } from "../../src/watches/tree-pages.ts";
-import { randomOf } from "../store/databases.ts";
 
-const firstSeed = Number(process.env["QUORATE_SEED"]);
 const seedCount = byDepth({ normal: 2, deep: 10, deepest: 200 });
 const STEPS = 120;
 
@@ -24,10 +24,10 @@ const SCHEMA = `
   create table plain (k integer primary key, v); create index by_v on plain (v);
   create table keyed (k primary key, v) without rowid;`;
 
-test.each(Array.from({ length: seedCount }, (_, offset) => firstSeed + offset))(
+test.each(seedsOf(seedCount))(
   "a list of pages reports every change, and no other once it is complete, with the seed %i",
   (seed) => {
-    const random = randomOf(seed * 7919 - firstSeed * 1_000_003);
+    const random = mulberry(seed * 7919);
     using file = new File(seed % 2 === 0 ? "usual" : "imported");
     const trees = file.trees().map(({ name, rootPage }) => {
       return { name, list: new TreePages(rootPage, file.readLinks) };

@@ -1,11 +1,12 @@
 // Clusters roll between two separately loaded builds under all faults. Each message is written by
 // the codec of one build and read by the codec of the other.
 import { byDepth } from "@quorate/repo/depth";
+import { search, seedsOf } from "@quorate/repo/seeds";
 import { registers, simulate, type SimulationResult } from "@quorate/simulator";
 import { describe, expect, test } from "vitest";
 import { buildsWithCommit } from "./committed.ts";
 
-const seeds = byDepth({ normal: 30, deep: 200 });
+const seeds = byDepth({ normal: 30, deep: 70, deepest: 200 });
 const builds = await buildsWithCommit();
 
 function sumOf(
@@ -17,24 +18,20 @@ function sumOf(
 
 describe("from a commit to the working tree and back", () => {
   test("every property holds, and both versions together elect leaders and commit", async () => {
-    const results: SimulationResult[] = [];
-    for (let seed = 1; seed <= seeds; seed++) {
-      const faults = seed % 2 === 0 ? "all" : "swarm";
-      results.push(
-        await simulate({
-          seed,
-          nodes: 3 + (seed % 3),
-          faults,
-          builds,
-          ...registers(),
-        }),
-      );
-    }
-    expect(sumOf(results, ({ faults }) => faults.upgrade)).toBeGreaterThan(seeds);
-    expect(sumOf(results, ({ reached }) => reached.rollbacks)).toBeGreaterThan(seeds / 5);
-    expect(sumOf(results, ({ reached }) => reached.mixedElections)).toBeGreaterThan(seeds / 5);
-    expect(sumOf(results, ({ reached }) => reached.mixedCommits)).toBeGreaterThan(seeds);
-    expect(sumOf(results, ({ reached }) => reached.snapshotsInstalled)).toBeGreaterThan(0);
+    await search({
+      seeds: seedsOf(seeds),
+      run: (seed) => {
+        const faults = seed % 2 === 0 ? "all" : "swarm";
+        return simulate({ seed, nodes: 3 + (seed % 3), faults, builds, ...registers() });
+      },
+      expectGoals: (results) => {
+        expect(sumOf(results, ({ faults }) => faults.upgrade)).toBeGreaterThan(seeds);
+        expect(sumOf(results, ({ reached }) => reached.rollbacks)).toBeGreaterThan(seeds / 5);
+        expect(sumOf(results, ({ reached }) => reached.mixedElections)).toBeGreaterThan(seeds / 5);
+        expect(sumOf(results, ({ reached }) => reached.mixedCommits)).toBeGreaterThan(seeds);
+        expect(sumOf(results, ({ reached }) => reached.snapshotsInstalled)).toBeGreaterThan(0);
+      },
+    });
   });
 
   test("without other faults, few calls end with an unknown outcome during a rolling update", async () => {

@@ -3,6 +3,7 @@
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import type { Codec, Envelope, Message } from "@quorate/contracts";
 import { byDepth } from "@quorate/repo/depth";
+import { moveSeed } from "@quorate/repo/seeds";
 import type { SimulationFailure } from "@quorate/simulator";
 import { firstFailure } from "@quorate/simulator/fixtures";
 import { Packr } from "msgpackr";
@@ -64,16 +65,17 @@ const seeds = byDepth({ normal: 6, deep: 20 });
 
 function failureOf(
   later: Codec,
-  passedOver?: readonly string[],
+  options: { readonly first?: number; readonly passedOver?: readonly string[] | undefined },
 ): Promise<SimulationFailure | undefined> {
   return firstFailure([presentBuild, { ...presentBuild, name: "later", codec: later }], {
     seeds,
-    passedOver,
+    ...options,
   });
 }
 
 test("this version skips the elements that a later version adds to messages", async () => {
-  expect((await failureOf(codecWithMoreFields()))?.message).toBeUndefined();
+  const failure = await failureOf(codecWithMoreFields(), { first: moveSeed(1) });
+  expect(failure?.message).toBeUndefined();
 });
 
 test.each([
@@ -86,6 +88,6 @@ test.each([
   },
   { what: "writes a format of its own", later: codecWithOtherFormat(), property: "liveness" },
 ])("a later version that $what is found", async ({ later, property, passedOver }) => {
-  const failure = await failureOf(later, passedOver);
+  const failure = await failureOf(later, { passedOver });
   expect(failure?.property).toBe(property);
 });

@@ -1,13 +1,14 @@
 // With the default limits, members with little memory reject calls. They never crash, and never
 // need more memory than their container would allow.
 
+import { seedOfRun } from "@quorate/repo/seeds";
 import { expect, test } from "vitest";
 import { Cluster, type Id } from "../../src/deploys/cluster.ts";
 import type { Flood } from "../../src/deploys/floods.ts";
 
 const MiB = 1024 * 1024;
 const processBytes = 512 * MiB;
-const seed = Number(process.env["QUORATE_SEED"]);
+const seed = seedOfRun();
 
 test(`random shapes fill members with little memory (QUORATE_SEED=${seed})`, async () => {
   const flags = ["--max-old-space-size=64"];

@@ -1,4 +1,5 @@
 // The call layer and the engine for tables follow the specification, step by step.
+import { moveSeed } from "@quorate/repo/seeds";
 import { expect, test } from "vitest";
 import {
   countGoals,
@@ -12,24 +13,30 @@ import { importWithMistake } from "../../../src/specification/planted.ts";
 import { simulate } from "../../../src/specification/quint.ts";
 import { mistakesInCode } from "./mistakes.ts";
 
-const { traces, violated } = simulate<State>(effects.simulation);
+// Only the default seed is known to reach every goal and expose every mistake.
+const pinned = simulate<State>(effects.simulation);
+const seed = moveSeed(effects.simulation.seed);
+const moved =
+  seed === effects.simulation.seed ? [] : [simulate<State>({ ...effects.simulation, seed })];
+const runs = [pinned, ...moved];
 
 test("the runs keep the properties", () => {
-  expect(violated).toEqual([]);
+  expect(runs.flatMap(({ violated }) => violated)).toEqual([]);
 });
 
 test("the runs reach every goal", async ({ annotate }) => {
-  const counts = countGoals(effects.goals, traces);
+  const counts = countGoals(effects.goals, pinned.traces);
   await annotate(describeGoals(counts));
   expect(missedGoals(counts)).toEqual([]);
 });
 
 test("the code follows every run", async () => {
+  const traces = runs.flatMap((run) => run.traces);
   expect(await findDifference(effects, traces)).toBeUndefined();
 });
 
 test.for(Object.entries(mistakesInCode))("the code differs if %s", async ([, mistake]) => {
   const url = import.meta.resolve("../../../src/specification/effects/comparison.ts");
   const copy = await importWithMistake<{ effects: typeof effects }>(url, mistake);
-  expect(await findDifference(copy.effects, traces)).toContain("specification:");
+  expect(await findDifference(copy.effects, pinned.traces)).toContain("specification:");
 });

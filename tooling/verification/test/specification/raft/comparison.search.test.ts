@@ -1,4 +1,5 @@
 // The core follows the specification step by step, and a core with a mistake does not.
+import { moveSeed } from "@quorate/repo/seeds";
 import { expect, test } from "vitest";
 import {
   countGoals,
@@ -15,11 +16,13 @@ import type { State } from "../../../src/specification/raft/trace.ts";
 import { codeMistakes } from "./code-mistakes.ts";
 
 const stories = runStories();
-const random = simulate<State>(raft.simulation);
-const traces = [...stories.traces, ...random.traces];
+// Only the default seed is known to reach every goal, so it runs even when there's a new one.
+const seeds = new Set([raft.simulation.seed, moveSeed(raft.simulation.seed)]);
+const runs = [stories, ...[...seeds].map((seed) => simulate<State>({ ...raft.simulation, seed }))];
+const traces = runs.flatMap((run) => run.traces);
 
 test("the runs keep the properties", () => {
-  expect([...stories.violated, ...random.violated]).toEqual([]);
+  expect(runs.flatMap(({ violated }) => violated)).toEqual([]);
 });
 
 test("the runs reach every goal", async ({ annotate }) => {
