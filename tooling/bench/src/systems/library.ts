@@ -1,9 +1,9 @@
 // Runs the same key-value store on both `RaftNode` and hashicorp/raft. Load is generated inside the
 // nodes, so neither system has a client.
 import assert from "node:assert";
-import { join } from "node:path";
 import { type Ask, askForAction } from "../control-port.ts";
 import type { Adapters } from "../library/adapters.ts";
+import { compiledMember } from "../library/compile-member.ts";
 import type { Actions, Settings } from "../library/member.ts";
 import { Wire } from "../wire.ts";
 import { build } from "./quorate.ts";
@@ -33,8 +33,7 @@ export function raftNode(node: NodeCommand, adapters: Adapters = {}): System {
     command({ id, http }, all) {
       const members = addressesOf(all, "peer");
       const settings: Settings = { id, members, controlPort: http, adapters };
-      const program = join(import.meta.dirname, "../library/member.ts");
-      return [...node(), program, JSON.stringify(settings)];
+      return [...node(), compiledMember(), JSON.stringify(settings)];
     },
   };
 }
