@@ -115,6 +115,16 @@ const keyRows: readonly Row[] = [
   { title: "Writes across 1,000,000 keys", of: "million", against: ["1,000 keys", "write"] },
   { title: "512 KiB writes, 8 in flight", of: "large", against: ["etcd", "large-etcd"] },
   { title: "Linearizable reads, 256 in flight", of: "read", against: ["etcd", "read-etcd"] },
+  {
+    title: "Reads over HTTP, 256 connections vs. etcd's 4",
+    of: "read-http",
+    against: ["etcd", "read-etcd"],
+  },
+  {
+    title: "Reads over HTTP, 256 connections each",
+    of: "read-http",
+    against: ["etcd", "read-http-etcd"],
+  },
   { title: "Writes with five nodes", of: "nodes-5", against: ["three nodes", "write"] },
   { title: "Writes with seven nodes", of: "nodes-7", against: ["three nodes", "write"] },
   { title: "p50 write latency, cold start", of: "cold", against: ["etcd", "cold-etcd"] },

@@ -12,7 +12,7 @@ const patiently = { timeout: 300_000 };
 const names =
   /^service-(start|cold|paced-etcd|batch|http|read|large|failover-(busy-killed|idle-silent))$/;
 const chosen = serviceBenchmarks(serverCommand).filter(
-  ({ name }) => names.test(name) || name === "service-read-http",
+  ({ name }) => names.test(name) || name.startsWith("service-read-http"),
 );
 
 test.for(chosen)("$name is measured", patiently, async (benchmark, { skip }) => {

@@ -203,6 +203,14 @@ function otherLoads(ours: Service): readonly Benchmark[] {
       needs: ["h2load"],
       open: on(ours, loadedBy(httpReads, { ...manyConnections, onlyReads: true })),
     },
+    // HTTP/1.1 needs a connection for each request in flight, so also measure etcd with that many.
+    {
+      group: "read",
+      name: "service-read-http-etcd",
+      unit: "reads/s",
+      comparedTo: "service-read-http",
+      ...etcdUnder(etcdReads, manyConnections),
+    },
     ...besideEtcd({ group: "large", unit }, onNewServers(ours, large), {
       needs: ["etcd", "h2load"],
       open: onNewServers(etcd, largeToEtcd),
