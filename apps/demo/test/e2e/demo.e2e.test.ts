@@ -68,31 +68,18 @@ describe("the demo", () => {
     expect(said.stderr).toContain("PROOF HELD");
   });
 
-  test.each([
-    { transport: "nats", line: /broker {2}nats-server at nats:\/\/127\.0\.0\.1:\d+/ },
-    { transport: "tcp+tls", line: /PROOF HELD/ },
-  ] as const)(
-    "proves the same over $transport, with a broker or certificates of its own",
-    async ({ transport, line }) => {
-      const { said, ended } = startDemo(
-        "--once",
-        "--transport",
-        transport,
-        "--seconds",
-        "2",
-        "--kills",
-        "1",
-      );
-      expect({ code: await ended, said }).toMatchObject({ code: 0 });
-      expect(JSON.parse(said.stdout.trimEnd().split("\n").at(-1) ?? "")).toMatchObject({
-        ok: true,
-        transport,
-        lost: 0,
-        duplicated: 0,
-      });
-      expect(said.stderr).toMatch(line);
-    },
-  );
+  test("proves the same over tcp+tls, with certificates of its own", async () => {
+    const flags = ["--transport", "tcp+tls", "--seconds", "2", "--kills", "1"];
+    const { said, ended } = startDemo("--once", ...flags);
+    expect({ code: await ended, said }).toMatchObject({ code: 0 });
+    expect(JSON.parse(said.stdout.trimEnd().split("\n").at(-1) ?? "")).toMatchObject({
+      ok: true,
+      transport: "tcp+tls",
+      lost: 0,
+      duplicated: 0,
+    });
+    expect(said.stderr).toContain("PROOF HELD");
+  });
 
   test.each(["tcp", "nats"] as const)(
     "proves the same over %s on a bad network, with the leader cut off",
@@ -113,6 +100,8 @@ describe("the demo", () => {
         lost: 0,
         duplicated: 0,
       });
+      const brokerLine = /broker {2}nats-server at nats:\/\/127\.0\.0\.1:\d+/;
+      expect(brokerLine.test(said.stderr)).toBe(transport === "nats");
       expect(said.stderr).toMatch(
         /n\d cut off from the other nodes[^]*n\d LEADER term \d+[^]*n\d killed/,
       );
