@@ -1,11 +1,19 @@
 // A cluster of real processes bootstraps, accepts requests at every node, and exits as a supervisor
-// expects.
-import { describe, expect, test } from "vitest";
-import { ask, others, startCluster, transports } from "./harness.ts";
+// expects. The tests run in order on one cluster, and the last one stops it.
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { ask, others, startCluster, type TestCluster, transports } from "./harness.ts";
 
 describe.each(transports)("three processes over %s", (transport) => {
+  const cleanUp = new AsyncDisposableStack();
+  let running: TestCluster;
+
+  beforeAll(async () => {
+    running = await startCluster(3, transport, (close) => cleanUp.defer(close));
+  });
+  afterAll(() => cleanUp.disposeAsync());
+
   test("bootstrap a cluster with one leader that all agree on", async () => {
-    const { cluster, observer } = await startCluster(3, transport);
+    const { cluster, observer } = running;
     const leader = await observer.leader();
     await observer.settled(1);
     const statuses = await observer.statuses();
@@ -19,7 +27,7 @@ describe.each(transports)("three processes over %s", (transport) => {
   });
 
   test("take writes and reads through each node, which redirects to the leader on request", async () => {
-    const { cluster, observer } = await startCluster(3, transport);
+    const { cluster, observer } = running;
     const leader = await observer.leader();
     for (const id of others(cluster, leader.id)) {
       await observer.applied(1, [id]);
@@ -50,7 +58,7 @@ describe.each(transports)("three processes over %s", (transport) => {
   });
 
   test("serve stale reads from any node, with the position of its state", async () => {
-    const { cluster, observer, client } = await startCluster(3, transport);
+    const { cluster, observer, client } = running;
     const { revision: index } = await client.call.registers.set({
       key: "greeting",
       value: { text: "hello" },
@@ -64,7 +72,7 @@ describe.each(transports)("three processes over %s", (transport) => {
   });
 
   test("end with exit code 0 on SIGTERM, leader last or first", async () => {
-    const { cluster } = await startCluster(3, transport);
+    const { cluster } = running;
     const processes = cluster.members.flatMap(({ id }) => cluster.process(id) ?? []);
     await Promise.all(cluster.members.map(({ id }) => cluster.kill(id, "SIGTERM")));
     const statuses = await Promise.all(processes.map((node) => node.exited));
@@ -74,10 +82,4 @@ describe.each(transports)("three processes over %s", (transport) => {
       { code: 0, signal: null },
     ]);
   });
-});
-
-test("one process alone is a cluster of one", async () => {
-  const { client } = await startCluster(1);
-  await expect(client.call.counters.add({ name: "hits", by: 3 })).resolves.toBe(3);
-  await expect(client.read.counters.get("hits")).resolves.toBe(3);
 });

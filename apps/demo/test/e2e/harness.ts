@@ -32,10 +32,14 @@ export const transports: readonly TransportName[] = byDepth({
   deep: allTransports,
 });
 
+/** Registers the function that stops a cluster. By default, it runs when the test finishes. */
+type Defer = (close: () => Promise<void>) => void;
+
 /** Writes the configuration of a cluster, but starts no process. */
 export async function prepareCluster(
   nodes = 3,
   transport: TransportName = "tcp",
+  defer: Defer = onTestFinished,
 ): Promise<TestCluster> {
   const cluster = await Cluster.create({
     command: testedCommand,
@@ -45,7 +49,7 @@ export async function prepareCluster(
   });
   const observer = new Observer(cluster);
   const client = connect<ServiceState>({ endpoints: cluster.urls, timeoutMs: 20_000 });
-  onTestFinished(async () => {
+  defer(async () => {
     await client.close();
     await cluster.close();
   });
@@ -56,8 +60,9 @@ export async function prepareCluster(
 export async function startCluster(
   nodes = 3,
   transport: TransportName = "tcp",
+  defer: Defer = onTestFinished,
 ): Promise<TestCluster> {
-  const prepared = await prepareCluster(nodes, transport);
+  const prepared = await prepareCluster(nodes, transport, defer);
   await prepared.cluster.startAll();
   // Wait until every node has the first entry. Otherwise a test could kill the only node that has
   // stored the first entry of the cluster.

@@ -80,7 +80,8 @@ describe("a start waits", () => {
 describe("a start is rejected", () => {
   test("on a data directory of another cluster, which it leaves as it is", async () => {
     const { cluster, client, observer } = await startCluster(1);
-    await client.call.counters.add({ name: "hits", by: 1 });
+    await expect(client.call.counters.add({ name: "hits", by: 3 })).resolves.toBe(3);
+    await expect(client.read.counters.get("hits")).resolves.toBe(3);
     await cluster.kill("n1");
     const end = await endOf(
       launchChanged(cluster, "n1", (config) => ({ ...config, cluster: "other" })),
@@ -90,7 +91,7 @@ describe("a start is rejected", () => {
     expect(end.output).toMatch(/demo[^]*other|other[^]*demo/);
     await cluster.start("n1");
     await observer.leader();
-    await expect(client.read.counters.get("hits")).resolves.toBe(1);
+    await expect(client.read.counters.get("hits")).resolves.toBe(3);
   });
 });
 
