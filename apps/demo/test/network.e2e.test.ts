@@ -55,18 +55,11 @@ describe("the keys", () => {
     );
   });
 
-  test("a session begins when every node has the first entry, so that any node may fail", async () => {
-    const { session } = await startSession("--network", "bad");
-    const statuses = await session.observer.statuses();
-    expect([...statuses.values()].map(({ lastApplied }) => lastApplied > 0)).toEqual([
-      true,
-      true,
-      true,
-    ]);
-  });
-
   test("a node that is killed while it is cut off is still cut off when it is back", async () => {
     const { session, lines, press } = await startSession("--network", "bad");
+    // A session must wait until every node has the first entry, so that any node can fail at once.
+    const atStart = [...(await session.observer.statuses()).values()];
+    expect(atStart.map(({ lastApplied }) => lastApplied > 0)).toEqual([true, true, true]);
     session.startLoad();
     const lonely = await session.cutOffLeader();
     await session.cluster.kill(lonely);

@@ -44,32 +44,11 @@ describe.each(transports)("over %s, when the leader is asked to end", (transport
   });
 });
 
-describe.each(transports)("over %s, when all nodes are killed at once under load", (transport) => {
-  test("everything that was acknowledged is there after the restart", async () => {
+describe.each(transports)("over %s, when nodes are killed under load", (transport) => {
+  test("any two keep acknowledging writes, and nothing is lost even if all three die at once", async () => {
     const { cluster, observer } = await startCluster(3, transport);
     const ledger = new Ledger();
-    const workload = new Workload({
-      endpoints: cluster.urls,
-      ledger,
-      workers: 8,
-      writesPerSecond: 400,
-    });
-    await until({ what: "200 writes", withinMs: 20_000 }, () =>
-      ledger.acknowledged >= 200 ? true : undefined,
-    );
-    await Promise.all(cluster.members.map(({ id }) => cluster.kill(id)));
-    await cluster.startAll();
-    await observer.leader();
-    await workload.stop(20_000);
-    expect((await proveReplicas(cluster, ledger)).problems).toEqual([]);
-  });
-});
-
-describe.each(transports)("over %s, when each node in turn is down under load", (transport) => {
-  test("the other two acknowledge writes before it returns, and nothing is lost", async () => {
-    const { cluster, observer } = await startCluster(3, transport);
-    const ledger = new Ledger();
-    const load = { endpoints: cluster.urls, ledger, workers: 4, writesPerSecond: 200 };
+    const load = { endpoints: cluster.urls, ledger, workers: 8, writesPerSecond: 400 };
     const workload = new Workload(load);
     const moreWrites = (what: string) => {
       const goal = ledger.acknowledged + 5 * load.workers;
@@ -87,6 +66,13 @@ describe.each(transports)("over %s, when each node in turn is down under load", 
       await cluster.start(id);
       await observer.applied(ledger.lastIndex, [id]);
     }
+    await until(
+      { what: "200 writes", withinMs: 20_000 },
+      () => ledger.acknowledged >= 200 || undefined,
+    );
+    await Promise.all(cluster.members.map(({ id }) => cluster.kill(id)));
+    await cluster.startAll();
+    await observer.leader();
     await workload.stop(20_000);
     expect((await proveReplicas(cluster, ledger)).problems).toEqual([]);
   });
