@@ -12,24 +12,15 @@ import {
 import type { DatabaseProcess } from "../../src/faults/database/member.ts";
 
 describe("a database keeps every acknowledged transfer, and shows no other", () => {
-  test("if the leader, a follower or all nodes are killed", async () => {
-    await using cluster = await DatabaseCluster.start();
-
-    for (let round = 0; round < rounds; round += 1) {
-      await killAndStart(cluster, [await cluster.leader()]);
-      await killAndStart(cluster, [await cluster.follower()]);
-      await killAndStart(cluster, ids);
-    }
-
-    expect(await cluster.problems()).toEqual([]);
-  });
-
-  test("if the leader is paused or cut off, and returns after an election", async () => {
+  test("if the leader is paused or cut off, or it, a follower or all nodes are killed", async () => {
     await using cluster = await DatabaseCluster.start();
 
     for (let round = 0; round < rounds; round += 1) {
       await pauseLeader(cluster);
       await cutOffLeader(cluster);
+      await killAndStart(cluster, [await cluster.leader()]);
+      await killAndStart(cluster, [await cluster.follower()]);
+      await killAndStart(cluster, ids);
     }
 
     expect(await cluster.problems()).toEqual([]);
