@@ -1,6 +1,6 @@
 // The steps of the guides that depend on cluster ids, lists and addresses, over TCP and NATS.
 
-import { cpSync, rmSync } from "node:fs";
+import { cpSync, readFileSync, rmSync } from "node:fs";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { describe, expect, onTestFailed, onTestFinished, test, vi } from "vitest";
 import { Site, until } from "../../src/service/site.ts";
@@ -8,6 +8,15 @@ import { Site, until } from "../../src/service/site.ts";
 const timeout = 120_000;
 const three = ["n1", "n2", "n3"];
 const passed = "2000-01-01T00:00Z";
+
+const backupGuide = new URL("../../../../docs/operate/backup.md", import.meta.url);
+/** The steps that both the backup guide and the output of `restore` must list. */
+const restoreSteps = [
+  "move their data directories away",
+  "longest time to live",
+  "Start all nodes",
+  "members add ID",
+];
 
 /** A site whose nodes all start from one file, which each start writes anew. */
 class Operator {
@@ -155,7 +164,10 @@ describe.each(["tcp", "nats"])("over %s", { timeout }, (transport) => {
     const logOffset = site.logs["n3"]?.length;
     await until(() => site.logs["n3"]?.includes("started a pre-vote", logOffset) === true);
     for (const id of ["n1", "n2"]) operator.wipe(id);
-    await site.quorate("snapshot restore ~/backup --data ~/data/n1 --id n1");
+    const printed = await site.quorate("snapshot restore ~/backup --data ~/data/n1 --id n1");
+    const guide = readFileSync(backupGuide, "utf8");
+    expect(restoreSteps.filter((step) => !guide.includes(step))).toEqual([]);
+    expect(restoreSteps.filter((step) => !printed.includes(step))).toEqual([]);
 
     await operator.start(["n1", "n2"], three);
     await operator.logs("n2", " members add n2");
