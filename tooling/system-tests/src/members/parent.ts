@@ -1,6 +1,7 @@
 // The child's side of member-process.ts, which handles the test's requests and reports events to
 // it.
 
+import { flushCompileCache } from "node:module";
 import { codeOf, isQuorateError, messageOf, type Outcome, reasonOf } from "@quorate/contracts";
 
 export type AnyMethods = Readonly<Record<string, (...args: never[]) => unknown>>;
@@ -20,6 +21,8 @@ export type Message =
 export function serveParent(methods: AnyMethods): void {
   process.on("message", (request: Request) => void handle(methods, request));
   process.on("disconnect", () => process.exit(1));
+  // Node.js normally writes its compile cache on exit, which never happens when a test kills it.
+  flushCompileCache();
 }
 
 export function reportEvent(name: string, text = ""): void {
