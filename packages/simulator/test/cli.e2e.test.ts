@@ -10,7 +10,7 @@ import { scenarioText } from "../src/run/scenario.ts";
 import { addTotals, describeTotals, emptyTotals, missedGoals } from "../src/cli/totals.ts";
 import { type Ended, runProgram } from "./support/run-program.ts";
 
-const run = (...args: readonly string[]): Promise<Ended> => runProgram("src/cli.ts", ...args);
+const run = (...args: readonly string[]): Promise<Ended> => runProgram("dist/cli.js", ...args);
 
 const held = {
   ...emptyTotals,
@@ -81,13 +81,14 @@ describe("quorate-simulate", () => {
     const module = (name: string): string =>
       fileURLToPath(new URL(`./support/${name}.ts`, import.meta.url));
     const args = ["--seeds", "10", "--faults", "upgrade=60", "-o", "json"];
-    const ended = await run(...args, "--builds", module("two-builds"));
+    // This module imports the simulator's source, so the CLI has to run from source as well.
+    const ended = await runProgram("src/cli.ts", ...args, "--builds", module("two-builds"));
     expect(JSON.parse(ended.stdout)).toMatchObject({
       failures: 0,
       faults: { upgrade: expect.toSatisfy((count) => count > 10) },
     });
     const words = expect.stringContaining("must export an array named `builds`");
-    expect(await run(...args, "--builds", module("sums"))).toMatchObject({
+    expect(await runProgram("src/cli.ts", ...args, "--builds", module("sums"))).toMatchObject({
       code: 2,
       stderr: words,
     });

@@ -1,5 +1,5 @@
-// Runs TypeScript programs of this package as processes. It caches their compiled modules, because
-// many tests start them.
+// Runs this package's programs as processes. It caches their compiled modules, because many
+// tests start them.
 import { execFile } from "node:child_process";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -37,9 +37,11 @@ export function runProgramWith(
   const { promise, resolve } = Promise.withResolvers<Ended>();
   const program = fileURLToPath(new URL(`../../${path}`, import.meta.url));
   const options = { env: { ...env, ...variables }, maxBuffer: 2 ** 26 };
+  // A built program has to import the other packages' builds too, as it does once it's installed.
+  const conditions = path.endsWith(".ts") ? ["--conditions=quorate-source"] : [];
   execFile(
     process.execPath,
-    ["--conditions=quorate-source", reportSeeds, ...nodeFlags, program, ...args],
+    [...conditions, reportSeeds, ...nodeFlags, program, ...args],
     options,
     (error, stdout, stderr) =>
       resolve({ code: error === null ? 0 : (error.code ?? null), stdout, stderr }),
