@@ -3,7 +3,6 @@
 
 import { createHook } from "node:async_hooks";
 import { once } from "node:events";
-import modules from "node:module";
 import { fullCodeOf, messageOf } from "@quorate/contracts";
 import { openArchive } from "../archive/kills.ts";
 import { openMachine } from "../durable-state-machine/kills.ts";
@@ -41,9 +40,6 @@ process.on("disconnect", () => process.exit());
 const job: Job = (await once(process, "message"))[0];
 await interceptFileOperations((operation) => injector?.onOperation(operation));
 const open = await importFunction(job);
-// If the compile cache is enabled, Node.js normally saves it on exit, but this process always gets
-// killed. Without this, each of the hundreds of children would compile every module again.
-if ("flushCompileCache" in modules) modules.flushCompileCache();
 countResponses();
 for (const [position, trial] of job.trials.entries()) {
   injector = new Injector(position, trial.fault);

@@ -36,7 +36,6 @@ export function runProgramWith(
 ): Promise<Ended> {
   const { promise, resolve } = Promise.withResolvers<Ended>();
   const program = fileURLToPath(new URL(`../../${path}`, import.meta.url));
-  const conditions = path.endsWith(".ts") ? ["--conditions=quorate-source"] : [];
   const options = { env: { ...env, ...variables }, maxBuffer: 2 ** 26 };
   // A built program has to import the other packages' builds too, as it does once it's installed.
   const conditions = path.endsWith(".ts") ? ["--conditions=quorate-source"] : [];
