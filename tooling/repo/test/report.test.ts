@@ -2,9 +2,9 @@
 import { afterEach, expect, test, vi } from "vitest";
 import {
   addResults,
-  combine,
   countReport,
   countRun,
+  countSuite,
   describeCounts,
   describeSkips,
 } from "../src/report.ts";
@@ -87,7 +87,7 @@ test("an error outside of all tests counts as failed", () => {
 test("an unhandled error is named in the last lines of CI", () => {
   const withError = { ...JSON.parse(report({})), unhandledErrors: ["too late"] };
   const summary = JSON.stringify(countReport("p", JSON.stringify(withError)));
-  const total = combine({ testCode: "1", summary, checks: [] });
+  const total = countSuite({ name: "fast", exitCode: "1", summary });
   expect(total).toMatchObject({ passed: 1, failed: 1, problems: ["p: unhandled error: too late"] });
 });
 
@@ -102,8 +102,8 @@ test("skipped tests with the same reason share a line", () => {
 });
 test("the last line of CI counts the tests that were skipped with a reason", () => {
   const summary = JSON.stringify({ passed: 2, failed: 0, skips: ["p: a law (skipped: a reason)"] });
-  const total = combine({ testCode: "0", summary, checks: ["demo=0"] });
-  expect(describeCounts(total)).toBe("3 passed, 0 failed, 1 skipped");
+  const total = countSuite({ name: "fast", exitCode: "0", summary });
+  expect(describeCounts(total)).toBe("2 passed, 0 failed, 1 skipped");
 });
 
 function runOf({ task = "test", startTime = 1000, exitCode = 0, tests = [passed], isCi = false }) {

@@ -40,9 +40,10 @@ export class MemberProcess<Settings, Methods extends AnyMethods> {
   #lastNumber = 0;
 
   constructor({ id, program, settings, flags = [], variables }: Launch<Settings>) {
+    const execArgv = [...flags];
     const env = { ...process.env, ...variables };
     // Use advanced serialization, because JSON would drop a reply's `value` if it's undefined.
-    const options = { execArgv: [...flags], env, silent: true, serialization: "advanced" } as const;
+    const options = { execArgv, env, silent: true, serialization: "advanced" } as const;
     const child = fork(program, [JSON.stringify(settings)], options);
     const killer = cleanUp(() => child.kill("SIGKILL"));
     this.id = id;

@@ -7,7 +7,7 @@ import { entryPoints } from "./entry-points.ts";
 
 const guard = import.meta.resolve("@quorate/repo/host-guard");
 const modules = Object.fromEntries(
-  entryPoints().map(({ entry, file }) => [entry, pathToFileURL(file).href]),
+  entryPoints().map(({ entry, builtFile }) => [entry, pathToFileURL(builtFile).href]),
 );
 
 /** Runs a program in which `load(entry)` imports an entry point. */
