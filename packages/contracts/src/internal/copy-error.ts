@@ -45,5 +45,7 @@ export function copyError(
  * earlier steps may have taken effect.
  */
 export function afterPossibleEffect(error: unknown): unknown {
-  return isQuorateError(error) ? copyError(error, { outcome: "unknown" }) : error;
+  // `isQuorateError` recognizes errors from another copy of this package, but not SQLite's codes.
+  const isOurs = error instanceof QuorateError || isQuorateError(error);
+  return isOurs ? copyError(error, { outcome: "unknown" }) : error;
 }
