@@ -2,7 +2,9 @@
 import { loadedByVite, packageTests } from "@quorate/repo/vitest-config";
 import { chromiumSetup } from "@quorate/testkit/setups";
 
+// Vite takes several seconds to transform the site, so the fast tests do without it.
 export default packageTests({
-  ...loadedByVite,
-  e2e: { globalSetup: [chromiumSetup, "test/site/provide-site.ts"] },
+  slow: loadedByVite,
+  lint: loadedByVite,
+  e2e: { ...loadedByVite, globalSetup: [chromiumSetup, "test/site/provide-site.ts"] },
 });

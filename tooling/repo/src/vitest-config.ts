@@ -12,10 +12,7 @@ import { reportPath, type Tier, tierOfTask, tiers } from "./tiers.ts";
  * Overrides for Vitest's `test` settings. They apply to every tier, unless they're nested under a
  * tier's name.
  */
-type Overrides = TestUserConfig & {
-  readonly e2e?: TestUserConfig;
-  readonly deploy?: TestUserConfig;
-};
+type Overrides = TestUserConfig & Partial<Readonly<Record<Tier["name"], TestUserConfig>>>;
 
 /** The tier being run, if Vitest was started by Turbo. */
 const turboTier =
@@ -97,8 +94,8 @@ const settingsOfTier: Readonly<Record<Tier["name"], TestUserConfig>> = {
 
 /** Returns the Vitest configuration for a package. */
 export function packageTests(given: Overrides = {}): ViteUserConfig {
-  const { e2e, deploy, coverage = {}, ...overrides } = given;
-  const ofTier: Readonly<Record<string, TestUserConfig | undefined>> = { e2e, deploy };
+  const { fast, slow, lint, e2e, search, deep, deploy, coverage = {}, ...overrides } = given;
+  const ofTier = { fast, slow, lint, e2e, search, deep, deploy };
   const projects = tiers.map((tier) => {
     const settings = { ...overrides, ...ofTier[tier.name] };
     return { ...projectOf(tier, settings), extends: false };

@@ -54,7 +54,7 @@ export const targets: Readonly<Record<string, Target>> = {
     files: "{forwarded-proposals,bundle-server,sent-commands}.ts",
     tests: [
       "packages/raft/test/{calls,combined}/forward*.test.ts",
-      "packages/raft/test/driver/{forwarded-proposals,results,removed-node}.test.ts",
+      "packages/raft/test/driver/{forwarded-proposals.slow,results,removed-node}.test.ts",
     ],
     omittedTests: [],
     omittedTitles: [],

@@ -20,7 +20,7 @@ function started(leadingTerm?: number) {
     withdraw: (submission: Submission) => !begun.has(submission),
   };
   const node = { id: "a", cluster: "shop" };
-  // Forwarding is tested in client-routes.test.ts and ../client-forwarding.test.ts.
+  // Forwarding is tested in client-routes.test.ts and ../client-forwarding.slow.test.ts.
   const unused = () => expect.unreachable();
   const forwarding = {
     forwarder: { submit: unused, withdraw: unused },
