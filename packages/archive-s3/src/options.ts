@@ -1,7 +1,7 @@
 // Defines the S3 archive options and parses their `s3://` URL form.
 
-import { QuorateError } from "@quorate/contracts";
-import { check, schema } from "@quorate/contracts/adapter-kit";
+import type { QuorateError } from "@quorate/contracts";
+import { check, invalidOption, schema } from "@quorate/contracts/adapter-kit";
 
 export type S3Credentials = {
   readonly accessKeyId: string;
@@ -122,5 +122,5 @@ function isEndpoint(value: unknown): boolean {
 }
 
 function invalid(message: string, hint: string = HINT): QuorateError {
-  return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
+  return invalidOption(message, hint);
 }

@@ -1,7 +1,7 @@
 // Option types for `connect` and for each kind of call, along with their validation and defaults.
 
-import { type Clock, QuorateError, type Random, systemClock } from "@quorate/contracts";
-import { check, schema } from "@quorate/contracts/adapter-kit";
+import { type Clock, type QuorateError, type Random, systemClock } from "@quorate/contracts";
+import { check, invalidOption, schema } from "@quorate/contracts/adapter-kit";
 import { consistencies } from "@quorate/contracts/internal";
 import type { ChangesOptions, WatchOptions } from "@quorate/state";
 import { type CallResult, keySchema } from "@quorate/state/protocol";
@@ -193,7 +193,7 @@ export function completeConnectOptions(options: ConnectOptions): ConnectSettings
   });
   const endpoints = [...new Set(options.endpoints.map(endpointOf))];
   if (endpoints.length === 0) {
-    throw invalid("the `endpoints` option is empty", "pass the address of at least one node");
+    throw invalidOption("the `endpoints` option is empty", "pass the address of at least one node");
   }
   const {
     timeoutMs = 10_000,
@@ -228,24 +228,23 @@ export function endpointOf(address: string): string {
   if (url === null || !/^(?:https?|tcp|tls):$/.test(url.protocol) || url.hostname === "") {
     const hint =
       "use the form tcp://HOST:PORT, tls://HOST:PORT, http://HOST:PORT or https://HOST:PORT";
-    throw invalid(`${subject} isn't a valid node address`, hint);
+    throw invalidOption(`${subject} isn't a valid node address`, hint);
   }
   const endpoint = baseOf(url);
   if (url.search + url.hash !== "") {
-    throw invalid(
+    throw invalidOption(
       `${subject} must not include a query string or fragment`,
       `use ${endpoint} instead`,
     );
   }
   if (isClientPort(endpoint) && !/^\/?$/.test(url.pathname)) {
-    throw invalid(`${subject} must not include a path`, `use ${url.protocol}//${url.host} instead`);
+    throw invalidOption(
+      `${subject} must not include a path`,
+      `use ${url.protocol}//${url.host} instead`,
+    );
   }
   if (isClientPort(endpoint) && url.port === "") {
-    throw invalid(`${subject} is missing a port`, `use the form ${endpoint}:PORT`);
+    throw invalidOption(`${subject} is missing a port`, `use the form ${endpoint}:PORT`);
   }
   return endpoint;
-}
-
-function invalid(message: string, hint: string): QuorateError {
-  return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
 }

@@ -2,7 +2,8 @@
 // path, because an operator might have put the key itself there.
 
 import { readFileSync } from "node:fs";
-import { codeOf, QuorateError } from "@quorate/contracts";
+import { codeOf, type QuorateError } from "@quorate/contracts";
+import { invalidOption } from "@quorate/contracts/adapter-kit";
 import type { ArchiveKey } from "@quorate/raft";
 import { parseKeys } from "@quorate/raft/internal";
 
@@ -31,6 +32,5 @@ function readKeyFile(path: string): string {
 }
 
 function invalid(message: string, hint: string): QuorateError {
-  const details = { option: "archiveKeyFile" };
-  return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint, details });
+  return invalidOption(message, hint, "archiveKeyFile");
 }

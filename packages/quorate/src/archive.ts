@@ -5,7 +5,8 @@
 import { resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { directoryArchive } from "@quorate/archive-directory";
-import { type Archive, codeOf, messageOf, QuorateError } from "@quorate/contracts";
+import { type Archive, codeOf, messageOf, type QuorateError } from "@quorate/contracts";
+import { invalidOption } from "@quorate/contracts/adapter-kit";
 import type { AdapterModule } from "@quorate/node";
 
 type Location =
@@ -107,6 +108,5 @@ async function importPeer(name: string): Promise<S3Package> {
 }
 
 function invalid(message: string, hint: string): QuorateError {
-  const details = { option: "archive" };
-  return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint, details });
+  return invalidOption(message, hint, "archive");
 }

@@ -11,6 +11,7 @@ import { type Codec, QuorateError } from "@quorate/contracts";
 import {
   check,
   checkCodecLimit,
+  invalidOption,
   isRemoteAddress,
   schema,
   wholeNumbersOf,
@@ -398,6 +399,6 @@ function decodeLogin(encoded: string): string {
 }
 
 function invalid(message: string): QuorateError {
-  const remedy = "Set `servers` to at least one broker address, such as nats://127.0.0.1:4222.";
-  return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint: remedy });
+  const hint = "Set `servers` to at least one broker address, such as nats://127.0.0.1:4222.";
+  return invalidOption(message, hint);
 }

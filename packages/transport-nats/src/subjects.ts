@@ -2,8 +2,8 @@
 // so names are escaped to make sure they can't inject an extra token, act as a wildcard or collide
 // with another name.
 
-import { QuorateError } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import type { QuorateError } from "@quorate/contracts";
+import { checkArgument, invalidOption, schema } from "@quorate/contracts/adapter-kit";
 
 /**
  * Brokers limit protocol lines to 4 KiB, and the subject has to leave room for the rest of the
@@ -112,5 +112,5 @@ export function subjectToken(name: string): string | undefined {
 
 function invalid(message: string): QuorateError {
   const hint = 'Use short names that only contain letters, digits, "_" and "-".';
-  return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
+  return invalidOption(message, hint);
 }

@@ -6,13 +6,14 @@ import {
   type Clock,
   type Codec,
   type Lane,
-  QuorateError,
+  type QuorateError,
   type Random,
   systemClock,
 } from "@quorate/contracts";
 import {
   check,
   checkCodecLimit,
+  invalidOption,
   lanes,
   schema,
   wholeNumbersOf,
@@ -325,5 +326,5 @@ function checkAddress(name: string, address: TcpAddress | undefined, firstPort: 
 }
 
 function invalid(message: string): QuorateError {
-  return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
+  return invalidOption(message, hint);
 }

@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import type { FetchFunction } from "@quorate/client";
 import { fetchWith, isUntrusted } from "@quorate/client/internal";
 import { codeOf, QuorateError } from "@quorate/contracts";
+import { invalidOption } from "@quorate/contracts/adapter-kit";
 import type { Environment } from "../config/flags.ts";
 
 type Sources = {
@@ -57,7 +58,7 @@ function readTls({ flags, variables }: Sources): Record<string, string> | undefi
     if (pem !== undefined) tls[name] = pem;
   }
   if (Object.hasOwn(tls, "cert") !== Object.hasOwn(tls, "key")) {
-    throw invalid(
+    throw invalidOption(
       "a client certificate and its private key must be given together",
       "Set both `--cert-file` and `--key-file`.",
     );
@@ -72,7 +73,7 @@ function readFile(path: unknown, name: string): string | undefined {
   } catch (error) {
     // Leave the path out of the message, in case the user passed the token itself by mistake.
     const hint = `Check the path in \`--${name}-file\` or QUORATE_${name.toUpperCase()}_FILE.`;
-    throw invalid(`can't read the ${name} file (${codeOf(error)})`, hint);
+    throw invalidOption(`can't read the ${name} file (${codeOf(error)})`, hint);
   }
 }
 
@@ -88,8 +89,4 @@ function untrusted(url: string, cause: unknown): QuorateError {
       "host that's listed in the certificate.",
     cause,
   });
-}
-
-function invalid(message: string, hint: string): QuorateError {
-  return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
 }

@@ -3,6 +3,7 @@
 export { type AdapterOrigin, portable } from "./portable.ts";
 
 // Options and arguments
+export { invalidOption } from "./invalid-option.ts";
 export { check, checkArgument } from "./schema.ts";
 export * as schema from "./schema.ts";
 export { wholeNumbersOf } from "./whole-number.ts";

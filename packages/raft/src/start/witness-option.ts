@@ -1,6 +1,7 @@
 // Checks that the `witness` option is compatible with the node's other options.
 
-import { type Archive, QuorateError } from "@quorate/contracts";
+import type { Archive, QuorateError } from "@quorate/contracts";
+import { invalidOption } from "@quorate/contracts/adapter-kit";
 
 type Options = {
   readonly witness?: boolean | undefined;
@@ -31,6 +32,5 @@ export function checkWitness({ witness, voters, archive }: Options): void {
 }
 
 function invalid(message: string, hint: string): QuorateError {
-  const details = { option: "witness" };
-  return new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint, details });
+  return invalidOption(message, hint, "witness");
 }

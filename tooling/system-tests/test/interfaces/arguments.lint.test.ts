@@ -41,7 +41,7 @@ const exceptions: readonly { readonly reason: string; readonly names: readonly s
       "server/http requestError",
       "simulator SimulationFailure",
       ...`alreadyInitialised asStorageFailure creationFailed dataLocked decodeFailed formatUnsupported logCorrupt alreadyStarted
-        outOfRange queueFull snapshotCorrupt storageFailed storeClosed writeRejected writeTooLarge`
+        invalidOption outOfRange queueFull snapshotCorrupt storageFailed storeClosed writeRejected writeTooLarge`
         .split(/\s+/)
         .map((name) => `contracts/adapter-kit ${name}`),
     ],
