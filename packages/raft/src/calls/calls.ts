@@ -3,6 +3,7 @@
 // and gives the main loop in raft-node.ts one method to call at each stage of a turn.
 
 import type { CommittedCommand, Outcome, QuorateError } from "@quorate/contracts";
+import { copyError } from "@quorate/contracts/internal";
 import type { Entry, Message, NodeId, Ready } from "@quorate/core";
 import type { NodeStatus, Proposed, ProposeOptions } from "../api.ts";
 import { storageFull } from "../errors.ts";
@@ -192,7 +193,9 @@ export class Calls<Query, QueryResult, Result> {
     const { isLeader, options } = this.#loop.raft;
     const { lostFiles, log, input } = this.#host;
     if (isLeader && lostFiles.error !== undefined) {
-      proposal.caller.reject(lostFiles.error);
+      // This node is about to step down, so a retry can succeed if another voter can take over.
+      const retryable = this.#loop.raft.status().configuration.voters.length > 1;
+      proposal.caller.reject(copyError(lostFiles.error, { retryable }));
     } else if (isLeader && log.isDiskLow) {
       proposal.caller.reject(storageFull(options.id));
     } else {
