@@ -45,6 +45,8 @@ test("a worker of node:cluster locks a directory with a long path", async () => 
   const settings = {
     exec: join(import.meta.dirname, "hold-lock.ts"),
     args: [directory],
+    // Otherwise the worker would inherit `--eval` and run the primary's script.
+    execArgv: [],
   };
   const primary = `const cluster = require("node:cluster");
     cluster.setupPrimary(${JSON.stringify(settings)});
