@@ -157,7 +157,7 @@ export function countReport(
   };
 }
 
-/** Totals a CI step that runs tests. It fails unless both its summary and its exit code are good. */
+/** Totals a CI step that runs tests. Its summary and its exit code both have to be good. */
 export function countSuite({ name, exitCode, summary = "" }: CiStep): Result {
   const fields = fieldsOf(summary);
   const { passed, failed } = fields;
