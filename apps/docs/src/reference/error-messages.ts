@@ -34,8 +34,17 @@ export function occurrencesIn(source: Source): Occurrence[] {
   });
 }
 
-/** Matches `{ code, message, hint }` literals and calls such as `requestError(code, message)`. */
+/**
+ * Matches `{ code, message, hint }` literals, calls such as `requestError(code, message)`, and
+ * calls to `invalidOption`, which has a fixed code.
+ */
 function factsAt(node: Node): Facts[] {
+  if (node.type === "CallExpression" && nameOf(node.callee) === "invalidOption") {
+    const [message, hint] = node.arguments;
+    const value = "QUORATE_OPTIONS_INVALID";
+    const code: Node = { type: "Literal", value, raw: null, start: node.start, end: node.end };
+    return [{ code, message, hint, outcome: undefined }];
+  }
   if (node.type === "CallExpression" || node.type === "NewExpression") {
     const [code, message] = node.arguments;
     const mayBeCode = stringOf(code) !== undefined || nameOf(code) === "code";
