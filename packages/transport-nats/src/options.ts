@@ -399,6 +399,6 @@ function decodeLogin(encoded: string): string {
 }
 
 function invalid(message: string): QuorateError {
-  const hint = "Set `servers` to at least one broker address, such as nats://127.0.0.1:4222.";
-  return invalidOption(message, hint);
+  const remedy = "Set `servers` to at least one broker address, such as nats://127.0.0.1:4222.";
+  return invalidOption(message, remedy);
 }
