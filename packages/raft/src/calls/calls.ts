@@ -115,6 +115,7 @@ export class Calls<Query, QueryResult, Result> {
   beforeReady(now: number): void {
     this.#retriedProposals.tick(now);
     this.reads.retry(now);
+    this.#changes.retry();
     this.proposals.queue.flush();
   }
 

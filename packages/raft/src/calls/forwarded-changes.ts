@@ -70,8 +70,9 @@ export class ForwardedChanges {
     return this.#send(task, changedSchema, options);
   }
 
-  transferLeadership(to: NodeId | undefined, options: CallOptions = {}): Promise<Transferred> {
-    return this.#send({ to }, transferredSchema, options);
+  async transferLeadership(to?: NodeId, options: CallOptions = {}): Promise<Transferred> {
+    const transferred = await this.#send<Transferred>({ to }, transferredSchema, options);
+    return await this.#local.awaitLeader(transferred);
   }
 
   async #respond(data: Uint8Array): Promise<Uint8Array> {

@@ -1,0 +1,56 @@
+// Tests the production guide's way to remove a leader: `transferLeadership()`, immediately followed
+// by `changeMembership()`.
+import { faultyNetwork } from "@quorate/memory";
+import { rejectionOf } from "@quorate/testkit/rejection";
+import { afterEach, expect, test } from "vitest";
+import { TestCluster } from "../support/cluster.ts";
+
+let cluster: TestCluster;
+afterEach(() => cluster.close());
+
+async function started() {
+  cluster = new TestCluster(3);
+  const network = faultyNetwork({ clock: cluster.clock, random: () => 0.5 });
+  network.set({}, { delayMs: [1, 1] });
+  for (const id of cluster.ids) {
+    const transport = network.wrap(cluster.network.transport(id));
+    await cluster.start(id, { transport, forwardsChanges: true, onEvent() {} });
+  }
+  const old = await cluster.elect();
+  await cluster.clock.run(100);
+  const [next = "", third = ""] = cluster.ids.filter((id) => id !== old);
+  return { network, old, next, third };
+}
+
+test.each(["old", "next", "third"] as const)(
+  "it works when called on the %s node",
+  async (name) => {
+    const { network, ...ids } = await started();
+    // The third node hears about the transfer from the old leader before it hears from the new one.
+    network.set({ from: ids.next, to: ids.third }, { delayMs: [40, 40] });
+    const node = cluster.node(ids[name]);
+    const remove = async () => {
+      await node.transferLeadership(ids.next);
+      return await node.changeMembership([{ type: "remove", id: ids.old }]);
+    };
+    const { configuration } = await cluster.clock.settle(remove());
+    expect(configuration.voters).toEqual([ids.next, ids.third]);
+  },
+);
+
+test("a change that's still too early at half its timeout is rejected with no effect", async () => {
+  const { network, old, next, third } = await started();
+  network.set({ from: third, to: next }, { delayMs: [100, 100] });
+  const node = cluster.node(next);
+  const remove = async () => {
+    await node.transferLeadership(next);
+    return await node.changeMembership([{ type: "remove", id: old }], { timeoutMs: 100 });
+  };
+  expect(await cluster.clock.settle(rejectionOf(remove()))).toMatchObject({
+    outcome: "none",
+    retryable: true,
+    details: { reason: "awaitingVoters" },
+  });
+  await cluster.clock.run(500);
+  expect(node.currentStatus().configuration.voters).toContain(old);
+});
