@@ -31,6 +31,16 @@ groups:
             A disk is full, a quota has been reached, or commits have stalled. Run `quorate doctor`
             to find out which.
 
+      - alert: QuorateStateMachineStalled
+        expr: quorate_condition{code="QUORATE_SLOW", reason="stateMachine"} == 1
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "Node {{ $labels.node_name }} isn't applying committed entries in time"
+          description: >-
+            Calls to this node are timing out. Find out what its state machine is waiting for, or
+            restart it.
+
       - alert: QuorateStateDiverged
         expr: quorate_state_diverged == 1
         for: 1m

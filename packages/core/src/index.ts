@@ -26,5 +26,6 @@ export type * from "./data/message.ts";
 
 // Outputs, results and status
 export type * from "./data/ready.ts";
+export type { Stall } from "./additions/stalls.ts";
 export type { PeerStatus, RaftStatus } from "./status.ts";
 export type { ReplicationMode } from "./state/progress.ts";

@@ -28,6 +28,8 @@ QUORATE_CLOCK_AHEAD: >-
 QUORATE_CLOSED: the watch ended unexpectedly
 QUORATE_CLOSE_HOOK_FAILED: >-
   a `beforeClose` hook failed: Server is not running.
+QUORATE_CLOSE_TIMEOUT: >-
+  node "n2" has stopped, but is still waiting for its storage or transport after 11000 ms
 QUORATE_CLUSTER_CHANGED: >-
   node "n2" belongs to cluster "5f0c2a9e41d7b386", but the client expected cluster
   "c81e07b4a9d2635f"

@@ -58,6 +58,7 @@ const kindOfCode: Readonly<Record<string, Kind>> = {
   QUORATE_NO_LEADER: "leaderless",
   QUORATE_SLOW: "slow",
   "QUORATE_SLOW/election": "fault",
+  "QUORATE_SLOW/stateMachine": "fault",
   QUORATE_COMMIT_STALLED: "symptom",
   QUORATE_MEMBER_BEHIND: "symptom",
   QUORATE_PEER_UNREACHABLE: "symptom",

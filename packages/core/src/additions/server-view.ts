@@ -21,6 +21,7 @@ export type ServerView = {
   readonly role: { readonly name: Role };
   readonly leaderId: NodeId | undefined;
   readonly commitIndex: number;
+  readonly lastApplied: number;
   readonly log: Pick<RaftLog, "lastIndex" | "lastTerm" | "termAt" | "isAtMostAsUpToDateAs">;
   readonly durability: Pick<Durability, "durableIndex" | "waitingSince" | "isPersistingVote">;
   readonly configuration: Configuration;

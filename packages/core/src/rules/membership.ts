@@ -36,7 +36,7 @@ import type { Leader } from "../state/roles.ts";
 import type { Server } from "../state/server.ts";
 import { advanceCommit } from "./commit.ts";
 import { sendAppend } from "./replication.ts";
-import { mostUpToDateVoter } from "./transfer.ts";
+import { bestSuccessor } from "./transfer.ts";
 
 type Rejection = Extract<ChangeResult, { accepted: false }>;
 
@@ -137,7 +137,7 @@ export function concludeChange(server: Server, leader: Leader): void {
   }
   informRemovedMembers(server, leader);
   if (configuration.voters.includes(server.id)) return;
-  const successor = mostUpToDateVoter(server, leader);
+  const successor = bestSuccessor(server, leader);
   if (successor !== undefined) server.send({ type: "timeoutNow", ...server.headerTo(successor) });
   const detail = `node "${server.id}" is not a voter in the configuration at index ${index}`;
   server.stepDown(leader, "removed", detail);

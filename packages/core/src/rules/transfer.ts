@@ -16,13 +16,13 @@ import { type Leader, progressOf } from "../state/roles.ts";
 import type { Server } from "../state/server.ts";
 import { startElection } from "./election.ts";
 
-/** Starts transferring leadership to `to`, or to the most up-to-date voter if `to` is undefined. */
+/** Starts transferring leadership to `to`, or to the most suitable voter if `to` is undefined. */
 export function beginTransfer(server: Server, to: NodeId | undefined): TransferResult {
   const leader = server.role;
   const rejected = { accepted: false, leaderId: server.leaderId } as const;
   if (leader.name !== "leader") return { ...rejected, reason: "notLeader" };
   if (leader.transfer !== undefined) return { ...rejected, reason: "inProgress" };
-  const target = to ?? mostUpToDateVoter(server, leader);
+  const target = to ?? bestSuccessor(server, leader);
   if (target === undefined) return { ...rejected, reason: "noOtherVoter" };
   if (target === server.id) return { ...rejected, reason: "alreadyLeader" };
   if (!server.configuration.voters.includes(target)) return { ...rejected, reason: "notAVoter" };
@@ -81,10 +81,16 @@ export function offerLeadership(server: Server, leader: Leader): void {
   if (target !== undefined) beginTransfer(server, target);
 }
 
-/** Returns the voter with the highest matchIndex, breaking ties by the most recent response. */
-export function mostUpToDateVoter(server: Server, leader: Leader): NodeId | undefined {
+/**
+ * Returns the voter with the highest matchIndex, breaking ties by the most recent response. One
+ * that's slow to apply entries is only chosen if no other voter is responding.
+ */
+export function bestSuccessor(server: Server, leader: Leader): NodeId | undefined {
   const voters = [...leader.peers].filter(([peer]) => server.configuration.voters.includes(peer));
-  const [best] = voters.toSorted(
+  const healthy = voters.filter(
+    ([, progress]) => progress.isResponsive(server) && !progress.speed.isSlowToApply(server.now),
+  );
+  const [best] = (healthy.length > 0 ? healthy : voters).toSorted(
     ([, a], [, b]) => b.matchIndex - a.matchIndex || b.lastContact - a.lastContact,
   );
   return best?.[0];

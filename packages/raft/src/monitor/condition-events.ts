@@ -28,6 +28,8 @@ const delays = {
   laggingPeer: { beginMs: 30_000, endMs: 5000 },
   // Slowness comes and goes with the load, so shorter delays would flood the log.
   slow: { beginMs: 20_000, endMs: 300_000 },
+  // A stall has already lasted five seconds, and calls are failing.
+  stall: { beginMs: 1000, endMs: 10_000 },
 };
 
 /** A condition from the health report. Its `key` stays the same even if its wording changes. */
@@ -141,7 +143,8 @@ function* findingsOf(
   const itself = members.filter(({ id }) => id === status.id);
   for (const condition of conditionsOf(node, status, itself)) {
     const { code, reason, peer } = condition;
-    if (code === "QUORATE_SLOW") yield { key: `${reason} ${peer}`, kind: "slow", condition };
+    const kind = reason === status.stall?.cause && peer === undefined ? "stall" : "slow";
+    if (code === "QUORATE_SLOW") yield { key: `${kind} ${reason} ${peer}`, kind, condition };
     else yield { key: code, kind: "own", condition };
   }
   // Skip an empty node's peers, because `QUORATE_NOT_BOOTSTRAPPED` already names the ones it's
@@ -178,6 +181,7 @@ function endOf(
     unknown: `reconnected to peer "${peer}"`,
     removed: `peer "${peer}" is no longer a member`,
   };
-  const detail = kind === "slow" ? `last seen ${delays.slow.endMs / 1000} s ago` : details[state];
+  const isSlow = code === "QUORATE_SLOW";
+  const detail = isSlow ? `last seen ${delays[kind].endMs / 1000} s ago` : details[state];
   return { type: "conditionEnded", code, reason, peer, detail };
 }

@@ -226,6 +226,7 @@ export class FakeService {
       contactTimeoutMs: 300,
       electionBackoffMs: 0,
       slowWriteMs: undefined,
+      stall: undefined,
       transferringTo: undefined,
       peers: [peer("n2", 12), peer("n3", this.peerContactMs)],
     };
@@ -277,6 +278,7 @@ function peer(id: string, lastContactMs: number): NodeStatus["peers"][number] {
     lastContactMs,
     silentMs: 0,
     slowWriteMs: undefined,
+    isSlowToApply: false,
     mismatchedIncarnation: undefined,
   };
 }

@@ -121,9 +121,13 @@ export class Departure {
       }
       return mustStay;
     }
+    // A voter that's slow to apply entries couldn't serve calls, so it's only a last resort.
+    const slow = status.peers.filter(({ isSlowToApply }) => isSlowToApply).map(({ id }) => id);
+    const healthy = candidates.filter(({ id }) => !slow.includes(id));
+    const best = healthy.length > 0 ? healthy : candidates;
     // Prefer the most recently promoted voter, which the core lists last. A rolling deploy will
     // stop the oldest node next, and a second transfer would pause writes again.
-    const caughtUp = candidates.filter(({ isCaughtUp }) => isCaughtUp).map(({ id }) => id);
+    const caughtUp = best.filter(({ isCaughtUp }) => isCaughtUp).map(({ id }) => id);
     const nextLeader = status.configuration.voters.findLast((id) => caughtUp.includes(id));
     if (nextLeader !== undefined) {
       this.#transferTerms.set(nextLeader, term);
