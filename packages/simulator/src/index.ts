@@ -25,6 +25,7 @@ export type { ReachedCounters } from "./world/reached.ts";
 export type { Settings, SimulationOptions, SnapshotSettings } from "./options/options.ts";
 export type { Action, LinkName, TimedAction } from "./faults/action.ts";
 export type { LastingDelay } from "./options/lasting-delay.ts";
+export type { Stall } from "./options/stall.ts";
 export { describeClasses, faultClasses } from "./faults/fault-classes.ts";
 export type { CounterName, Counts, FaultClass } from "./faults/fault-classes.ts";
 export { allFaults, faultKinds, noFaults } from "./faults/fault-options.ts";

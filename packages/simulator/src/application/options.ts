@@ -180,6 +180,9 @@ export function checkApplication(options: unknown): AnyApplication {
     throw invalidOption("`state` and `releases` can't be used together; pass only one of them");
   }
   if (Object.is(given.faults, null)) throw invalidOption("`faults` can't be null; omit it instead");
+  if (given.stall !== false && given.stall?.of === "apply") {
+    throw invalidOption('`stall.of` must be "disk", because tables apply entries synchronously');
+  }
   const [first = state, ...later] = given.releases ?? [];
   if (first === undefined) {
     throw invalidOption(`either \`state\` or a non-empty \`releases\` is required; ${hint}`);

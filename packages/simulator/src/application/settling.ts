@@ -5,6 +5,7 @@
 import { messageOf } from "@quorate/contracts";
 import type { State } from "@quorate/state";
 import type { Machine } from "../cluster/machine.ts";
+import { serveDuringStall } from "../faults/stall.ts";
 import { membersOf, type RunUntil, serveDuringOutage } from "../run/run.ts";
 import type { Application, Program } from "./application.ts";
 import { noApplicationFaults } from "./faults.ts";
@@ -22,6 +23,7 @@ export async function endApplication(application: Application, until: RunUntil):
     const hasLeader = () => application.cluster.leader !== undefined;
     return () => hasLeader() && unserved().every((machine) => victims.includes(machine));
   });
+  await serveDuringStall(application.cluster, until);
   if (settle !== undefined) {
     deploy(application, settle);
     await untilServing(application, until);

@@ -49,7 +49,8 @@ export async function simulateApplication(given: unknown): Promise<ApplicationRe
   const { own, ofCluster } = chooseFaults(options, random.fork());
   // Default `mayLoseCluster` to false, because an application's checks usually assume that the
   // cluster keeps its data.
-  const ofRun = { mayLoseCluster: false, ...options, faults: ofCluster, clients: 0 };
+  const defaults = { mayLoseCluster: false, stall: false } as const;
+  const ofRun = { ...defaults, ...options, faults: ofCluster, clients: 0 };
   const builds = options.releases.map(
     (state, release): Build => ({
       name: nameOfRelease(release),

@@ -96,6 +96,8 @@ export class Machine implements ObservedNode {
   settings: NodeSettings | undefined;
   /** An extra delay added to each of the node's turns, in milliseconds. */
   turnDelayMs = 0;
+  /** If set, every `apply` call pauses until this function calls `resume`. */
+  holdApply: ((resume: () => void) => void) | undefined;
   readonly #cluster: MachineContext;
   readonly #random: SeededRandom;
   #boots = 0;
@@ -374,6 +376,10 @@ export class Machine implements ObservedNode {
    * when the pause ends.
    */
   #pauseIn(call: SlowCall, process: Process): Promise<void> | undefined {
+    const { holdApply } = this;
+    if (call === "apply" && holdApply !== undefined) {
+      return new Promise((resolve) => holdApply(() => process.postResult(0, resolve)));
+    }
     const { fault, typicalMs, maxMs } = pauses[call];
     if (!process.isAlive || !this.#cluster.world.strikes(fault, this.#random)) return undefined;
     const pauseMs = this.#random.heavyTail(typicalMs, maxMs);

@@ -73,6 +73,10 @@ export const faultClasses: readonly FaultClass[] = [
     "a write fails, or finds no space": ["diskError", "diskFull", "failStops"],
     "a disk is slow, hangs, or reports late": ["slowFlush", "diskStall", "lateReport"],
     "disks, links or event loops stay slow while a leader is elected": ["lastingDelays"],
+    "a state machine or disk stalls while its node answers heartbeats": [
+      "stalledApplies",
+      "stalledDisks",
+    ],
     "a snapshot is missing": ["lostSnapshot"],
     "an older copy takes the place of a store": ["oldCopy", "oldCopiesRejected"],
     "a machine is set back with its memory": ["revert", "machinesReverted"],

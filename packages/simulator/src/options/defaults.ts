@@ -8,6 +8,7 @@ import { checkOption, invalidOption } from "./invalid-option.ts";
 import { drawLastingDelay, lastingDelaySchema } from "./lasting-delay.ts";
 import { drawTuning } from "./node-settings.ts";
 import type { AnyOptions, Bootstrap, Settings } from "./options.ts";
+import { drawStall, stallSchema } from "./stall.ts";
 
 /** The smaller of the two default message size limits. A snapshot chunk takes up half a message. */
 const SMALL_MESSAGE_BYTES = 8 * 1024;
@@ -56,6 +57,7 @@ export function expandOptions(
     ...expandVariety({ ...options, raft }, tuningSource, options.raft === undefined),
     ...expandBootstrap(options, tuningSource),
     forwardsProposals: expandForwarding(options, tuningSource),
+    stall: expandStall(options, tuningSource),
     snapshots,
     clients,
     leaseReaders,
@@ -151,6 +153,17 @@ function expandForwarding(
   const { forwardsProposals = random.chance(0.35) && isSwarm } = options;
   if (typeof forwardsProposals === "boolean") return forwardsProposals;
   throw invalidOption("`forwardsProposals` must be a boolean");
+}
+
+function expandStall(
+  options: Pick<AnyOptions, "faults" | "stall">,
+  random: SeededRandom,
+): Settings["stall"] {
+  const isSwarm = (options.faults ?? "swarm") === "swarm";
+  const { stall = random.chance(0.15) && isSwarm && drawStall(random) } = options;
+  const hint = "fix this option in the call to `simulate()`";
+  if (stall !== false) check(stallSchema, { name: "stall", value: stall, hint });
+  return stall;
 }
 
 /** Validates a script at run time, since it may have been loaded from a file. */

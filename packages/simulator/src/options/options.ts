@@ -8,6 +8,7 @@ import type { TimedAction } from "../faults/action.ts";
 import type { FaultChoice, FaultOptions } from "../faults/fault-options.ts";
 import type { Workload } from "../workload/operation.ts";
 import type { LastingDelay } from "./lasting-delay.ts";
+import type { Stall } from "./stall.ts";
 
 /** Options for a simulation. Only `seed`, `stateMachine` and `workload` are required. */
 export type SimulationOptions<Query, QueryResult, Result> = {
@@ -82,6 +83,11 @@ export type SimulationOptions<Query, QueryResult, Result> = {
    * the seed if `faults` is `swarm`, and is false otherwise.
    */
   readonly lastingDelay?: LastingDelay | false;
+  /**
+   * A state machine or disk to stall after the cluster has recovered, or `false` for none. By
+   * default, `simulate` chooses this from the seed if `faults` is `swarm`. Otherwise it's false.
+   */
+  readonly stall?: Stall | false;
   /**
    * Gives the nodes a `bootstrapUntil` deadline that expires once the cluster has bootstrapped.
    * Without one, nodes reject voter changes that their configured member lists don't cover. By
@@ -167,6 +173,7 @@ export type Settings = Required<
     | "snapshots"
     | "mixedSettings"
     | "lastingDelay"
+    | "stall"
     | "forwardsProposals"
     | Bootstrap
   >

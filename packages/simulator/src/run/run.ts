@@ -12,6 +12,7 @@ import type { FaultKind } from "../faults/fault-options.ts";
 import { beginLastingDelay, SLOW_ELECTION_MS } from "../faults/lasting-delay.ts";
 import type { Nemesis } from "../faults/nemesis.ts";
 import { beginOutage, isReadyForOutage } from "../faults/outage.ts";
+import { serveDuringStall } from "../faults/stall.ts";
 import type { Settings } from "../options/options.ts";
 import type { Clients } from "../workload/clients.ts";
 import type { HistoryEvent } from "../workload/history.ts";
@@ -130,6 +131,7 @@ async function runPhases(run: Run): Promise<SimulationResult> {
   const recoveryMs = world.nowMs - healedMs;
   if (run.endApplication === undefined) {
     await serveDuringOutage(cluster, until, () => probeClients(run));
+    await serveDuringStall(cluster, until, clients);
   }
   clients.isClosing = true;
   await recoverUntil(

@@ -57,6 +57,7 @@ export async function shrink(failed: Scripted, { fails, maxRuns }: Search): Prom
     if (clients < best.clients && (await attempt({ clients }))) break;
   }
   if (best.lastingDelay !== false) await attempt({ lastingDelay: false });
+  if (best.stall !== false) await attempt({ stall: false });
   if (best.leaseReaders > 0) await attempt({ leaseReaders: 0 });
   if (best.forwardsProposals) await attempt({ forwardsProposals: false });
   if (best.mixedSettings) await attempt({ mixedSettings: false });

@@ -100,6 +100,8 @@ export class Clients {
   /** The highest index returned to any client, keyed by cluster ID. */
   #knownIndexes: Readonly<Record<string, number>> = {};
   #latestSuccessBegunMs = -1;
+  /** When the latest write began, and when the latest successful one did. */
+  readonly #latestWrite = { begunMs: -1, servedBegunMs: -1 };
   /** The target node and arrival time for the next batch of forwarded writes. */
   #gathering: { readonly target: Machine; readonly atMs: number } | undefined;
 
@@ -145,6 +147,12 @@ export class Clients {
     return this.#clients.length === 0 || this.#latestSuccessBegunMs >= atMs;
   }
 
+  /** Like `wereServedSince`, but only counts writes. Also true if no write is waiting. */
+  wereWritesServedSince(atMs: number): boolean {
+    const { begunMs, servedBegunMs } = this.#latestWrite;
+    return servedBegunMs >= Math.min(atMs, begunMs);
+  }
+
   start(): void {
     const { settings, world } = this.#cluster;
     if (settings.forwardsProposals) world.settleAfterEveryEvent(FORWARDING_HOPS);
@@ -185,6 +193,7 @@ export class Clients {
     this.#events.set(invocation, call);
     this.#open.add(call);
     if ("query" in operation) this.#leaseReaders.repeat(operation.query);
+    else this.#latestWrite.begunMs = nowMs;
     trace.note("invoke", client.target.id, number, `${operation.f} ${operation.key ?? ""}`);
     this.#attempt(call);
   }
@@ -387,6 +396,9 @@ export class Clients {
       this.#events.set(this.#eventOf(call, type, value), call);
       this.#learnIndex(call.clusterId ?? "", index ?? 0);
       this.#latestSuccessBegunMs = Math.max(this.#latestSuccessBegunMs, call.begunMs);
+      const write = this.#latestWrite;
+      const isWrite = "command" in call.operation;
+      if (isWrite) write.servedBegunMs = Math.max(write.servedBegunMs, call.begunMs);
     }
     client.clusterId = call.clusterId;
     if (call.hasMetOtherCluster) this.#replace(client);

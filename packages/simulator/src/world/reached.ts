@@ -145,6 +145,10 @@ export const nothingReached = {
   settingsChanged: 0,
   /** The leader crashed during a sustained slowdown of disks, links or event loops. */
   lastingDelays: 0,
+  /** State machines hung or stayed slow while clients were writing. */
+  stalledApplies: 0,
+  /** Disks hung or stayed slow while clients were writing. */
+  stalledDisks: 0,
   /** The leader was kept down until the remaining nodes had served client requests. */
   leaderOutages: 0,
   /** A follower was kept down until the remaining nodes had served client requests. */

@@ -22,7 +22,7 @@ async function run(seed: number): Promise<void> {
   const cluster = workload === "pair" ? { witness: true } : { nodes: seed % 2 === 0 ? 3 : 5 };
   const forwardsProposals = workload === "forwarding";
   const options = { seed, ...cluster, forwardsProposals, leaseReaders, shrinkRuns: 0 };
-  await simulate({ ...options, faults, ...registers() });
+  await simulate({ ...options, faults, stall: plantedMutant.stall ?? false, ...registers() });
 }
 
 let finding: Finding = { found: false, seeds: Number(seeds) };

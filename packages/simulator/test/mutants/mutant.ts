@@ -1,6 +1,6 @@
 // A mutant is a known mistake, written as edits of the sources. The simulator must detect every
 // mutant. If an edit no longer fits its file, a test fails, and the edit must be adapted.
-import type { DeployOptions, FaultOptions } from "../../src/index.ts";
+import type { DeployOptions, FaultOptions, Stall } from "../../src/index.ts";
 
 export type Mutant = {
   /** Completes the sentence "A server that …". */
@@ -19,6 +19,8 @@ export type Mutant = {
   readonly faults?: Partial<FaultOptions>;
   /** Default: 0, because lease reads make a run slower, and help only with mistakes in leases. */
   readonly leaseReaders?: number;
+  /** Default: none, because a stall makes a run much longer. */
+  readonly stall?: Stall;
 };
 
 /**

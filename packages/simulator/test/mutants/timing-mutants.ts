@@ -1,4 +1,4 @@
-// Mistakes in the times of elections. Thesis 3.9, 4.2.3.
+// Mistakes in the timing of elections (thesis 3.9, 4.2.3), and in the handling of stalls.
 import type { Mutant } from "./mutant.ts";
 
 export const timingMutants: readonly Mutant[] = [
@@ -21,6 +21,58 @@ export const timingMutants: readonly Mutant[] = [
         file: "additions/election-backoff.ts",
         find: "const MAX_BACKOFF_MS = 30_000;",
         replace: "const MAX_BACKOFF_MS = 0;",
+      },
+    ],
+  },
+  {
+    name: "keeps leading while its state machine is stuck",
+    isFast: true,
+    faults: {},
+    stall: { of: "apply", members: "leader" },
+    edits: [
+      {
+        file: "additions/preferred-leader.ts",
+        find: "lagMs < STALL_MS || !server.options.handsOverIfStalled",
+        replace: "true",
+      },
+    ],
+  },
+  {
+    name: "hands over to a voter whose state machine is just as slow",
+    isFast: true,
+    faults: {},
+    stall: { of: "apply", members: "all", delayMs: 7000 },
+    edits: [
+      {
+        file: "additions/slow-hardware.ts",
+        find: "return now - this.#laggedAt < STALL_MS;",
+        replace: "return false;",
+      },
+    ],
+  },
+  {
+    name: "steps down although every disk is just as slow",
+    isFast: true,
+    faults: {},
+    stall: { of: "disk", members: "all", delayMs: 2500 },
+    edits: [
+      {
+        file: "rules/heartbeats.ts",
+        find: "return ownDeadline + sharedMs;",
+        replace: "return ownDeadline;",
+      },
+    ],
+  },
+  {
+    name: "doesn't report its hung disk",
+    isFast: true,
+    faults: {},
+    stall: { of: "disk", members: "follower" },
+    edits: [
+      {
+        file: "additions/stalls.ts",
+        find: "if (ms < STALL_MS) return undefined;",
+        replace: "return undefined;",
       },
     ],
   },
