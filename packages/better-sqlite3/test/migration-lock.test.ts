@@ -153,7 +153,7 @@ test.each(["QUORATE_LOG_CORRUPT", "QUORATE_CLOSED"])(
 
 test.each([
   { after: "the leader has shut down", code: "QUORATE_CLOSED", retryable: true },
-  { after: "two leaders were lost", code: "QUORATE_POISON_COMMAND", retryable: false },
+  { after: "two leaders were lost", code: "QUORATE_BUSY", retryable: true },
 ])("a node asks for the lock again after $after", async ({ code, retryable }) => {
   const { shared, first } = twoNodes();
   shared.failures.push(new QuorateError({ code, message: "", retryable }));

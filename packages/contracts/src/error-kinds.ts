@@ -3,7 +3,7 @@
 // An `unknown` outcome is never a reason to retry. It's also the default for permanent errors such
 // as `QUORATE_LOG_CORRUPT`, and only says that the call may have taken effect.
 
-import { codeOf, isQuorateError } from "./errors.ts";
+import { isQuorateError } from "./errors.ts";
 
 /**
  * The cluster no longer knows the call's result. These errors aren't `retryable`, because a new
@@ -22,17 +22,6 @@ const OVERLOAD_CODES = ["QUORATE_BUSY", "QUORATE_RATE_LIMITED", "QUORATE_STORAGE
  */
 export function isTemporary(error: unknown): boolean {
   return isQuorateError(error) && (error.retryable || LOST_RESULT_CODES.includes(error.code));
-}
-
-/**
- * Like `isTemporary`, but for Quorate's built-in commands that don't run any application code.
- *
- * `QUORATE_POISON_COMMAND` is normally permanent. It means that two consecutive leaders were lost
- * during the call, so the cluster suspects the command of crashing them. These commands are known
- * to be harmless though, and a lock shouldn't be lost just because there were two elections.
- */
-export function isTemporaryForBuiltIn(error: unknown): boolean {
-  return isTemporary(error) || codeOf(error) === "QUORATE_POISON_COMMAND";
 }
 
 /** Returns true if a call failed because of a leader change, and certainly had no effect. */

@@ -3,12 +3,7 @@
 
 import { expect, test } from "vitest";
 import { errorCatalogue, fullCodeOf, QuorateError } from "../src/index.ts";
-import {
-  isLeaderChange,
-  isOverload,
-  isTemporary,
-  isTemporaryForBuiltIn,
-} from "../src/internal/index.ts";
+import { isLeaderChange, isOverload, isTemporary } from "../src/internal/index.ts";
 
 /** One error for every code in the catalogue, and one for each of its reasons. */
 const errors = Object.entries(errorCatalogue).flatMap(([code, { reasons = {} }]) =>
@@ -28,7 +23,13 @@ const leaderChanges = [
   "NO_LEADER/witnessUnusable",
   "PROPOSAL_DROPPED",
 ];
-const overloads = ["BUSY", "BUSY/sessionWindow", "RATE_LIMITED", "STORAGE_FULL"];
+const overloads = [
+  "BUSY",
+  "BUSY/earlierLeader",
+  "BUSY/sessionWindow",
+  "RATE_LIMITED",
+  "STORAGE_FULL",
+];
 const temporary = [
   ...leaderChanges,
   ...overloads,
@@ -59,7 +60,6 @@ const predicates = [
   { matches: isLeaderChange, codes: leaderChanges },
   { matches: isOverload, codes: overloads },
   { matches: isTemporary, codes: temporary },
-  { matches: isTemporaryForBuiltIn, codes: [...temporary, "POISON_COMMAND"] },
 ].map((each) => ({ ...each, name: each.matches.name }));
 
 test.each(predicates)("$name matches exactly the listed errors", ({ matches, codes }) => {

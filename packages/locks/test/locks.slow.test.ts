@@ -326,8 +326,8 @@ test("without a majority, tryAcquire rejects and acquire waits", async () => {
   expect((await settle(waiting)).signal.aborted).toBe(false);
 });
 
-test("a call that was abandoned after two lost leaders is retried", async () => {
-  const waiting = (await locksFailingOnce("QUORATE_POISON_COMMAND")).acquire("x");
+test("a call that was held back after two lost leaders is retried", async () => {
+  const waiting = (await locksFailingOnce("QUORATE_BUSY")).acquire("x");
   expect((await settle(waiting)).signal.aborted).toBe(false);
 });
 

@@ -161,7 +161,7 @@ test("a retry takes effect although its leader hands over between its start and 
     return running;
   });
   expect(await cluster.settle(client.call.counters.add(hit))).toBe(2);
-  expect(calls[2]).toMatchObject({ wasLostTwice: true });
+  expect(calls[2]).toMatchObject({ isRetry: true });
   expect(cluster.leader).not.toBe(raft.currentStatus().id);
 });
 

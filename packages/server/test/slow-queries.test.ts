@@ -12,25 +12,25 @@ describe.each(["tcp", "http"] as const)("over %s", (wire) => {
   /** Every query that runs under a time limit exceeds it. The client asks the leader first. */
   async function start() {
     cluster = await Cluster.start();
-    const timeLimit = vi.fn<() => undefined>();
-    cluster.timeLimit = timeLimit;
-    return { client: cluster.connect(wire, [cluster.leader, ...cluster.followers]), timeLimit };
+    const isTooSlow = vi.fn<() => boolean>(() => true);
+    cluster.timeLimit = (run) => (isTooSlow() ? undefined : run());
+    return { client: cluster.connect(wire, [cluster.leader, ...cluster.followers]), isTooSlow };
   }
 
   test.each(["linearizable", "stale"] as const)(
-    "a %s query that has silenced a node is interrupted once, and not sent again",
+    "a %s query that has silenced a node is interrupted twice, and not sent again",
     async (consistency) => {
-      const { client, timeLimit } = await start();
+      const { client, isTooSlow } = await start();
       await cluster.settle(client.read.counters.get("hits"));
       cluster.suspend(cluster.leader);
       const reading = client.read.counters.get("hits", { consistency, timeoutMs: 2000 });
       await expect(cluster.settle(reading)).rejects.toMatchObject(abandoned);
-      expect(timeLimit).toHaveBeenCalledTimes(1);
+      expect(isTooSlow).toHaveBeenCalledTimes(2);
     },
   );
 
   test("a slow query still gets the result of its first node", async () => {
-    const { client, timeLimit } = await start();
+    const { client, isTooSlow } = await start();
     const { raft } = cluster.member(cluster.leader).node;
     const slow = Promise.withResolvers<Awaited<ReturnType<typeof raft.query>>>();
     vi.spyOn(raft, "query").mockReturnValueOnce(slow.promise);
@@ -38,7 +38,16 @@ describe.each(["tcp", "http"] as const)("over %s", (wire) => {
     await cluster.clock.run(1000);
     slow.resolve({ result: 7, index: 1, term: 1, consistency: "stale" });
     expect(await cluster.settle(reading)).toBe(7);
-    expect(timeLimit).toHaveBeenCalledTimes(1);
+    expect(isTooSlow).toHaveBeenCalledTimes(2);
+  });
+
+  test("a retried query survives a pause that makes it hit the time limit once", async () => {
+    const { client, isTooSlow } = await start();
+    isTooSlow.mockReturnValue(false).mockReturnValueOnce(true);
+    await cluster.settle(client.call.counters.add({ name: "hits", by: 1 }));
+    cluster.suspend(cluster.leader);
+    expect(await cluster.settle(client.read.counters.get("hits"))).toBe(1);
+    expect(isTooSlow).toHaveBeenCalledTimes(2);
   });
 
   test("a watch that has silenced a node is interrupted, and ends", async () => {

@@ -17,7 +17,7 @@ QUORATE_ARGUMENT_INVALID: >-
 QUORATE_BROKER_FAILED: >-
   nats://10.0.0.9:4222 limits messages to 65536 bytes (`max_payload`), but this node sends up to
   1048576 bytes
-QUORATE_BUSY: the previous leader started this call and may still respond
+QUORATE_BUSY: the cache of results kept for retries is full (`maxResultBytes` is 4194304)
 QUORATE_CERTIFICATE_EXPIRED: >-
   certificate CN=n1 in the chain for tls/n1.crt expired on 2026-11-15T09:41:00.000Z
 QUORATE_CERTIFICATE_EXPIRING: >-
@@ -109,8 +109,8 @@ QUORATE_PLAIN_TEXT: >-
   TCP traffic between nodes is unencrypted, so any device on the network can read and modify your
   data
 QUORATE_POISON_COMMAND: >-
-  query "shop.report" was retried after a node failed to respond, and the retry didn't finish within
-  1000 ms
+  query "shop.report" was retried after a node failed to respond, and exceeded the time limit of
+  1000 ms twice
 QUORATE_PRECONDITION: >-
   The membership doesn't match the request's precondition; the current configuration index is 42.
 QUORATE_PROPOSAL_DROPPED: >-

@@ -7,7 +7,7 @@
 // first schema-related statement, and holds it until it appears to have finished.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { copyError, isTemporaryForBuiltIn } from "@quorate/contracts/internal";
+import { copyError, isTemporary } from "@quorate/contracts/internal";
 import type { Lock, Locks } from "@quorate/locks";
 import { rejection } from "../failures.ts";
 import { concernsSchema } from "../sql-text.ts";
@@ -181,7 +181,7 @@ export class MigrationLock {
           announcing ??= announceWaiting(locks, waiting.signal);
         } catch (error) {
           const silentMs = performance.now() - respondedAtMs;
-          if (!isTemporaryForBuiltIn(error) || !mayStillRespond(silentMs)) throw error;
+          if (!isTemporary(error) || !mayStillRespond(silentMs)) throw error;
         }
         await new Promise((resolve) => setTimeout(resolve, POLL_MS));
       }

@@ -11,7 +11,7 @@
 // 4. A node only holds the role once, and then restarts. Otherwise a pending write from the old
 //    instance could pick up the next token. The application then exits (see ../activation.ts).
 
-import { isTemporaryForBuiltIn, sleep } from "@quorate/contracts/internal";
+import { isTemporary, sleep } from "@quorate/contracts/internal";
 import type { Database } from "@quorate/sqlite";
 import { ActiveRole, BEHIND_MS, IS_BEHIND } from "./active-role.ts";
 import { VacancyCheck } from "./vacancy.ts";
@@ -109,7 +109,7 @@ export class Standby {
 
   /** Retries temporary errors silently, since the node already reports when there's no leader. */
   #onError(error: unknown): void {
-    if (!isTemporaryForBuiltIn(error) || this.#parts.database.signal.aborted) throw error;
+    if (!isTemporary(error) || this.#parts.database.signal.aborted) throw error;
     this.#showActive(undefined);
     // If our claim has committed but this node can't apply it, the other nodes will keep waiting
     // for this process until it restarts.

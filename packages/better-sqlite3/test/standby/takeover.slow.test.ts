@@ -138,11 +138,11 @@ describe("the first active node", () => {
     await expect(cluster.settle(standby.active)).rejects.toBe(corrupt);
   });
 
-  test("claims the role again if its claim was abandoned after two lost leaders", async () => {
+  test("claims the role again if its claim was held back after two lost leaders", async () => {
     const cluster = await StandbyCluster.startNodes();
     const { link } = cluster.leader.router;
-    const abandoned = new QuorateError({ code: "QUORATE_POISON_COMMAND", message: "abandoned" });
-    vi.spyOn(link, "raiseFence").mockRejectedValueOnce(abandoned);
+    const heldBack = new QuorateError({ code: "QUORATE_BUSY", message: "the call is on hold" });
+    vi.spyOn(link, "raiseFence").mockRejectedValueOnce(heldBack);
 
     await cluster.settle(cluster.startApplication(cluster.leader).standby.active);
 

@@ -47,7 +47,7 @@ export { isInUse } from "../adapter-kit/predecessor.ts";
 // Errors and conditions
 export { conditionOf, remedyOf } from "../conditions.ts";
 export { descriptionOf } from "../error-catalogue.ts";
-export { isLeaderChange, isOverload, isTemporary, isTemporaryForBuiltIn } from "../error-kinds.ts";
+export { isLeaderChange, isOverload, isTemporary } from "../error-kinds.ts";
 export { afterPossibleEffect, copyError, type ErrorData, fieldsOf } from "./copy-error.ts";
 export { serviceHintOf, withServiceHint } from "./service-hints.ts";
 export { replaceIds } from "./replace-ids.ts";

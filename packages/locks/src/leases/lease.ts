@@ -5,11 +5,7 @@
 //   leader          receives ─────────────── ttl ───────────────► may grant to the next claim
 
 import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
-import {
-  afterPossibleEffect,
-  inEmptyContext,
-  isTemporaryForBuiltIn,
-} from "@quorate/contracts/internal";
+import { afterPossibleEffect, inEmptyContext, isTemporary } from "@quorate/contracts/internal";
 import type { CallOptions, InternalCaller } from "../caller.ts";
 import { waitingTtlMs } from "../state/claims.ts";
 import type { ClaimInput } from "../state/inputs.ts";
@@ -210,7 +206,7 @@ export class Lease {
       } catch (error) {
         signal.throwIfAborted();
         if (isQuorateError(error) && error.outcome === "none") this.#callsInDoubt -= 1;
-        if (!isTemporaryForBuiltIn(error) || clock.now() >= giveUpMs) {
+        if (!isTemporary(error) || clock.now() >= giveUpMs) {
           throw this.#callsInDoubt === 0 ? error : afterPossibleEffect(error);
         }
         this.#lastError = error;

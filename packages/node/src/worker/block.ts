@@ -14,7 +14,7 @@ import type { RunningWork } from "./long-work.ts";
 export const READ_LIMIT_MS = 1500;
 /**
  * A liveness probe or an operator may kill a blocked leader before its write reaches the time
- * limit. Once a write has run for this long, it's treated as the cause if that happens.
+ * limit. Once a write has run for this long, the next leader delays it if that happens.
  */
 const SUSPECT_AFTER_MS = 20_000;
 
@@ -88,7 +88,7 @@ export class Block {
     const isOverdue = this.#writeMs >= Math.max(limitMs, READ_LIMIT_MS);
     if (isOverdue) this.isHang = true;
     const isSuspect = isOverdue || this.#writeMs >= SUSPECT_AFTER_MS;
-    if (isSuspect && fingerprint !== undefined) this.culprit = { fingerprint, limitMs };
+    if (isSuspect && fingerprint !== undefined) this.culprit = { fingerprint, limitMs, isOverdue };
   }
 }
 

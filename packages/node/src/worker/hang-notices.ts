@@ -15,7 +15,12 @@ import type { NodeId } from "@quorate/core";
 import { aboutOf, callTypes, jsonCall } from "../peer-calls.ts";
 
 /** Identifies a write that's blocking a node, so that other leaders can refuse to run it. */
-export type Culprit = { readonly fingerprint: number; readonly limitMs: number };
+export type Culprit = Write & {
+  /** False if the write has only been running for a long time, and may well be healthy. */
+  readonly isOverdue: boolean;
+};
+
+type Write = { readonly fingerprint: number; readonly limitMs: number };
 
 type Notice = Pick<IncidentEvent, "detail" | "hint"> & {
   readonly peer: NodeId;
@@ -35,7 +40,7 @@ const noticeSchema = object<Notice>({
   peer: text,
   detail: text,
   hint: text,
-  culprit: optional(object<Culprit>({ fingerprint: number, limitMs: number })),
+  culprit: optional(object<Culprit>({ fingerprint: number, limitMs: number, isOverdue: flag })),
   isWithinLimit: flag,
 });
 
@@ -81,15 +86,16 @@ export class HangNotices {
   /**
    * Returns an error if this write must be rejected because it's already blocking another node.
    *
-   * If the call has a higher time limit than the original, the error is `QUORATE_BUSY`, which the
-   * calling node retries. This lets the call run once the original write is known to have finished.
+   * It's only rejected as poison if the original has exceeded its time limit, and this call's limit
+   * is no higher. Otherwise the error is `QUORATE_BUSY`, which the calling node retries, so the call
+   * runs once the original has finished or its node has gone.
    */
-  rejectionOf(write: Culprit): QuorateError | undefined {
+  rejectionOf(write: Write): QuorateError | undefined {
     if (this.#latest.size === 0) return undefined;
     this.#expire();
     for (const { culprit, detail } of this.#latest.values()) {
       if (culprit?.fingerprint !== write.fingerprint) continue;
-      const mayRetry = write.limitMs > culprit.limitMs;
+      const mayRetry = !culprit.isOverdue || write.limitMs > culprit.limitMs;
       return new QuorateError({
         code: mayRetry ? "QUORATE_BUSY" : "QUORATE_POISON_COMMAND",
         ...(mayRetry && { reason: "earlierLeader" }),

@@ -129,25 +129,8 @@ test("a client is told that the leader didn't respond, so that it can report a l
   cluster.losesResponses = true;
   const startMs = cluster.clock.now();
   const error = await cluster.settle(errorOf(add(follower, "once", { key: "k" })));
-  expect(error).toMatchObject({ outcome: "unknown", retryable: true, details: { isLost: true } });
+  expect(error).toMatchObject({ outcome: "unknown", retryable: true });
   expect(cluster.clock.now() - startMs).toBeLessThan(2600);
-});
-
-test.each([
-  { respondsAfterMs: 500, details: { clearedStarts: 1 } },
-  { respondsAfterMs: 1500, details: { isLost: true } },
-])("a retry gives a former leader time to respond: %j", async ({ respondsAfterMs, details }) => {
-  const { cluster, leader, follower, other } = await started();
-  const fields = { message: "deposed", details: { clearedStarts: 1 } };
-  const cleared = new QuorateError({ code: "QUORATE_NO_LEADER", ...fields });
-  vi.spyOn(leader.machine.layer, "submit").mockImplementation((submission) => {
-    const atMs = cluster.clock.now() + respondsAfterMs;
-    cluster.clock.schedule(atMs, () => submission.onFailure(cleared));
-  });
-  const failing = errorOf(add(follower, "once", { key: "k", isRetry: true }));
-  await cluster.clock.run(10);
-  await cluster.settle(leader.raft.transferLeadership(other.id));
-  expect(await cluster.settle(failing)).toMatchObject({ details });
 });
 
 test.each([

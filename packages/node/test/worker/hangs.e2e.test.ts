@@ -19,6 +19,22 @@ test.each([
   expect(cluster.problems).toEqual([]);
 });
 
+test.each([0, 1] as const)("a pause of the whole process isn't a hang: node %i", async (at) => {
+  const cluster = await ThreadedCluster.start();
+  const id = cluster.roles[at];
+  const { application, worker } = cluster.thread(id);
+  // Leave a ping unanswered, so that the watchdog is measuring a block when the pause begins.
+  application.block();
+  await cluster.clock.run(500);
+  worker.block();
+  await cluster.clock.run(20_000);
+  worker.resume();
+  await cluster.block(id, 500);
+  expect(await cluster.settle(cluster.node(id).call.counters.add(hit))).toBe(1);
+  const details = cluster.problems.map(({ event }) => JSON.stringify(event));
+  expect(details.filter((detail) => detail.includes("can't act as leader"))).toEqual([]);
+});
+
 test("after 5 s another node leads, and a waiting call takes effect once", async () => {
   const cluster = await ThreadedCluster.start();
   const [leader, follower] = cluster.roles;

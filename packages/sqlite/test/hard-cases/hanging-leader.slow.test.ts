@@ -287,16 +287,6 @@ describe("A long write", () => {
     await expectEqualFiles(cluster);
   });
 
-  test("is not retried if its leader is killed after a long time", async () => {
-    const { slow, cluster, follower, id } = await SlowCluster.start();
-    const writing = errorOf(follower.migrate(steps));
-    await cluster.clock.run(21_000);
-    cluster.isolate(id);
-    await cluster.clock.run(2000);
-    expect(slow.runs).toEqual([id]);
-    expect(await cluster.settle(writing)).toMatchObject(abandoned);
-  });
-
   test("runs again with a higher limit, but only after its first run has ended", async () => {
     const { slow, cluster, follower, id } = await SlowCluster.start(strict);
     void errorOf(follower.migrate(steps));
@@ -310,6 +300,44 @@ describe("A long write", () => {
     slow.finish(successor);
     await cluster.settle(writing);
     expect(await cluster.settle(follower.sql`select n from t`)).toEqual([{ n: 2 }]);
+  });
+});
+
+describe.each([1000, 21_000])("A healthy write that has run for %i ms", (ranMs) => {
+  async function startWrite() {
+    const { slow, cluster, follower, id } = await SlowCluster.start();
+    const write = () => follower.execute(insert, [], { timeoutMs: 40_000 });
+    const writing = write();
+    await cluster.clock.run(ranMs);
+    const finishOnSuccessor = async (running: Promise<unknown>) => {
+      await cluster.clock.run(11_000);
+      slow.finish(slow.runs.at(-1) ?? id);
+      return cluster.settle(running);
+    };
+    return { slow, cluster, id, write, writing, finishOnSuccessor };
+  }
+
+  test("commits after a failover, but is delayed if it may have caused it", async () => {
+    const { slow, cluster, id, writing, finishOnSuccessor } = await startWrite();
+    cluster.isolate(id);
+    await cluster.clock.run(5000);
+    expect(slow.runs).toHaveLength(ranMs < 20_000 ? 2 : 1);
+    expect(await finishOnSuccessor(writing)).toMatchObject({ changes: 1 });
+  });
+
+  test("isn't poison if its leader is paused for longer than the limit", async () => {
+    const { slow, cluster, id, write, writing, finishOnSuccessor } = await startWrite();
+    cluster.threads.get(id)?.worker.block();
+    expect(await finishOnSuccessor(writing)).toMatchObject({ changes: 1 });
+    await cluster.clock.run(40_000);
+
+    // The former leader is still running the write, and sends hang notices about it.
+    cluster.threads.get(id)?.worker.resume();
+    await cluster.clock.run(6000);
+    const repeating = write();
+    await cluster.clock.run(100);
+    slow.finish(id);
+    expect(await finishOnSuccessor(repeating)).toMatchObject({ changes: 1 });
   });
 });
 

@@ -110,6 +110,27 @@ describe("a follower that returns", () => {
   });
 });
 
+it("a pause of the leader doesn't make a transaction look idle", async () => {
+  const cluster = new VirtualCluster({ hasWorker: true });
+  const node = { members: { a: "a" } };
+  const leader = await cluster.settle(cluster.start("a", { node }));
+  await cluster.settle(leader.migrate(schema));
+  const held = await hold(cluster, leader, "insert into t values ('holder')");
+  const { ended } = await enqueue(cluster, leader, 1);
+  const thread = cluster.threads.get("a");
+
+  thread?.application.block();
+  thread?.worker.block();
+  await cluster.clock.run(8000);
+  thread?.worker.resume();
+  thread?.application.resume();
+  await cluster.clock.run(500);
+
+  await held.commit();
+  await cluster.settle(ended);
+  expect(await values(cluster)).toEqual(["holder", "waiter"]);
+});
+
 it("a follower whose application hangs loses its places in the queue", async () => {
   const cluster = await VirtualCluster.start(schema, { hasWorker: true });
   await hold(cluster, cluster.leader, "select 1");

@@ -4,6 +4,7 @@
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import { isQuorateError } from "@quorate/contracts";
 import { startNode, type StateNode } from "@quorate/node";
+import { serve } from "@quorate/server";
 import type { Data } from "@quorate/state";
 import { files } from "@quorate/storage-file";
 import { tcp } from "@quorate/transport-tcp";
@@ -46,6 +47,7 @@ node.signal.addEventListener("abort", () => {
 
 const methods = {
   ready: () => node.ready(),
+  serve: async (port: number) => void (await serve(node, { client: port })),
   command: (name: string, input?: Data, timeoutMs = 60_000) =>
     invoke(node.call.app, name)(input ?? null, { timeoutMs }),
   read: (name: string, input?: Data) =>

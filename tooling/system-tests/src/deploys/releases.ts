@@ -83,8 +83,10 @@ const faulty = defineState({
   commands: {
     charge: pays({ cents: 9900 }),
     loop() {
-      console.error("looping");
       for (;;);
+    },
+    block() {
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
     },
     /**
      * Allocates fast enough to exhaust a small heap well before a retried call hits its time limit.

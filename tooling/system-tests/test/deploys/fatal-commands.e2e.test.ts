@@ -1,65 +1,62 @@
-// A command that stops its process must not go on to stop each following leader.
+// A command that stops its process must not go on to stop each following leader. The caller is a
+// client with the default timeout, so it keeps retrying whichever nodes go down.
 
-import { expect, test } from "vitest";
+import { connect } from "@quorate/client";
+import { findFreePorts } from "@quorate/testkit/ports";
+import { rejectionOf } from "@quorate/testkit/rejection";
+import { expect, onTestFinished, test } from "vitest";
 import { Cluster, type Id, ids } from "../../src/deploys/cluster.ts";
+import type { releases } from "../../src/deploys/releases.ts";
 
-const abandoned = { code: "QUORATE_POISON_COMMAND", outcome: "none" };
+async function start() {
+  const cluster = await Cluster.start("faulty", { flags: ["--max-old-space-size=64"] });
+  const ports = await findFreePorts(ids.length);
+  const serve = (id: Id) => cluster.member(id).call("serve", ports[ids.indexOf(id)] ?? 0);
+  await Promise.all(ids.map(serve));
+  const endpoints = ports.map((port) => `tcp://127.0.0.1:${port}`);
+  const client = connect<{ app: typeof releases.faulty }>({ endpoints });
+  onTestFinished(() => client.close());
+  await client.call.app.charge("first");
+  return { cluster, serve, app: client.call.app };
+}
 
-async function expectRecovery(cluster: Cluster): Promise<void> {
+async function expectRecovery(cluster: Cluster, calls: number): Promise<void> {
   await cluster.restartAll("faulty");
   for (const id of ids) await cluster.member(id).call("command", "charge", id);
-  expect(await cluster.member("a").call("read", "all")).toMatchObject({ calls: 3 });
+  expect(await cluster.member("a").call("read", "all")).toMatchObject({ calls: calls + 3 });
 }
 
-/**
- * Sends an endless loop from c to the leader a. On a busy machine, an election may come first, and
- * the loop may stop its own caller. That cluster shows nothing, so a new cluster replaces it.
- */
-async function loopOnLeader(): Promise<{ cluster: Cluster; end: Promise<unknown> }> {
-  const cluster = await Cluster.start("faulty");
-  await cluster.elect("a");
-  const call = cluster.member("c").call("command", "loop");
-  const end = call.catch((error: unknown) => error);
-  const looping = () => ids.filter((id) => cluster.member(id).output.includes("looping"));
-  await expect.poll(looping).not.toEqual([]);
-  if (looping().includes("a")) return { cluster, end };
-  await Promise.all(ids.map((id) => cluster.member(id).kill()));
-  return loopOnLeader();
-}
+test.each(["loop", "block"] as const)("an endless %s only hangs one node", async (command) => {
+  const { cluster, app } = await start();
 
-test("an endless loop stops one node, and its caller gets QUORATE_POISON_COMMAND", async () => {
-  const { cluster, end } = await loopOnLeader();
+  const error = await rejectionOf(app[command]());
 
-  expect(await end).toMatchObject(abandoned);
-
-  for (const id of ["b", "c"] as const) {
-    expect(await cluster.member(id).call("read", "all")).toMatchObject({ calls: 0 });
-  }
-  await expectRecovery(cluster);
+  expect(error).toMatchObject({ code: "QUORATE_POISON_COMMAND", outcome: "none" });
+  // This needs a majority, so it proves that the other two nodes are still working.
+  await app.charge("second");
   expect(cluster.deaths).toEqual([]);
+  await expectRecovery(cluster, 2);
 });
 
-test("a command that exhausts the heap stops at most two nodes, which restart", async () => {
-  const cluster = await Cluster.start("faulty", { flags: ["--max-old-space-size=64"] });
-  await cluster.elect("a");
+test("a command that exhausts the heap crashes at most three processes", async () => {
+  const { cluster, serve, app } = await start();
   const progress = { isOver: false };
-  const call = cluster.member("c").call("command", "exhaust");
-  const end = call.catch((error: unknown) => error).finally(() => (progress.isOver = true));
+  const end = rejectionOf(app.exhaust()).finally(() => (progress.isOver = true));
 
   // Like a supervisor, this restarts every member that has died.
   const restarts: Promise<void>[] = [];
   const supervise = () => {
-    const dead: Id[] = ids.filter((id) => cluster.member(id).hasDied);
-    restarts.push(...dead.map((id) => cluster.launch(id, "faulty")));
+    const dead = ids.filter((id) => cluster.member(id).hasDied);
+    restarts.push(...dead.map((id) => cluster.launch(id, "faulty").then(() => serve(id))));
     return progress.isOver;
   };
   await expect.poll(supervise).toBe(true);
   await Promise.allSettled(restarts);
 
-  // If the caller's member was one of the leaders, the call has ended with its process.
-  const ended = { message: expect.stringContaining("heap out of memory") };
-  expect(await end).toMatchObject(cluster.deaths.includes("c") ? ended : abandoned);
-  await expectRecovery(cluster);
-  // On a busy machine, an election may depose a before the call arrives. So any member may die.
-  expect(cluster.deaths.length).toBeOneOf([1, 2]);
+  // On a busy host, the time limit can stop the retry before it runs out of memory.
+  const timedOut = expect.objectContaining({ outcome: "unknown" });
+  const poison = expect.objectContaining({ code: "QUORATE_POISON_COMMAND" });
+  expect(await end).toBeOneOf([timedOut, poison]);
+  expect(cluster.deaths.length).toBeOneOf([1, 2, 3]);
+  await expectRecovery(cluster, 1);
 });

@@ -7,7 +7,7 @@
 import { type Clock, type Incident, QuorateError } from "@quorate/contracts";
 import type { Call } from "@quorate/state";
 import type { GuardOptions } from "./poison-guard.ts";
-import { TIME_LIMIT_MS, type TimeLimit, vmTimeLimit } from "./time-limit.ts";
+import { MAX_TIMEOUTS, TIME_LIMIT_MS, type TimeLimit, vmTimeLimit } from "./time-limit.ts";
 import { blockIncident, READ_LIMIT_MS } from "../../worker/block.ts";
 import type { LongWork } from "../../worker/long-work.ts";
 
@@ -33,7 +33,7 @@ export class QueryGuard {
 
   /**
    * Runs `read` and returns its result, propagating any error. Throws `QUORATE_POISON_COMMAND` if a
-   * retry exceeds the time limit.
+   * retry exceeds the time limit twice.
    */
   run(call: Call, read: () => unknown): unknown {
     const { clock, longWork } = this.#parts;
@@ -52,17 +52,17 @@ export class QueryGuard {
   }
 
   #runLimited(call: Call, read: () => unknown): unknown {
-    const ended = this.#timeLimit(() => ({ result: read() }), "query");
-    if (ended !== undefined) {
+    for (let timeouts = 0; timeouts < MAX_TIMEOUTS; timeouts += 1) {
+      const ended = this.#timeLimit(() => ({ result: read() }), "query");
+      if (ended === undefined) continue;
       this.#proven.add(call);
       return ended.result;
     }
-    this.#report(call, TIME_LIMIT_MS);
     throw new QuorateError({
       code: "QUORATE_POISON_COMMAND",
       message:
-        `query "${call.path}" was retried after a node failed to respond, and the retry didn't ` +
-        `finish within ${TIME_LIMIT_MS} ms`,
+        `query "${call.path}" was retried after a node failed to respond, and exceeded the time ` +
+        `limit of ${TIME_LIMIT_MS} ms twice`,
       hint: "check the query for an infinite loop, or make it read fewer records",
     });
   }

@@ -11,6 +11,11 @@ import { inInterruptibleContext } from "@quorate/contracts/internal";
 export type TimeLimit = <T extends object>(run: () => T, kind?: "query") => T | undefined;
 
 export const TIME_LIMIT_MS = 1000;
+/**
+ * How many times a retry has to hit the limit before it's rejected. Once isn't enough, because the
+ * limit is in wall-clock time and the whole process may have been paused.
+ */
+export const MAX_TIMEOUTS = 2;
 
 type Vm = {
   createContext(globals: object): object;

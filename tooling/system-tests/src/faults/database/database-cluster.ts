@@ -28,7 +28,7 @@ export const ids: readonly string[] = ["n1", "n2", "n3"];
  */
 const usualErrors = [
   /^ended:/,
-  /^QUORATE_(TRANSACTION_LOST|POISON_COMMAND|NO_LEADER|NOT_LEADER|\w+_TIMEOUT)\b/,
+  /^QUORATE_(TRANSACTION_LOST|NO_LEADER|NOT_LEADER|\w+_TIMEOUT)\b/,
   // A new leader overwrote the log entry from the last attempt.
   /^QUORATE_PROPOSAL_DROPPED\b/,
   /^QUORATE_MEMBER_BEHIND\/minIndex:/,

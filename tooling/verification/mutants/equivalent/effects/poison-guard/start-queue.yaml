@@ -3,7 +3,3 @@
     undefined.
   mutants:
     - "if (⟦this.#waiting.size === 0 → false⟧ || this.isStarting) return;"
-- reason: >-
-    Only calls become retries, and no other request has `clearedStarts`.
-  mutants:
-    - 'const before = ⟦request.type === "call" → true⟧ ? request.clearedStarts : undefined;'
