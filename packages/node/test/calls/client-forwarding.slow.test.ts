@@ -76,6 +76,40 @@ test("a client's own retry is marked as replayed, even if it arrives during a fa
   expect(retried).toMatchObject({ value: { count: 1 }, replayed: true });
 });
 
+test("a resent write is marked as replayed if the leader dies before responding", async () => {
+  const { cluster, leader, follower } = await started();
+  await cluster.settle(add(follower, "retry", { key: "k" }));
+  cluster.losesResponses = true;
+  const resending = add(follower, "retry", { key: "k" });
+  await cluster.clock.run(100);
+  await leader.close();
+  cluster.losesResponses = false;
+  expect(await cluster.settle(resending)).toMatchObject({ value: { count: 1 }, replayed: true });
+});
+
+test("a full result cache only rejects keyed writes, on a follower as on the leader", async () => {
+  const { cluster, leader, follower, count } = await started({
+    stateLimits: { maxResultBytes: 100_000 },
+  });
+  await cluster.settle(add(leader, "retry", { key: "large" }, { resultBytes: 100_000 }));
+
+  for (const node of [leader, follower]) {
+    const keyed = add(node, "retry", { key: "k" }).catch((error: unknown) => error);
+    expect(await cluster.settle(keyed)).toMatchObject({ code: "QUORATE_BUSY" });
+    const plain = add(node, "retry", {}, { resultBytes: 40_000 });
+    expect(await cluster.settle(plain)).toMatchObject({ type: "ok" });
+  }
+
+  // The follower's retries are still deduplicated.
+  cluster.losesResponses = true;
+  const adding = add(follower, "retry");
+  await cluster.clock.run(100);
+  await leader.close();
+  cluster.losesResponses = false;
+  expect(await cluster.settle(adding)).toMatchObject({ value: { count: 4 } });
+  expect(await count()).toBe(4);
+});
+
 test.each(["once", "retry"] as const)("large results reach the client (%s)", async (forward) => {
   const { cluster, follower, other } = await started();
   const input = { resultBytes: 40_000 };

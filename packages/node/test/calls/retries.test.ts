@@ -198,6 +198,43 @@ test("a node that starts from a snapshot replays the results, with their indexes
   expect(second.snapshot()).toEqual(first.snapshot());
 });
 
+test.each(["the same batch", "an earlier batch"])(
+  "every node remembers that a result was found by its key in %s, even after a snapshot",
+  async (place) => {
+    const log = new ScriptedLog();
+    const [leader, follower] = [await log.addLeader(), log.add()];
+    const session = await leader.openSession();
+    const [original, resent] = [session.next(), session.next()];
+    // Fill the pipeline, so that the next calls have to share a batch.
+    await leader.send(add(1));
+    await leader.send(add(1));
+    await leader.send(add(1), { requestId: original, key: "k" });
+    if (place === "an earlier batch") await log.commitAll();
+    await leader.call(add(1), { requestId: resent, key: "k" });
+    const restored = new ScriptedLog().add();
+    await restored.restore(follower.snapshot());
+
+    for (const { layer } of [leader, follower, restored]) {
+      const results = [original, resent].map((requestId) =>
+        layer.committedResult({ type: "call", engine: 0, body: new Uint8Array(), requestId }),
+      );
+      expect(results).toMatchObject([{ isByKey: false }, { isByKey: true }]);
+    }
+  },
+);
+
+test("forwarded plain writes can't grow the cache beyond twice its limit", async () => {
+  const log = new ScriptedLog();
+  const leader = await log.addLeader({ limits: { maxResultBytes: 400 } });
+  const session = await leader.openSession();
+  const write = () => {
+    const name = { requestId: session.next(), isPlainWrite: true };
+    return leader.call(add(1), name);
+  };
+  const results = [await write(), await write(), await write()];
+  expect(results).toMatchObject([{ value: 1 }, { value: 2 }, { code: "QUORATE_BUSY" }]);
+});
+
 test("a snapshot that is cut short or of another machine is rejected", async () => {
   const log = new ScriptedLog();
   const leader = await log.addLeader();

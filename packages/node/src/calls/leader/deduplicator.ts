@@ -92,7 +92,10 @@ export class Deduplicator {
     // Reject new calls when the cache is full. Evicting a result instead could let its call run
     // twice.
     const { maxResultBytes } = this.#limits;
-    if (this.#sizeBytes >= maxResultBytes && !this.#unblocksAcknowledgement(requestId)) {
+    // A plain write's result is only kept briefly, if at all, so it's allowed some extra room.
+    const isPlain = key === undefined && (requestId === undefined || request.isPlainWrite === true);
+    const limitBytes = isPlain ? 2 * maxResultBytes : maxResultBytes;
+    if (this.#sizeBytes >= limitBytes && !this.#unblocksAcknowledgement(requestId)) {
       const message =
         "the cache of results kept for retries is full " +
         `(\`maxResultBytes\` is ${maxResultBytes})`;
@@ -111,7 +114,7 @@ export class Deduplicator {
    * that retries can still find it after the key expires.
    */
   saveDuplicate(requestId: RequestId, key: string, first: CachedResult): void {
-    this.saveById(requestId, { ...first });
+    this.saveById(requestId, { ...first, isByKey: true });
     if (this.#open.keys.get(key) === first) return;
     this.#open.duplicates.push({ session: requestId.session, sequence: requestId.sequence, key });
   }
