@@ -3,6 +3,7 @@
 import { byDepth } from "@quorate/repo/depth";
 import { pinnedSeeds, search, seedsOf } from "@quorate/repo/seeds";
 import { expect, test } from "vitest";
+import { failovers } from "./ledger/failovers.ts";
 import { simulateLedger } from "./ledger/simulate-ledger.ts";
 import { sumOf } from "./support/sums.ts";
 
@@ -61,6 +62,24 @@ test("the same holds when followers forward the requests of clients", async () =
     expectGoals: (runs) => {
       const expected = ["forwarded once", "forwarded retry", "replayed", "outcome unknown"];
       expect(expected.filter((name) => sumOf(runs, (run) => run[name] ?? 0) === 0)).toEqual([]);
+    },
+  });
+});
+
+test("no write is rejected as poison because of failovers, pauses or stalled disks", async () => {
+  const stalls = [
+    { of: "disk", members: "leader" },
+    { of: "disk", members: "all", delayMs: 2500 },
+  ] as const;
+  await search({
+    seeds: seedsOf(byDepth({ normal: 12, deep: 100, deepest: 300 })),
+    run: async (seed) => {
+      const stall = stalls[seed % 6];
+      const variant = { faults: failovers, forwardsClients: seed % 5 < 2, ...(stall && { stall }) };
+      return await simulateLedger(seed, variant);
+    },
+    expectGoals: (runs) => {
+      expect(sumOf(runs, ({ reached }) => reached.leaderships)).toBeGreaterThan(3 * runs.length);
     },
   });
 });

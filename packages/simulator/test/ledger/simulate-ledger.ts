@@ -1,6 +1,6 @@
 // One run of the ledger: the real call layer with three releases, under faults.
 import assert from "node:assert/strict";
-import { type ApplicationFaultChoice, simulateApplication } from "../../src/index.ts";
+import { type ApplicationFaultChoice, simulateApplication, type Stall } from "../../src/index.ts";
 import { audit } from "./audit.ts";
 import { Callers } from "./callers.ts";
 import { Records } from "./records.ts";
@@ -29,8 +29,19 @@ const aroundTheLayer: ApplicationFaultChoice = {
   slowFlush: 0.1,
 };
 
+type Variant = {
+  readonly forwardsClients?: boolean;
+  readonly faults?: ApplicationFaultChoice;
+  readonly stall?: Stall;
+};
+
 /** Rejects with a `SimulationFailure` if a property does not hold. */
-export async function simulateLedger(seed: number, { forwardsClients = false } = {}) {
+export async function simulateLedger(seed: number, variant: Variant = {}) {
+  const { forwardsClients = false, stall = false } = variant;
+  const faults =
+    variant.faults ??
+    (["swarm", aroundTheLayer, "all", aroundTheLayer] as const)[seed % 4] ??
+    "all";
   const records = new Records();
   // The divisors have no common factor, so all combinations occur.
   const keysLast = seed % 5 < 3;
@@ -41,7 +52,8 @@ export async function simulateLedger(seed: number, { forwardsClients = false } =
     main: new Callers(records, { keyWindowMs, forwardsClients }).main,
     nodes: [3, 3, 2, 3, 5, 3, 1][seed % 7] ?? 3,
     durationMs: 5000,
-    faults: (["swarm", aroundTheLayer, "all", aroundTheLayer] as const)[seed % 4] ?? "all",
+    faults,
+    stall,
     // Small entries split batches into parts. The small window makes Raft reject some of them.
     limits: { maxCommandBytes: 2000, ...(seed % 3 === 0 && { maxUncommittedBytes: 10_000 }) },
     stateLimits: {
@@ -60,5 +72,10 @@ export async function simulateLedger(seed: number, { forwardsClients = false } =
       },
     },
   });
+  // Every command in the ledger is healthy, so only two injected timeouts can excuse a rejection.
+  if (2 * records.poisoned.size > result.faults.timedOutCommand) {
+    const finding = `writes ${[...records.poisoned].join(", ")} were rejected as poison`;
+    throw Object.assign(new Error(`seed ${seed}: ${finding}`), { property: "no poison", finding });
+  }
   return { ...result, counts: records.counts };
 }

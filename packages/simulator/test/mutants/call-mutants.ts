@@ -1,4 +1,5 @@
 // Mistakes in the call layer and in its engine for tables: at least one for each rule.
+import { failovers } from "../ledger/failovers.ts";
 import type { DirectedMutant, Edit, Mutant } from "./mutant.ts";
 
 function inLayer(file: string, find: string, replace: string): Edit {
@@ -24,6 +25,12 @@ function respondsEarly(condition: string): Edit {
 }
 
 const mistakes: readonly Mutant[] = [
+  {
+    name: "rejects a call as poison because two leaders were lost",
+    isFast: true,
+    faults: failovers,
+    edits: [inLayer("poison-guard/verdict.ts", '? "heldBack" :', '? "poison" :')],
+  },
   {
     name: "applies a batch without checking its predecessor",
     isFast: true,

@@ -12,7 +12,7 @@ const { workload = "registers", faults = "swarm", leaseReaders = 0, deploys } = 
 async function run(seed: number): Promise<void> {
   if (workload === "ledger") {
     const { simulateLedger } = await import("../ledger/simulate-ledger.ts");
-    await simulateLedger(seed);
+    await simulateLedger(seed, faults === "swarm" ? {} : { faults });
     return;
   }
   if (workload === "deploys") {
