@@ -49,7 +49,7 @@ export function waitUntilActive(node: NodeHandle): void {
       const state = "value" in reply ? (reply.value as Activation) : undefined;
       if (state === "active") {
         exitWith(link);
-        node.killIfHung(limitMs);
+        node.watchApplication(limitMs);
       }
       if (state !== "standby") return;
       print(WAITING_NOTICE);

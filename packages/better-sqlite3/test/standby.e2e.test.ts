@@ -1,9 +1,9 @@
 // Real processes with QUORATE_STANDBY. The tests in standby/ cover crashes and partitions.
 
 import { writeFileSync } from "node:fs";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import type { Scope } from "./support/obey.ts";
-import { preload, Project, threeNodes } from "./support/project.ts";
+import { loneStandby, preload, Project, threeNodes } from "./support/project.ts";
 
 const ALL = "select a from t";
 const STANDBY = { QUORATE_STANDBY: "true" };
@@ -17,6 +17,12 @@ function retryForEver({ db }: Scope): never {
       // No timer runs meanwhile.
     }
   }
+}
+
+/** Listens from inside a statement, which is the one time when the driver can't tell the node. */
+function listen({ db }: Scope): void {
+  db.function("listen", () => void process.getBuiltinModule("node:net").createServer().listen(0));
+  db.exec("select listen()");
 }
 
 test("one program runs, its commands share its role, and a standby follows it", async () => {
@@ -56,6 +62,56 @@ test("one program runs, its commands share its role, and a standby follows it", 
     await expect.poll(() => waiting.log).toContain("QUORATE_STANDBY=false");
     expect(await program.stop("SIGTERM")).toBe("SIGTERM");
   }
+});
+
+describe("with a background worker running the node", () => {
+  async function setUp() {
+    const project = new Project("export default { voters: 1, onEvent() {} }");
+    const variables = { ...preload, ...(await loneStandby()) };
+    const start = () => project.start(variables).open();
+    const launch = (script: string) => project.launch(script, variables);
+    return { worker: await start(), start, launch };
+  }
+
+  test("the role is given up when the last server exits, and no sooner", async () => {
+    const { worker, start, launch } = await setUp();
+    // This command doesn't listen itself, but its thread and its cluster worker both do.
+    const command = launch(`
+      require("better-sqlite3");
+      const cluster = require("node:cluster");
+      const { isMainThread, Worker } = require("node:worker_threads");
+      cluster.schedulingPolicy = cluster.SCHED_NONE;
+      if (cluster.isPrimary && isMainThread) {
+        new Worker(__filename).on("exit", () => cluster.fork());
+      } else {
+        require("node:net").createServer().listen(0, () => setImmediate(() => process.exit(1)));
+      }`);
+    expect(await command.ended).toMatchObject({ exitCode: 0 });
+    const [first, second] = await Promise.all([start(), start()]);
+    await Promise.all([first.run(listen), second.run(listen)]);
+    await second.exec("create table t as select 1 as a");
+
+    await first.exit();
+    await second.exec("insert into t values (2)");
+    expect(await worker.values(ALL)).toEqual([1, 2]);
+    await second.kill();
+
+    expect(await worker.ended).toBe(75);
+  });
+
+  test("a node:cluster primary counts as the server, and outlives a crashed worker", async () => {
+    const { worker, launch } = await setUp();
+
+    const server = launch(`
+      const db = require("better-sqlite3")("shop.db");
+      const cluster = require("node:cluster");
+      cluster.schedulingPolicy = cluster.SCHED_RR;
+      if (cluster.isWorker) require("node:net").createServer().listen(0, () => process.exit(1));
+      else cluster.fork().on("exit", () => db.exec("create table t (a)"));`);
+
+    expect(await server.ended).toMatchObject({ exitCode: 0 });
+    expect(await worker.ended).toBe(75);
+  });
 });
 
 test("an application that's missing the variable is rejected, even if it started first", async () => {
