@@ -11,14 +11,20 @@ import { hasRestarted, type NodeProcess } from "@quorate/sqlite/internal";
  * partitioned application exits before its successor starts.
  */
 const SILENCE_MS = 8000;
+/**
+ * The most silence that one check can add. A bigger jump means that the leader or this node was
+ * paused, and the active node may have been paused along with it.
+ */
+const MAX_STEP_MS = 1000;
 const RESTART_CHECK_MS = 2000;
 
 export class VacancyCheck {
   readonly #database: Database;
   /** The run ID of the last process whose node was found to have restarted. */
   #endedRunId: string | undefined;
-  /** The process that was silent at the previous check. */
-  #silentRunId: string | undefined;
+  /** The silence that the leader reported at the previous check, and how much of it counts. */
+  #reportedMs = 0;
+  #silentMs = 0;
 
   constructor(database: Database) {
     this.#database = database;
@@ -31,19 +37,17 @@ export class VacancyCheck {
   async isGone(holder: NodeProcess): Promise<boolean> {
     const { node } = this.#database;
     if (holder.nodeId === node.id || holder.runId === this.#endedRunId) return true;
-    const wasSilent = holder.runId === this.#silentRunId;
-    this.#silentRunId = undefined;
     const view = await node.leaderView();
     if (view === undefined) return false;
     const member = view.members.find(({ id }) => id === holder.nodeId);
     if (member === undefined) return true;
     // Don't wait for the response, because a request to a node that's down has to time out.
     void this.#checkForRestart(holder);
-    const isSilent = (member.lastContactMs ?? 0) >= SILENCE_MS;
-    if (isSilent) this.#silentRunId = holder.runId;
-    // Require two silent checks in a row, because if the leader itself was just paused, all of its
-    // peers will briefly look silent.
-    return isSilent && wasSilent;
+    const { lastContactMs = 0 } = member;
+    const stepMs = Math.min(Math.max(lastContactMs - this.#reportedMs, 0), MAX_STEP_MS);
+    this.#reportedMs = lastContactMs;
+    this.#silentMs = Math.min(this.#silentMs + stepMs, lastContactMs);
+    return this.#silentMs >= SILENCE_MS;
   }
 
   async #checkForRestart(holder: NodeProcess): Promise<void> {

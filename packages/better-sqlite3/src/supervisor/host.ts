@@ -30,7 +30,7 @@ import { StatementWatch, type Watched } from "./statement-watch.ts";
 
 /**
  * Without a timeout, a guest that's suspended inside a user-defined function would block the node
- * forever.
+ * forever. We measure it in heartbeats, so that pausing both processes doesn't fail the statement.
  */
 const CALLBACK_LIMIT_MS = 10_000;
 
@@ -131,23 +131,29 @@ function untilEnded(thread: Worker): Promise<Disconnect> {
   });
 }
 
-async function serveGuest(socket: Socket, attach: (end: LinkEnd) => void): Promise<void> {
+export async function serveGuest(socket: Socket, attach: (end: LinkEnd) => void): Promise<void> {
   const [end, nodeEnd] = newChannel();
   attach(nodeEnd);
   const variables = Object.keys(replicationVariables());
   const heartbeat: Heartbeat = { type: "heartbeat", variables };
   writeMessage(socket, heartbeat);
-  const timer = setInterval(() => writeMessage(socket, heartbeat), HEARTBEAT_MS);
-  let callbackLimit: NodeJS.Timeout | undefined;
+  let callbackLeftMs = Infinity;
   const failCallback = () =>
     send(end, { error: "the process that registered this function isn't responding" });
+  const timer = setInterval(() => {
+    writeMessage(socket, heartbeat);
+    callbackLeftMs -= HEARTBEAT_MS;
+    if (callbackLeftMs >= 0) return;
+    callbackLeftMs = Infinity;
+    failCallback();
+  }, HEARTBEAT_MS);
   socket.on("error", () => socket.destroy());
   end.port.on("message", (message: { readonly type: string }) => {
-    if (message.type === "callback") callbackLimit = setTimeout(failCallback, CALLBACK_LIMIT_MS);
+    if (message.type === "callback") callbackLeftMs = CALLBACK_LIMIT_MS;
     writeMessage(socket, message);
   });
   await readMessages(socket, (message) => {
-    clearTimeout(callbackLimit);
+    callbackLeftMs = Infinity;
     if (isWaitUntilActive(message) && message.pid !== process.pid) otherApplications.add(socket);
     send(end, message);
   });

@@ -91,17 +91,26 @@ test("a node restarts, once, if it hasn't seen its claim's result after 10 secon
   expect(instance.lines).toEqual([expect.stringContaining("catch up with the leader")]);
 });
 
+const SEVEN_SECONDS = [1000, 2000, 3000, 4000, 5000, 6000, 7000];
+
 test.each([
-  [7999, false],
-  [8000, true],
-])("after %d ms of silence, whether the active node has gone is %s", async (ms, isGone) => {
+  ["after 8 seconds of silence", [...SEVEN_SECONDS, 7999, 8000]],
+  ["8 seconds after it last responded", [...SEVEN_SECONDS, 0, ...SEVEN_SECONDS, 7999, 8000]],
+  ["7 seconds after a pause", [60_000, ...SEVEN_SECONDS.map((ms) => 60_000 + ms)]],
+  ["eventually, if every check is slow", [...SEVEN_SECONDS, 8000].map((ms) => 5 * ms)],
+])("the active node counts as gone %s", async (_, silences) => {
   const cluster = await StandbyCluster.startNodes();
   const { leader, follower } = cluster;
   const view = await cluster.settle(leader.node.leaderView());
-  const members = view?.members.map((member) => ({ ...member, lastContactMs: ms })) ?? [];
-  vi.spyOn(leader.node, "leaderView").mockResolvedValue(view && { ...view, members });
   const holder = { nodeId: follower.node.id, runId: follower.engine.runId };
   const vacancy = new VacancyCheck(leader);
 
-  expect([await vacancy.isGone(holder), await vacancy.isGone(holder)]).toEqual([false, isGone]);
+  const verdicts: boolean[] = [];
+  for (const lastContactMs of silences) {
+    const members = view?.members.map((member) => ({ ...member, lastContactMs })) ?? [];
+    vi.spyOn(leader.node, "leaderView").mockResolvedValue(view && { ...view, members });
+    verdicts.push(await vacancy.isGone(holder));
+  }
+
+  expect(verdicts.indexOf(true)).toBe(silences.length - 1);
 });

@@ -265,6 +265,32 @@ describe("the active node keeps its role", () => {
     expect(cluster.activeIds).toEqual([active.id]);
   });
 
+  test.each([
+    ["leader", 2000],
+    ["leader", 60_000],
+    ["follower", 2000],
+    ["follower", 60_000],
+  ])("as a %s, if every node is paused for %d ms and it resumes last", async (role, pauseMs) => {
+    const { cluster, active, standbys } = await startActive({ hasWorker: true });
+    const { raft } = active.database.node;
+    const threadsOf = ({ id }: Instance) => {
+      const thread = cluster.threads.get(id);
+      return thread === undefined ? [] : [thread.application, thread.worker];
+    };
+    cluster.isBusy = true;
+    if (role === "follower") await cluster.settle(raft.transferLeadership());
+    await cluster.clock.run(500);
+
+    for (const thread of cluster.instances.flatMap(threadsOf)) thread.block();
+    await cluster.clock.run(pauseMs);
+    for (const thread of standbys.flatMap(threadsOf)) thread.resume();
+    await cluster.clock.run(3000);
+    for (const thread of threadsOf(active)) thread.resume();
+    await cluster.clock.run(11_000);
+
+    expect(cluster.activeIds).toEqual([active.id]);
+  });
+
   test("if the leader only reports it as silent now and then", async () => {
     const { cluster, active, standbys } = await startActive();
     const [standby] = standbys as [Instance];
