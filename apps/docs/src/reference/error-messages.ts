@@ -34,17 +34,8 @@ export function occurrencesIn(source: Source): Occurrence[] {
   });
 }
 
-/**
- * Matches `{ code, message, hint }` literals, calls such as `requestError(code, message)`, and
- * calls to `invalidOption`, which has a fixed code.
- */
+/** Matches `{ code, message, hint }` literals and calls such as `requestError(code, message)`. */
 function factsAt(node: Node): Facts[] {
-  if (node.type === "CallExpression" && nameOf(node.callee) === "invalidOption") {
-    const [message, hint] = node.arguments;
-    const value = "QUORATE_OPTIONS_INVALID";
-    const code: Node = { type: "Literal", value, raw: null, start: node.start, end: node.end };
-    return [{ code, message, hint, outcome: undefined }];
-  }
   if (node.type === "CallExpression" || node.type === "NewExpression") {
     const [code, message] = node.arguments;
     const mayBeCode = stringOf(code) !== undefined || nameOf(code) === "code";
@@ -59,19 +50,23 @@ function factsAt(node: Node): Facts[] {
 }
 
 /**
- * Matches calls to a helper that hard-codes the error code and takes the message as an argument.
+ * Matches calls to a helper that takes the message as an argument, and either hard-codes the error
+ * code or passes the message on to a helper that does.
  */
-function factsThroughHelper(call: Node, source: Source): Facts[] {
-  if (call.type !== "CallExpression" || call.callee.type !== "Identifier") return [];
-  const helper = resolve(call.callee.name, source)?.parts[0]?.node;
-  if (helper?.type !== "FunctionDeclaration") return [];
+function factsThroughHelper(call: Node, source: Source, depth = 2): Facts[] {
+  if (depth === 0 || call.type !== "CallExpression" || call.callee.type !== "Identifier") return [];
+  const declaration = resolve(call.callee.name, source);
+  const helper = declaration?.parts[0]?.node;
+  if (declaration === undefined || helper?.type !== "FunctionDeclaration") return [];
   const parameters = helper.params.map(nameOf);
   const argumentFor = (node: Node | undefined) =>
     node?.type === "Identifier" ? call.arguments[parameters.indexOf(node.name)] : undefined;
-  const returned = helper.body?.body.at(-1);
-  const created = returned === undefined ? [] : nodesIn(returned).flatMap(factsAt);
+  const created = nodesIn(helper.body?.body.at(-1) ?? helper).flatMap((node) => [
+    ...factsAt(node),
+    ...factsThroughHelper(node, declaration.source, depth - 1),
+  ]);
   return created.flatMap(({ code, message, hint, outcome }) => {
-    const given = argumentFor(message);
+    const given = argumentFor(message ?? helper.params[parameters.indexOf("message")]);
     if (stringOf(code) === undefined || given === undefined) return [];
     const ownHint = hint?.type === "Identifier" ? argumentFor(hint) : hint;
     return [{ code, message: given, hint: ownHint, outcome }];

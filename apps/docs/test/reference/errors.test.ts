@@ -73,6 +73,10 @@ test.each([
   ['{ const message = "it is late"; fail("QUORATE_A", message); }', ["it is late"]],
   ['{ const message = "it is late"; } (message) => fail("QUORATE_A", message);', []],
   ['function late(text) { return fail("QUORATE_A", text); } late("it is late");', ["it is late"]],
+  [
+    'function a(x) { return f("QUORATE_A", x); } function b(y) { return a(y); } b("it is late");',
+    ["it is late"],
+  ],
   ['fail("QUORATE_A", `job "${id}" threw ${error}`)', ['job "‹id›" threw ‹error›']],
   ['fail("QUORATE_A", `${id}: ${reason}`)', []],
 ])("the source %s has the messages %j", (text, messages) => {

@@ -6,7 +6,7 @@ import type { StateNode } from "@quorate/node";
 import type { NodeLimits } from "@quorate/raft";
 import type { CommandFailure, State, StateLimits } from "@quorate/state";
 import { checkState } from "@quorate/state/internal";
-import { checkOption, invalidOption } from "../options/invalid-option.ts";
+import { checkOption, optionError } from "../options/invalid-option.ts";
 import type { SimulationOptions } from "../options/options.ts";
 import type { ApplicationFaultChoice } from "./faults.ts";
 
@@ -177,12 +177,12 @@ export function checkApplication(options: unknown): AnyApplication {
     readonly releases?: readonly State[];
   };
   if (state !== undefined && given.releases !== undefined) {
-    throw invalidOption("`state` and `releases` can't be used together; pass only one of them");
+    throw optionError("`state` and `releases` can't be used together; pass only one of them");
   }
-  if (Object.is(given.faults, null)) throw invalidOption("`faults` can't be null; omit it instead");
+  if (Object.is(given.faults, null)) throw optionError("`faults` can't be null; omit it instead");
   const [first = state, ...later] = given.releases ?? [];
   if (first === undefined) {
-    throw invalidOption(`either \`state\` or a non-empty \`releases\` is required; ${hint}`);
+    throw optionError(`either \`state\` or a non-empty \`releases\` is required; ${hint}`);
   }
   if (state !== undefined) checkState(state);
   given.releases?.forEach((release, position) => checkState(release, `releases[${position}]`));

@@ -3,7 +3,7 @@
 
 import type { Codec, Random, StateMachine } from "@quorate/contracts";
 import { RaftNode, type RaftNodeOptions } from "@quorate/raft";
-import { invalidOption } from "../options/invalid-option.ts";
+import { optionError } from "../options/invalid-option.ts";
 import type { ProcessClock } from "../ports/clock.ts";
 import type { Process } from "../ports/process.ts";
 import type { World } from "../world/world.ts";
@@ -71,15 +71,15 @@ export const presentBuild: Build = { name: "present", start: (options) => RaftNo
 /** Throws `QUORATE_OPTIONS_INVALID` if the builds can't be used together in one cluster. */
 export function checkBuilds(builds: readonly Build[]): void {
   if (builds.length === 0) {
-    throw invalidOption("`builds` is empty; pass at least one build, or omit the option");
+    throw optionError("`builds` is empty; pass at least one build, or omit the option");
   }
   const names = builds.map(({ name }) => name);
   if (new Set(names).size < names.length) {
-    throw invalidOption(`\`builds\` contains duplicate names: ${names.join(", ")}`);
+    throw optionError(`\`builds\` contains duplicate names: ${names.join(", ")}`);
   }
   const lacking = builds.filter(({ codec }) => codec === undefined).map(({ name }) => name);
   if (lacking.length === 0 || lacking.length === builds.length) return;
-  throw invalidOption(
+  throw optionError(
     `\`builds\` mixes builds with and without a codec (missing from ${lacking.join(", ")}); ` +
       "set `codec` on every build or on none",
   );

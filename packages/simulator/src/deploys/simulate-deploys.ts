@@ -1,7 +1,7 @@
 // Implements `simulateDeploys`, which starts instances that discover each other through DNS or a
 // broker, then puts them through a random sequence of deploys and accidents.
 
-import { invalidOption } from "../options/invalid-option.ts";
+import { optionError } from "../options/invalid-option.ts";
 import { announceSeed } from "../world/announce-seed.ts";
 import { SeededRandom } from "../world/random.ts";
 import { Site, type Violation } from "./site.ts";
@@ -151,13 +151,13 @@ function failureOf(site: Site, violation: Violation, options: DeployOptions): De
 function checkOptions(options: unknown): void {
   const given: Readonly<Record<string, unknown>> = Object(options);
   const { seed, broker = false, voters = 3, steps: names = [] } = given;
-  if (!Number.isSafeInteger(seed)) throw invalidOption("`seed` must be a safe integer");
-  if (typeof broker !== "boolean") throw invalidOption("`broker` must be true or false");
+  if (!Number.isSafeInteger(seed)) throw optionError("`seed` must be a safe integer");
+  if (typeof broker !== "boolean") throw optionError("`broker` must be true or false");
   if (![1, 2, 3, 5].some((count) => count === voters)) {
-    throw invalidOption("`voters` must be 1, 2, 3 or 5");
+    throw optionError("`voters` must be 1, 2, 3 or 5");
   }
   if (!Array.isArray(names) || names.some((name) => !allSteps.includes(name))) {
-    throw invalidOption(
+    throw optionError(
       `\`steps\` must be an array containing only these names: ${allSteps.join(", ")}`,
     );
   }

@@ -1,6 +1,6 @@
 // Defines the kinds of faults and their strengths, and how they're chosen for each seed.
 
-import { checkOption, invalidOption } from "../options/invalid-option.ts";
+import { checkOption, optionError } from "../options/invalid-option.ts";
 import type { SeededRandom } from "../world/random.ts";
 
 /**
@@ -195,7 +195,7 @@ export function expandFaults(
     typeof choice !== "object" ||
     Object.keys(choice).some((kind) => !Object.hasOwn(kinds, kind))
   ) {
-    throw invalidOption(
+    throw optionError(
       '`faults` must be "swarm", "all", "none", or an object that maps names from `faultKinds` ' +
         `to strengths, but got ${JSON.stringify(choice)}`,
     );

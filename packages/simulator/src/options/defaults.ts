@@ -4,7 +4,7 @@ import { check } from "@quorate/contracts/adapter-kit";
 import type { TimedAction } from "../faults/action.ts";
 import { expandFaults, faultKinds, isRate } from "../faults/fault-options.ts";
 import type { SeededRandom } from "../world/random.ts";
-import { checkOption, invalidOption } from "./invalid-option.ts";
+import { checkOption, optionError } from "./invalid-option.ts";
 import { drawLastingDelay, lastingDelaySchema } from "./lasting-delay.ts";
 import { drawTuning } from "./node-settings.ts";
 import type { AnyOptions, Bootstrap, Settings } from "./options.ts";
@@ -25,7 +25,7 @@ export function expandOptions(
   const tuningSource = random.fork();
   const snapshotSource = random.fork();
   const { witness = false } = options;
-  if (typeof witness !== "boolean") throw invalidOption("`witness` must be a boolean");
+  if (typeof witness !== "boolean") throw optionError("`witness` must be a boolean");
   const faults = expandFaults(options.faults ?? "swarm", faultSource, witness);
   const leaseReaders = options.leaseReaders ?? drawLeaseReaders(options, faultSource);
   const drawnRaft = drawTuning(tuningSource, { faults, leaseReaders });
@@ -72,7 +72,7 @@ export function expandOptions(
 function checkSettings(settings: Settings): void {
   const { seed, snapshots, script } = settings;
   if (!Number.isSafeInteger(seed)) {
-    throw invalidOption(`\`seed\` must be a safe integer, but got ${seed}`);
+    throw optionError(`\`seed\` must be a safe integer, but got ${seed}`);
   }
   checkOption("nodes", settings.nodes, [1, 9]);
   checkOption("spares", settings.spares, [0, 4]);
@@ -113,7 +113,7 @@ function expandVariety(
   const { mixedSettings = drawsMixed } = options;
   const isAdaptive = !mixedSettings && options.raft?.adaptive === true;
   const { lastingDelay = drawsDelay && drawLastingDelay(random, isAdaptive) } = options;
-  if (typeof mixedSettings !== "boolean") throw invalidOption("`mixedSettings` must be a boolean");
+  if (typeof mixedSettings !== "boolean") throw optionError("`mixedSettings` must be a boolean");
   if (lastingDelay !== false) {
     const hint = "fix this option in the call to `simulate()`";
     check(lastingDelaySchema, { name: "lastingDelay", value: lastingDelay, hint });
@@ -138,7 +138,7 @@ function expandBootstrap(
   const { startsAlone = drawsAlone } = options;
   const bootstrap = { startsAlone, bootstrapUntil, changingLists, mayLoseCluster };
   for (const [name, value] of Object.entries(bootstrap)) {
-    if (typeof value !== "boolean") throw invalidOption(`\`${name}\` must be a boolean`);
+    if (typeof value !== "boolean") throw optionError(`\`${name}\` must be a boolean`);
   }
   return bootstrap;
 }
@@ -150,18 +150,18 @@ function expandForwarding(
   const isSwarm = (options.faults ?? "swarm") === "swarm";
   const { forwardsProposals = random.chance(0.35) && isSwarm } = options;
   if (typeof forwardsProposals === "boolean") return forwardsProposals;
-  throw invalidOption("`forwardsProposals` must be a boolean");
+  throw optionError("`forwardsProposals` must be a boolean");
 }
 
 /** Validates a script at run time, since it may have been loaded from a file. */
 function checkScript(script: unknown): void {
-  if (!Array.isArray(script)) throw invalidOption("`script` must be an array of actions");
+  if (!Array.isArray(script)) throw optionError("`script` must be an array of actions");
   for (const action of script as readonly (Partial<TimedAction> | null)[]) {
     const isAction =
       faultKinds.some((kind) => kind === action?.fault && isRate(kind)) &&
       Number(action?.atMs) >= 0;
     if (!isAction) {
-      throw invalidOption(
+      throw optionError(
         "each action in `script` must have a valid `fault` and `atMs`, but " +
           `got ${JSON.stringify(action)}`,
       );

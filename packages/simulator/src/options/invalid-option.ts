@@ -1,7 +1,7 @@
 // Helpers for reporting an invalid option or scenario.
 
 /** Creates a `RangeError` with the code `QUORATE_OPTIONS_INVALID`. */
-export function invalidOption(message: string, cause?: unknown): RangeError {
+export function optionError(message: string, cause?: unknown): RangeError {
   const error = new RangeError(message, cause === undefined ? undefined : { cause });
   return Object.assign(error, { code: "QUORATE_OPTIONS_INVALID", outcome: "none" });
 }
@@ -13,6 +13,6 @@ export function checkOption(
   [min, max]: readonly [number, number],
 ): void {
   if (!(value >= min && value <= max)) {
-    throw invalidOption(`\`${name}\` must be a number from ${min} to ${max}, but got ${value}`);
+    throw optionError(`\`${name}\` must be a number from ${min} to ${max}, but got ${value}`);
   }
 }

@@ -1,6 +1,6 @@
 // Reads and writes scenarios, which are a run's settings serialized for saving to a file.
 
-import { invalidOption } from "../options/invalid-option.ts";
+import { optionError } from "../options/invalid-option.ts";
 import type { Settings } from "../options/options.ts";
 
 const VERSION = 1;
@@ -20,13 +20,13 @@ export function scenarioText(settings: Settings): string {
 export function parseScenario(text: string): Settings {
   const { version, settings } = parse(text) ?? {};
   if (version === undefined || settings === undefined) {
-    throw invalidOption('invalid scenario: expected {"version":1,"settings":{…}}');
+    throw optionError('invalid scenario: expected {"version":1,"settings":{…}}');
   }
   if (version !== VERSION) {
-    throw invalidOption(`unsupported scenario version ${version}; expected version 1`);
+    throw optionError(`unsupported scenario version ${version}; expected version 1`);
   }
   if (settings?.seed === undefined) {
-    throw invalidOption("invalid scenario: `settings` or `settings.seed` is missing");
+    throw optionError("invalid scenario: `settings` or `settings.seed` is missing");
   }
   return settings;
 }
@@ -37,6 +37,6 @@ function parse(
   try {
     return JSON.parse(text);
   } catch (error) {
-    throw invalidOption(`invalid scenario: ${String(error)}`, error);
+    throw optionError(`invalid scenario: ${String(error)}`, error);
   }
 }
