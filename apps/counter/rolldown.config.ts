@@ -6,6 +6,7 @@ import { findPackageJSON } from "node:module";
 import { isAbsolute } from "node:path";
 import { fileURLToPath } from "node:url";
 import { defineConfig, type Plugin, type RolldownOptions } from "rolldown";
+import { parseSync } from "rolldown/utils";
 
 /**
  * Collects the bundled libraries' licence texts, which their licences require us to distribute with
@@ -41,12 +42,11 @@ const unused = /(node.dist.worker.thread|quorate.dist.label|threaded-listener)\.
 const files: Plugin = {
   name: "files",
   transform(code, id) {
-    // A package's shared chunks never use `import.meta`, although their hints may mention it.
-    if (!code.includes("import.meta") || /node_modules|rolldown|dist.chunk-/.test(id)) return;
-    if (relocatable.test(id) || unused.test(id)) return;
+    if (/node_modules|rolldown/.test(id) || relocatable.test(id) || unused.test(id)) return;
+    const { importMetas } = parseSync(id, code).module;
     // Adapters only pass `import.meta` to `portable` for the Raft worker thread, which this service
     // doesn't use.
-    if (!code.replaceAll("meta: import.meta,", "").includes("import.meta")) return;
+    if (importMetas.every(({ end }) => code.endsWith("meta: import.meta,", end + 1))) return;
     this.error(
       `"${id}" uses \`import.meta\`; add the files it needs to the bundle, then add the module ` +
         "to `relocatable`",
