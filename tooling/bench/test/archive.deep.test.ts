@@ -15,7 +15,7 @@ beforeEach(skipWithoutS3Server);
 const groups = ["archive-service", "archive-sqlite", "archive-bulk", "archive-steady-10"];
 
 test.each(groups)("%s measures the lag with and without encryption", async (wanted) => {
-  const all = archiveBenchmarks({ usesSources: true, command: serverCommand });
+  const all = archiveBenchmarks({ command: serverCommand });
   const benchmarks = all.filter(({ group }) => group === wanted);
   const series = await measure(benchmarks, briefly);
   expect(series).toContainEqual(
@@ -34,7 +34,7 @@ test.each(["witness-failover", "witness-write"])("%s measures a pair", async (wa
 });
 
 test("a database passes all steps for large archives, with and without encryption", async () => {
-  const series = await measure(largeArchiveBenchmarks(10, { usesSources: true }), briefly);
+  const series = await measure(largeArchiveBenchmarks(10), briefly);
   expect(series.map(({ name }) => name)).toEqual(
     expect.arrayContaining([
       "archive-large-restore-file-peak",
@@ -58,6 +58,6 @@ test("a snapshot is archived and restored, with and without encryption", async (
 });
 
 test("the archives of a day and of a week restore their rows", async () => {
-  const series = await measure(weekBenchmarks({ usesSources: true }), briefly);
+  const series = await measure(weekBenchmarks(), briefly);
   expect(series.map(({ name }) => name)).toContain("archive-week-at-listings");
 });

@@ -23,8 +23,8 @@ test.for(chosen)("$name is measured", patiently, async (benchmark, { skip }) => 
 
 test("every call of an application is measured", patiently, async () => {
   const benchmarks = [
-    ...embeddedBenchmarks({ usesSources: true }),
-    ...embeddedBenchmarks({ usesSources: true, usesWorker: true }).slice(0, 2),
+    ...embeddedBenchmarks(),
+    ...embeddedBenchmarks({ usesWorker: true }).slice(0, 2),
     ...portBenchmarks(serverCommand),
   ];
   const measured = (await measure(benchmarks, briefly)).map(({ name }) => name);
@@ -32,7 +32,7 @@ test("every call of an application is measured", patiently, async () => {
 });
 
 test("a state is filled, saved and loaded at a restart", patiently, async () => {
-  const series = await measure([largeStateBenchmark(1000, { usesSources: true })], briefly);
+  const series = await measure([largeStateBenchmark(1000)], briefly);
   expect(series.map(({ name }) => name)).toEqual(
     expect.arrayContaining(["large-state", "large-state-restart", "large-state-resident"]),
   );

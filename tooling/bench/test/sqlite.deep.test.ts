@@ -8,7 +8,7 @@ import { measure } from "../src/measure.ts";
 
 const briefly = { runs: 1, sampleMs: 2 };
 const patiently = { timeout: 300_000 };
-const all = sqliteBenchmarks({ usesSources: true });
+const all = sqliteBenchmarks();
 const warm = all.filter(({ group }) => group === "sqlite");
 const ofGroup = (name: string) => all.filter(({ group }) => group === name);
 
@@ -25,7 +25,7 @@ test.for([
 });
 
 test("a database passes all steps for large databases", patiently, async () => {
-  const series = await measure(largeBenchmarks(1, { usesSources: true }).slice(1), briefly);
+  const series = await measure(largeBenchmarks(1).slice(1), briefly);
   expect(series.map(({ name }) => name)).toEqual(
     expect.arrayContaining(["sqlite-large", "sqlite-large-start", "sqlite-large-transfer-rate"]),
   );

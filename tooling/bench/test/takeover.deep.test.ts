@@ -7,6 +7,6 @@ const briefly = { runs: 1, sampleMs: 2 };
 const patiently = { timeout: 600_000 };
 
 test("a takeover is measured both with and without a restart", patiently, async () => {
-  const series = await measure(takeoverBenchmarks({ usesSources: true }), briefly);
+  const series = await measure(takeoverBenchmarks(), briefly);
   expect(series.map(({ name }) => name)).toEqual(["takeover-restarted", "takeover-host-lost"]);
 });

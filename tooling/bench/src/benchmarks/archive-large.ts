@@ -32,7 +32,7 @@ const PRINT_PEAK = `data:text/javascript,${encodeURIComponent(`
 `)}`;
 
 /** Returns `archive-large`, and `archive-large-encrypted`, which runs the same steps with a key. */
-export function largeArchiveBenchmarks(sizeMiB: number, { usesSources = false } = {}): Benchmark[] {
+export function largeArchiveBenchmarks(sizeMiB: number): Benchmark[] {
   const benchmark = (name: string, archiveKey?: string): Benchmark => ({
     name,
     group: "archive-large",
@@ -40,7 +40,7 @@ export function largeArchiveBenchmarks(sizeMiB: number, { usesSources = false } 
     needs: ["rclone"],
     isLong: true,
     open: () => (sampleMs, isWarmUp) =>
-      isWarmUp ? Number.NaN : measureSteps({ sizeMiB, sampleMs, usesSources }, archiveKey),
+      isWarmUp ? Number.NaN : measureSteps({ sizeMiB, sampleMs }, archiveKey),
   });
   return [
     benchmark("archive-large"),
@@ -49,7 +49,7 @@ export function largeArchiveBenchmarks(sizeMiB: number, { usesSources = false } 
 }
 
 async function measureSteps(settings: Settings, archiveKey: string | undefined): Promise<Sample> {
-  const { sizeMiB, sampleMs, usesSources } = settings;
+  const { sizeMiB, sampleMs } = settings;
   await using resources = new AsyncDisposableStack();
   const archive = await startS3(resources);
   const folder = resources.use(temporaryFolder("bench"));
@@ -57,7 +57,7 @@ async function measureSteps(settings: Settings, archiveKey: string | undefined):
   const file = join(folder.path, "restored.db");
   const rows = sizeMiB * ROWS_PER_MIB;
   createFile(from, rows);
-  const system = membersOf("sqlite-member", { usesSources, from, archive, archiveKey });
+  const system = membersOf("sqlite-member", { from, archive, archiveKey });
   const cluster = resources.use(await Deployment.start(system));
   const steps = new Steps(cluster, { rows, forMs: LOAD_LENGTH * sampleMs });
 
@@ -77,7 +77,7 @@ async function measureSteps(settings: Settings, archiveKey: string | undefined):
   await loseAllDisks(cluster);
 
   const command = ["restore", archive, ...keyFlags(folder.path, archiveKey)];
-  const restore = (...flags: string[]) => peakMiBOf([...command, ...flags], usesSources);
+  const restore = (...flags: string[]) => peakMiBOf([...command, ...flags]);
   await steps.record("restore-file", () => restore("--to", file));
   assert.equal(
     await checksumOf(file),
@@ -127,10 +127,9 @@ async function loseAllDisks(cluster: Deployment): Promise<void> {
 }
 
 /** Runs the `quorate` CLI and returns its peak resident memory in MiB. */
-export async function peakMiBOf(args: readonly string[], usesSources: boolean): Promise<number> {
-  const program = usesSources ? ["--conditions=quorate-source", "src/bin.ts"] : ["dist/bin.js"];
+export async function peakMiBOf(args: readonly string[]): Promise<number> {
   const cwd = join(root, "packages/cli");
-  const output = await run([process.execPath, "--import", PRINT_PEAK, ...program, ...args], {
+  const output = await run([process.execPath, "--import", PRINT_PEAK, "dist/bin.js", ...args], {
     cwd,
   });
   const peaksKiB = output.match(/(?<=VmHWM:\s+)\d+/g) ?? assert.fail(output);

@@ -22,7 +22,7 @@ import { peakMiBOf } from "./archive-large.ts";
  */
 const RESTORED_SEGMENTS = 2000;
 
-export function weekBenchmarks({ usesSources = false } = {}): readonly Benchmark[] {
+export function weekBenchmarks(): readonly Benchmark[] {
   let recording: Promise<Cycle> | undefined;
   const ofDays = (days: number): Omit<Benchmark, "name"> => ({
     group: "archive-week",
@@ -31,7 +31,7 @@ export function weekBenchmarks({ usesSources = false } = {}): readonly Benchmark
     async open() {
       recording ??= recordCycle();
       const cycle = await recording;
-      return (_, isWarmUp) => (isWarmUp ? Number.NaN : measureRestores(cycle, days, usesSources));
+      return (_, isWarmUp) => (isWarmUp ? Number.NaN : measureRestores(cycle, days));
     },
   });
   return [
@@ -40,7 +40,7 @@ export function weekBenchmarks({ usesSources = false } = {}): readonly Benchmark
   ];
 }
 
-async function measureRestores(cycle: Cycle, days: number, usesSources: boolean): Promise<Sample> {
+async function measureRestores(cycle: Cycle, days: number): Promise<Sample> {
   using folder = temporaryFolder("bench");
   const objects = longArchive(cycle, indexAfter(days));
   const middleIndex = indexAfter(days / 2);
@@ -54,7 +54,7 @@ async function measureRestores(cycle: Cycle, days: number, usesSources: boolean)
   for (const [name, flags] of Object.entries(points)) {
     await using s3 = await serveObjects(objects);
     const file = join(folder.path, `${name}.db`);
-    const peakMiB = await peakMiBOf(["restore", s3.url, ...flags, "--to", file], usesSources);
+    const peakMiB = await peakMiBOf(["restore", s3.url, ...flags, "--to", file]);
     checkRows(file);
     details[`${name}-peak`] = [peakMiB, "MiB"];
     details[`${name}-listings`] = [s3.requests.listings, "requests"];

@@ -31,13 +31,10 @@ type ArchiveOptions = { readonly archive?: string; readonly archiveKey?: string 
 type Start = (resources: AsyncDisposableStack, options: ArchiveOptions) => Promise<Running>;
 type Workload = (store: Store, forMs: number) => Promise<Load>;
 
-export function archiveBenchmarks({
-  usesSources = false,
-  command = builtCommand,
-} = {}): Benchmark[] {
+export function archiveBenchmarks({ command = builtCommand } = {}): Benchmark[] {
   return [
     ...groupOf("archive-service", service(command, smallWrites)),
-    ...groupOf("archive-sqlite", database(usesSources)),
+    ...groupOf("archive-sqlite", database()),
     ...groupOf("archive-bulk", service(command, largeWrites)),
     ...STEADY_MIB_PER_SECOND.flatMap((rate) =>
       pairOf(`archive-steady-${rate}`, service(command, steadyWrites(rate))),
@@ -138,9 +135,9 @@ function service(command: () => readonly string[], workload: Workload): Start {
   };
 }
 
-function database(usesSources: boolean): Start {
+function database(): Start {
   return async (resources, options) => {
-    const system = membersOf("sqlite-member", { usesSources, ...options });
+    const system = membersOf("sqlite-member", options);
     const cluster = resources.use(await Deployment.start(system));
     const { leader } = await cluster.roles();
     for (const sql of [orders.createTable, fillOrders(ROWS, 100), orders.createIndex]) {

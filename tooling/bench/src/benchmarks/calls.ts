@@ -30,13 +30,8 @@ const embeddedWrites: Readonly<Record<string, Calls>> = {
  * Returns the `embedded` group. If `usesWorker` is set, returns the `worker` group instead, which
  * makes the same calls with Raft running in a worker thread.
  */
-export function embeddedBenchmarks({
-  usesSources = false,
-  usesWorker = false,
-} = {}): readonly Benchmark[] {
-  const onCluster = sharing(
-    embedded({ keys: KEYS, measuresStalls: false, usesSources, usesWorker }),
-  );
+export function embeddedBenchmarks({ usesWorker = false } = {}): readonly Benchmark[] {
+  const onCluster = sharing(embedded({ keys: KEYS, measuresStalls: false, usesWorker }));
   const group = usesWorker ? "worker" : "embedded";
   return [
     ...Object.entries(embeddedWrites).map(([name, calls]) => {

@@ -12,8 +12,8 @@ import { type Deployment, type Member, separately } from "../systems/system.ts";
 const FILL_STEP = 100_000;
 const STALL_UNIT = "ms of CPU";
 
-export function largeStateBenchmark(keys: number, { usesSources = false } = {}): Benchmark {
-  const system = embedded({ keys, measuresStalls: true, usesSources });
+export function largeStateBenchmark(keys: number): Benchmark {
+  const system = embedded({ keys, measuresStalls: true });
   const open = separately(system, (cluster) => () => measureSteps(cluster, keys));
   return { group: "large-state", name: "large-state", unit: STALL_UNIT, open };
 }

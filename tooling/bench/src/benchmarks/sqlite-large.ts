@@ -33,14 +33,14 @@ const FIRST_EQUAL_BYTE = 20;
 /**
  * Returns `sqlite-large` along with its baseline, which runs the same steps on a small database.
  */
-export function largeBenchmarks(sizeMiB: number, { usesSources = false } = {}): Benchmark[] {
+export function largeBenchmarks(sizeMiB: number): Benchmark[] {
   const benchmark = (name: string, size: number): Benchmark => ({
     name,
     group: "sqlite-large",
     unit: "MiB",
     isLong: true,
     open: () => (sampleMs, isWarmUp) =>
-      isWarmUp ? Number.NaN : measureSteps({ sizeMiB: size, sampleMs, usesSources }),
+      isWarmUp ? Number.NaN : measureSteps({ sizeMiB: size, sampleMs }),
   });
   return [
     benchmark("sqlite-small", SMALL_MIB),
@@ -48,9 +48,9 @@ export function largeBenchmarks(sizeMiB: number, { usesSources = false } = {}): 
   ];
 }
 
-export type Settings = { sizeMiB: number; sampleMs: number; usesSources: boolean };
+export type Settings = { sizeMiB: number; sampleMs: number };
 
-async function measureSteps({ sizeMiB, sampleMs, usesSources }: Settings): Promise<Sample> {
+async function measureSteps({ sizeMiB, sampleMs }: Settings): Promise<Sample> {
   using folder = temporaryFolder("bench");
   const from = join(folder.path, "from.db");
   const backup = join(folder.path, "backup.db");
@@ -60,7 +60,7 @@ async function measureSteps({ sizeMiB, sampleMs, usesSources }: Settings): Promi
     statSync(from).size >= sizeMiB * MiB,
     "the generated database file is smaller than requested",
   );
-  await using cluster = await Deployment.start(membersOf("sqlite-member", { usesSources, from }));
+  await using cluster = await Deployment.start(membersOf("sqlite-member", { from }));
   const steps = new Steps(cluster, { rows, forMs: LOAD_LENGTH * sampleMs });
 
   await steps.measure("import", () => steps.untilOpened());

@@ -18,7 +18,6 @@ interface Workload extends Calls {
 
 /** Options for starting the systems in a benchmark group. */
 interface Setup {
-  readonly usesSources: boolean;
   /** The number of Quorate nodes. Defaults to 3. */
   readonly nodes?: number;
   /** Whether to warm up each system with sequential writes before its first sample. */
@@ -62,18 +61,12 @@ const writesBesideViews: Calls = {
   beside: { operation: "view", callers: 3, at: "all", pauseMs: 1 },
 };
 
-export function sqliteBenchmarks({ usesSources = false } = {}): readonly Benchmark[] {
-  return [
-    ...onWarmSystems(usesSources),
-    ...onOneNode(usesSources),
-    ...imports(usesSources),
-    pausedFollower(usesSources),
-    ...onColdSystems(usesSources),
-  ];
+export function sqliteBenchmarks(): readonly Benchmark[] {
+  return [...onWarmSystems(), ...onOneNode(), ...imports(), pausedFollower(), ...onColdSystems()];
 }
 
-function onWarmSystems(usesSources: boolean): readonly Benchmark[] {
-  const whenWarm = sharingSystems({ usesSources, warmsWrites: true });
+function onWarmSystems(): readonly Benchmark[] {
+  const whenWarm = sharingSystems({ warmsWrites: true });
   const rates = Object.entries(loads).flatMap(([load, calls]) => {
     const unit = calls.operation === "page" ? "pages/s" : "calls/s";
     const row = { group: "sqlite", name: `sqlite-${load}`, unit };
@@ -98,9 +91,9 @@ function onWarmSystems(usesSources: boolean): readonly Benchmark[] {
   ];
 }
 
-function onOneNode(usesSources: boolean): readonly Benchmark[] {
+function onOneNode(): readonly Benchmark[] {
   const row = { group: "sqlite-alone", name: "sqlite-alone", unit: "pages/s" };
-  const alone = sharingSystems({ usesSources, nodes: 1 });
+  const alone = sharingSystems({ nodes: 1 });
   const open = alone((system, sampleMs) => system.measure(views, sampleMs));
   return [...beside("plain", row, open), driverBeside("plain", row, open)];
 }
@@ -108,8 +101,8 @@ function onOneNode(usesSources: boolean): readonly Benchmark[] {
 /**
  * Imports run on separate systems, because the rows they add would slow down the other workloads.
  */
-function imports(usesSources: boolean): readonly Benchmark[] {
-  const shared = sharingSystems({ usesSources });
+function imports(): readonly Benchmark[] {
+  const shared = sharingSystems({});
   const importAt = (at: "leader" | "follower") =>
     shared((system, sampleMs) => system.importOrders(at, sampleMs));
   const row = { group: "sqlite-import", unit: "ms" };
@@ -125,18 +118,18 @@ function imports(usesSources: boolean): readonly Benchmark[] {
  * Measures worst-case write latency while a follower that holds a lease is frozen. The result must
  * not exceed 100 ms.
  */
-function pausedFollower(usesSources: boolean): Benchmark {
-  const open = sharingSystems({ usesSources })((system, sampleMs) =>
+function pausedFollower(): Benchmark {
+  const open = sharingSystems({})((system, sampleMs) =>
     system.longestWithPausedFollower(writesBesideViews, SAMPLE_LENGTH * sampleMs),
   );
   return { group: "sqlite-paused", name: "sqlite-paused", unit: "ms", open: open("quorate") };
 }
 
-function onColdSystems(usesSources: boolean): readonly Benchmark[] {
+function onColdSystems(): readonly Benchmark[] {
   const cold: Open = (name) => () => async (sampleMs, isWarmUp) => {
     if (isWarmUp) return Number.NaN;
     await using resources = new AsyncDisposableStack();
-    const system = await Installation.start({ name, usesSources }, resources);
+    const system = await Installation.start({ name }, resources);
     return latencyOf(await system.insertOneByOne(coldWrites(sampleMs)));
   };
   return beside("postgres", { group: "sqlite-cold", name: "sqlite-cold", unit: "ms" }, cold);

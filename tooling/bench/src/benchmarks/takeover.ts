@@ -15,7 +15,7 @@ const RESTART_AFTER_MS = 1000;
 const RENEWAL_CYCLE_MS = 10_000 / 3;
 const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
 
-export function takeoverBenchmarks({ usesSources = false } = {}): Benchmark[] {
+export function takeoverBenchmarks(): Benchmark[] {
   const cases = [
     { name: "takeover-restarted", isRestarted: true },
     { name: "takeover-host-lost", isRestarted: false },
@@ -24,7 +24,7 @@ export function takeoverBenchmarks({ usesSources = false } = {}): Benchmark[] {
     // Stepping by the golden ratio from a random start covers the cycle evenly in just a few
     // samples, whereas independent random delays could bunch up.
     let phase = Math.random();
-    const open = separately(standby({ usesSources }), (cluster) => () => {
+    const open = separately(standby(), (cluster) => () => {
       phase = (phase + GOLDEN_RATIO) % 1;
       return takeOver(cluster, { killAfterMs: phase * RENEWAL_CYCLE_MS, isRestarted });
     });

@@ -26,7 +26,6 @@ export interface Calls {
 
 interface Setup {
   readonly name: Engine["name"];
-  readonly usesSources: boolean;
   /** The number of application processes. Defaults to 3, but plain SQLite always uses one. */
   readonly nodes?: number;
 }
@@ -54,11 +53,11 @@ export class Installation {
    * audited and its processes are stopped.
    */
   static async start(
-    { name, usesSources, nodes = 3 }: Setup,
+    { name, nodes = 3 }: Setup,
     resources: AsyncDisposableStack,
   ): Promise<Installation> {
     const engine = name === "postgres" ? { name, ...(await startPostgres(resources)) } : { name };
-    const members = membersOf("sql/application", { usesSources, engine });
+    const members = membersOf("sql/application", { engine });
     const system = { ...members, ...snapshotsOf[name] };
     const applications = resources.use(
       await Deployment.start(system, name === "plain" ? 1 : nodes),

@@ -10,11 +10,6 @@ export interface EmbeddedOptions {
   /** How many keys the state must be able to hold. */
   readonly keys: number;
   readonly measuresStalls: boolean;
-  /**
-   * Whether to run from source instead of using the built packages. This affects the results, so
-   * only use it in tests.
-   */
-  readonly usesSources: boolean;
   /** Whether to run Raft in a worker thread. Defaults to false. */
   readonly usesWorker?: boolean;
 }
@@ -27,16 +22,15 @@ const BYTES_PER_KEY = 400;
 const MiB = 2 ** 20;
 
 export function embedded(options: EmbeddedOptions): System {
-  const { keys, measuresStalls, usesSources, usesWorker = false } = options;
+  const { keys, measuresStalls, usesWorker = false } = options;
   const maxStateBytes = 64 * MiB + keys * BYTES_PER_KEY;
   const nodeFlags = [
     "--expose-gc",
     `--max-old-space-size=${Math.max(4096, Math.ceil((2 * maxStateBytes) / MiB))}`,
-    ...(usesSources ? ["--conditions=quorate-source"] : []),
   ];
   return {
     command({ id, http }, all) {
-      if (!usesSources) build();
+      build();
       const members = Object.fromEntries(all.map((each) => [each.id, `127.0.0.1:${each.peer}`]));
       const settings: Settings = {
         id,

@@ -18,7 +18,8 @@ export interface ServiceStore extends Store {
   readonly putAll: (caller: number, keys: readonly string[], value: string) => Promise<void>;
 }
 
-let isBuilt = false;
+/** Tests have already built the packages, and mustn't rewrite `dist` while others are using it. */
+let isBuilt = process.env["QUORATE_BUILT"] === "true";
 
 /**
  * Builds the counter service, the SQLite packages and their dependencies. Later calls do nothing.

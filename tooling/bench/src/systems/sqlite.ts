@@ -7,11 +7,6 @@ import { build } from "./quorate.ts";
 import type { System } from "./system.ts";
 
 export interface MemberOptions {
-  /**
-   * Whether to run from source instead of using the built packages. This affects the results, so
-   * only use it in tests.
-   */
-  readonly usesSources: boolean;
   /** An existing SQLite file to seed the cluster from. Only the first node reads it. */
   readonly from?: string;
   /** The URL of the archive to upload to, if any. */
@@ -26,11 +21,11 @@ export const ask: Ask<Actions> = askForAction;
 
 export function membersOf(
   program: "sqlite-member" | "sql/application",
-  { usesSources, from, archive, archiveKey, engine }: MemberOptions,
+  { from, archive, archiveKey, engine }: MemberOptions,
 ): System {
   return {
     command({ id, http, client }, all) {
-      if (!usesSources) build();
+      build();
       const settings: Settings = {
         id,
         members: Object.fromEntries(all.map((each) => [each.id, `127.0.0.1:${each.peer}`])),
@@ -39,10 +34,9 @@ export function membersOf(
         archive,
         archiveKey,
       };
-      const nodeFlags = usesSources ? ["--conditions=quorate-source"] : [];
       const path = join(import.meta.dirname, `../${program}.ts`);
       const argument = JSON.stringify({ ...settings, engine, adminPort: client });
-      return [process.execPath, ...nodeFlags, path, argument];
+      return [process.execPath, path, argument];
     },
     status: (member) => ask(member, "status"),
     connect() {

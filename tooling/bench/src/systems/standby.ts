@@ -6,23 +6,20 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { root } from "@quorate/repo/workspace";
 import { build } from "./quorate.ts";
-import type { MemberOptions } from "./sqlite.ts";
 import type { Deployment, Member, System } from "./system.ts";
 
 const REQUEST_TIMEOUT_MS = 1000;
 /** Generous, because starting from source can take over a minute on a busy host. */
 const SETTLE_TIMEOUT_MS = 180_000;
 
-export function standby({ usesSources }: Pick<MemberOptions, "usesSources">): System {
+export function standby(): System {
   const secret = randomBytes(32).toString("base64");
-  const preloadFile = usesSources ? "src/register.ts" : "dist/register.js";
-  const preload = pathToFileURL(join(root, "packages/better-sqlite3", preloadFile));
-  const conditions = usesSources ? "--conditions=quorate-source " : "";
+  const preload = pathToFileURL(join(root, "packages/better-sqlite3/dist/register.js"));
   return {
     command({ id, peer, http, client }, all) {
-      if (!usesSources) build();
+      build();
       const variables = [
-        `NODE_OPTIONS=${conditions}--import ${preload.href}`,
+        `NODE_OPTIONS=--import ${preload.href}`,
         "QUORATE_STANDBY=true",
         `QUORATE_DATABASE=${id}.db`,
         `QUORATE_PEERS=${all.map((each) => `127.0.0.1:${each.peer}`).join()}`,
