@@ -2,6 +2,7 @@
 // there.
 
 import { messageOf, QuorateError, reasonOf } from "@quorate/contracts";
+import { isAnyQuorateError } from "@quorate/contracts/internal";
 import { SqliteError } from "./errors.ts";
 import type { Failure } from "./protocol.ts";
 
@@ -25,7 +26,7 @@ export function failureOf(error: unknown): Failure {
   if (error instanceof RangeError) return { code: undefined, message, hint: "", outcome: "none" };
   // A `SqliteError` already has its hint in the message, so don't add it twice.
   if (error instanceof SqliteError) return { code: error.code, message, hint: "", outcome: "none" };
-  if (!(error instanceof QuorateError)) {
+  if (!isAnyQuorateError(error)) {
     return { code: "QUORATE_INTERNAL", message, hint: "", outcome: "unknown" };
   }
   const code = extendedCodes.get(error.details["errcode"]) ?? error.code;

@@ -128,3 +128,12 @@ export function messageOf(error: unknown): string {
 export function isQuorateError(error: unknown): error is QuorateError {
   return codeOf(error)?.startsWith("QUORATE_") === true;
 }
+
+/**
+ * Returns true for a `QuorateError` with any code, such as `SQLITE_BUSY` or a command's rejection,
+ * even if it was created by a different copy of this package.
+ */
+export function isAnyQuorateError(error: unknown): error is QuorateError {
+  if (!(error instanceof Error && "outcome" in error)) return false;
+  return error instanceof QuorateError || error.name === "QuorateError" || isQuorateError(error);
+}

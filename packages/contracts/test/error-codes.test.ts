@@ -63,6 +63,15 @@ test("an error from another copy of this package doesn't hide an earlier effect"
   expect(afterPossibleEffect(foreign)).toMatchObject({ code: foreign.code, outcome: "unknown" });
 });
 
+test("another copy's error is recognized by its name if it has one of SQLite's codes", () => {
+  const fields = { code: "SQLITE_BUSY", outcome: "none" };
+  const foreign = Object.assign(new Error("locked"), { ...fields, name: "QuorateError" });
+  const unrelated = Object.assign(new Error("locked"), fields);
+
+  expect(afterPossibleEffect(foreign)).toMatchObject({ code: fields.code, outcome: "unknown" });
+  expect(afterPossibleEffect(unrelated)).toBe(unrelated);
+});
+
 test("no code is in two catalogues", () => {
   const codes = [errorCatalogue, conditionCatalogue, incidentCatalogue].flatMap(Object.keys);
   expect(codes).toEqual([...new Set(codes)]);

@@ -4,7 +4,7 @@
 import { isPromise } from "node:util/types";
 import { codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { copyError, rethrowAtCaller } from "@quorate/contracts/internal";
+import { copyError, isAnyQuorateError, rethrowAtCaller } from "@quorate/contracts/internal";
 import type { StateCallOptions, StateNode } from "@quorate/node";
 import type { CallOptions } from "@quorate/raft";
 import { stopped } from "@quorate/raft/internal";
@@ -404,7 +404,7 @@ function fromBatch({ sql, values }: BatchStatement, index: number): Statement {
   try {
     return fromString(sql, values);
   } catch (error) {
-    throw error instanceof QuorateError ? inBatch(error, index) : error;
+    throw isAnyQuorateError(error) ? inBatch(error, index) : error;
   }
 }
 
@@ -418,7 +418,7 @@ async function rollBack(open: OpenTransaction, thrown: unknown): Promise<unknown
     await open.rollback().catch(rethrowAtCaller);
     return thrown;
   } catch (failure) {
-    const isReported = thrown instanceof QuorateError && thrown.message === messageOf(failure);
+    const isReported = isAnyQuorateError(thrown) && thrown.message === messageOf(failure);
     if (isReported || codeOf(thrown) === "QUORATE_TRANSACTION_LOST") return thrown;
     if (codeOf(failure) === "QUORATE_ABORTED") return failure;
     return unconfirmed(failure, thrown);

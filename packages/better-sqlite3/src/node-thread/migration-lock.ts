@@ -6,8 +6,8 @@
 // starting, but every tool begins by inspecting the schema. So each process takes a lock before its
 // first schema-related statement, and holds it until it appears to have finished.
 
-import { codeOf, QuorateError } from "@quorate/contracts";
-import { copyError, isTemporaryForBuiltIn } from "@quorate/contracts/internal";
+import { codeOf } from "@quorate/contracts";
+import { copyError, isAnyQuorateError, isTemporaryForBuiltIn } from "@quorate/contracts/internal";
 import type { Lock, Locks } from "@quorate/locks";
 import { rejection } from "../failures.ts";
 import { concernsSchema } from "../sql-text.ts";
@@ -158,7 +158,7 @@ export class MigrationLock {
       // The leader calls `openDatabase` directly and hasn't enabled locks, so carry on without one.
       if (codeOf(error) === "QUORATE_NOT_DEFINED") return undefined;
       // Whatever happened to the lock request, the application's statement hasn't run yet.
-      throw error instanceof QuorateError ? copyError(error, { outcome: "none" }) : error;
+      throw isAnyQuorateError(error) ? copyError(error, { outcome: "none" }) : error;
     }
   }
 

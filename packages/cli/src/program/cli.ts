@@ -3,7 +3,7 @@
 
 import type { FetchFunction, StateClient } from "@quorate/client";
 import { QuorateError } from "@quorate/contracts";
-import { replaceIds } from "@quorate/contracts/internal";
+import { isAnyQuorateError, replaceIds } from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
 import { Command } from "commander";
 import { fetchWithCredentials } from "../cluster/credentials.ts";
@@ -187,7 +187,7 @@ export class Cli {
     try {
       return await makeChange();
     } catch (error) {
-      if (error instanceof QuorateError && error.outcome === "none") this.possibleChanges -= 1;
+      if (isAnyQuorateError(error) && error.outcome === "none") this.possibleChanges -= 1;
       else this.errorOfChange = error;
       throw error;
     }

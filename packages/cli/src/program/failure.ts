@@ -4,8 +4,8 @@
 // command. We therefore report an unknown outcome if any step might have taken effect (see
 // `Cli.change`).
 
-import { codeOf, fullCodeOf, QuorateError } from "@quorate/contracts";
-import { withServiceHint } from "@quorate/contracts/internal";
+import { codeOf, fullCodeOf, type QuorateError } from "@quorate/contracts";
+import { isAnyQuorateError, withServiceHint } from "@quorate/contracts/internal";
 import { CommanderError } from "commander";
 import { type Cli, UsageError } from "./cli.ts";
 import { describeCode, exitCodes } from "./exit-codes.ts";
@@ -56,23 +56,15 @@ function printError(cli: Cli, error: unknown): number {
   }
   // Errors from other libraries may also have `hint` and `details` properties, but we can't trust
   // their types.
-  const details = isOurError(error) ? withServiceHint(error) : { message: error.message };
+  const details = isAnyQuorateError(error) ? withServiceHint(error) : { message: error.message };
   const fullCode = fullCodeOf(error);
   const hint = hintOf(cli, fullCode, details);
   if (cli.isJson) printJson(cli, details, { code, hint });
   // System error messages already start with their code, so avoid printing it twice.
   const hasCode = error.message.startsWith(`${code}: `);
   printText(cli, { message: hasCode ? error.message : `${fullCode}: ${error.message}`, hint });
-  if (isOurError(error) && error.docs !== undefined) cli.io.stderr(`  See ${error.docs}\n`);
+  if (isAnyQuorateError(error) && error.docs !== undefined) cli.io.stderr(`  See ${error.docs}\n`);
   return describeCode(fullCode).exitCode;
-}
-
-/**
- * Also checks the name, because `instanceof` fails for errors from another copy of
- * `@quorate/contracts`.
- */
-function isOurError(error: Error): error is QuorateError {
-  return error instanceof QuorateError || error.name === "QuorateError";
 }
 
 /**

@@ -2,7 +2,7 @@
 // or node. Copying by hand makes it easy to drop a field, which could lead a caller to retry a
 // write when that isn't safe.
 
-import { type ErrorFields, isQuorateError, QuorateError, reasonOf } from "../errors.ts";
+import { type ErrorFields, isAnyQuorateError, QuorateError, reasonOf } from "../errors.ts";
 
 /**
  * An error's fields as plain data, without the cause. Pass them to `new QuorateError` to recreate
@@ -45,7 +45,5 @@ export function copyError(
  * earlier steps may have taken effect.
  */
 export function afterPossibleEffect(error: unknown): unknown {
-  // `isQuorateError` recognizes errors from another copy of this package, but not SQLite's codes.
-  const isOurs = error instanceof QuorateError || isQuorateError(error);
-  return isOurs ? copyError(error, { outcome: "unknown" }) : error;
+  return isAnyQuorateError(error) ? copyError(error, { outcome: "unknown" }) : error;
 }

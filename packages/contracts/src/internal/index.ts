@@ -48,6 +48,7 @@ export { isInUse } from "../adapter-kit/predecessor.ts";
 export { conditionOf, remedyOf } from "../conditions.ts";
 export { descriptionOf } from "../error-catalogue.ts";
 export { isLeaderChange, isOverload, isTemporary, isTemporaryForBuiltIn } from "../error-kinds.ts";
+export { isAnyQuorateError } from "../errors.ts";
 export { afterPossibleEffect, copyError, type ErrorData, fieldsOf } from "./copy-error.ts";
 export { serviceHintOf, withServiceHint } from "./service-hints.ts";
 export { replaceIds } from "./replace-ids.ts";

@@ -7,7 +7,7 @@
 
 import { defaultLimits, ENTRY_OVERHEAD_BYTES } from "@quorate/core/internal";
 import type { Codec } from "../codec.ts";
-import { codeOf, messageOf, QuorateError } from "../errors.ts";
+import { codeOf, isAnyQuorateError, messageOf, QuorateError } from "../errors.ts";
 import type { Envelope, Message } from "../message.ts";
 import type { Transport } from "../transport.ts";
 import {
@@ -169,7 +169,7 @@ class CodecGauge {
       return this.#codec.encode(envelope).length;
     } catch (cause) {
       if (codeOf(cause) === "QUORATE_TOO_LARGE") {
-        const sizeBytes = cause instanceof QuorateError ? Number(cause.details["sizeBytes"]) : 0;
+        const sizeBytes = isAnyQuorateError(cause) ? Number(cause.details["sizeBytes"]) : 0;
         return sizeBytes > maxBytes ? sizeBytes : Infinity;
       }
       const { type } = envelope.message;

@@ -6,7 +6,8 @@
 // a timeout.
 
 import type { ServerResponse } from "node:http";
-import { isQuorateError, QuorateError } from "@quorate/contracts";
+import { QuorateError } from "@quorate/contracts";
+import { isAnyQuorateError } from "@quorate/contracts/internal";
 
 /**
  * Tracks the writes that a request makes, including both commands and administrative changes to the
@@ -47,8 +48,7 @@ export class RequestWrites {
   add(writing: Promise<unknown>): void {
     this.#count += 1;
     writing.catch((error: unknown) => {
-      const isOurs = error instanceof QuorateError || isQuorateError(error);
-      if (isOurs && error.outcome === "none") this.#count -= 1;
+      if (isAnyQuorateError(error) && error.outcome === "none") this.#count -= 1;
     });
   }
 

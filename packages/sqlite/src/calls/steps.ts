@@ -6,8 +6,8 @@
 // only trust them if they match the steps.
 
 import { crc32 } from "node:zlib";
-import { QuorateError } from "@quorate/contracts";
-import { afterPossibleEffect } from "@quorate/contracts/internal";
+import type { QuorateError } from "@quorate/contracts";
+import { afterPossibleEffect, isAnyQuorateError } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
 import { checkUnchanged, inStep } from "../engine/migration.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
@@ -42,7 +42,7 @@ export async function runSteps(
       await router.run(work, patient);
       hasCommitted = true;
     } catch (error) {
-      const failure = error instanceof QuorateError ? inStep(error, number) : error;
+      const failure = isAnyQuorateError(error) ? inStep(error, number) : error;
       throw hasCommitted ? afterPossibleEffect(failure) : failure;
     }
   };

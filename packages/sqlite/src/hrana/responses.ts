@@ -1,6 +1,7 @@
 // Encodes Hrana results and errors as JSON.
 
-import { isQuorateError, QuorateError } from "@quorate/contracts";
+import type { QuorateError } from "@quorate/contracts";
+import { isAnyQuorateError } from "@quorate/contracts/internal";
 import { primaryCodeOf } from "../sql/errors.ts";
 import type { Result, Value } from "../sql/statement.ts";
 
@@ -48,7 +49,7 @@ export function encodeColumns({ columns, types }: Result): object[] {
 
 /** Encodes an error for the client. Errors without a code indicate a bug, so they're rethrown. */
 export function encodeError(error: unknown): HranaError {
-  if (!(error instanceof QuorateError || isQuorateError(error))) throw error;
+  if (!isAnyQuorateError(error)) throw error;
   const { outcome, hint } = error;
   // Hrana 2 clients can't tell that their transaction has ended, so report it with a code that
   // they'll pass on to the application.

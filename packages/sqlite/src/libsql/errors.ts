@@ -1,8 +1,8 @@
 // Converts database errors to the shape that tools expect from `@libsql/client`.
 
 import { isDate } from "node:util/types";
-import { isQuorateError, QuorateError } from "@quorate/contracts";
-import { fieldsOf } from "@quorate/contracts/internal";
+import { QuorateError } from "@quorate/contracts";
+import { fieldsOf, isAnyQuorateError } from "@quorate/contracts/internal";
 import { primaryCodeOf } from "../sql/errors.ts";
 
 /**
@@ -37,12 +37,12 @@ export class LibsqlError extends QuorateError {
  * ours.
  */
 export function rethrow(error: unknown): never {
-  throw isCoded(error) ? new LibsqlError(error) : error;
+  throw isAnyQuorateError(error) ? new LibsqlError(error) : error;
 }
 
 /** Like `rethrow`, but also reports which statement in the batch failed. */
 export function rethrowOfBatch(error: unknown): never {
-  if (!isCoded(error)) throw error;
+  if (!isAnyQuorateError(error)) throw error;
   const { statementIndex } = error.details;
   throw new LibsqlError(error, typeof statementIndex === "number" ? statementIndex : undefined);
 }
@@ -52,7 +52,7 @@ export function rethrowOfBatch(error: unknown): never {
  * throws.
  */
 export function unusableValue(cause: unknown, value: unknown): unknown {
-  if (!isCoded(cause)) return cause;
+  if (!isAnyQuorateError(cause)) return cause;
   const isOutOfRange = typeof value === "number" || typeof value === "bigint" || isDate(value);
   const error = new (isOutOfRange ? RangeError : TypeError)(cause.message, { cause });
   return Object.assign(error, fieldsOf(cause));
@@ -71,7 +71,7 @@ export function clientClosed(): LibsqlError {
  * ended the transaction.
  */
 export function rethrowOfTransaction(error: unknown, otherwise: typeof rethrow = rethrow): never {
-  const { wasRolledBack, isSessionClosed } = isQuorateError(error) ? error.details : {};
+  const { wasRolledBack, isSessionClosed } = isAnyQuorateError(error) ? error.details : {};
   if (wasRolledBack === true || isSessionClosed === true) throw transactionClosed();
   return otherwise(error);
 }
@@ -82,8 +82,4 @@ export function transactionClosed(): LibsqlError {
   return new LibsqlError(
     new QuorateError({ code: "TRANSACTION_CLOSED", message, hint, outcome: "none" }),
   );
-}
-
-function isCoded(error: unknown): error is QuorateError {
-  return error instanceof QuorateError || isQuorateError(error);
 }

@@ -7,7 +7,7 @@
 // already exists" or change the data a second time. To prevent that, the leader checks for each
 // record again while holding the write lock.
 
-import { QuorateError } from "@quorate/contracts";
+import { isAnyQuorateError } from "@quorate/contracts/internal";
 import type { Work } from "../engine/requests.ts";
 import { inBatch } from "../sql/errors.ts";
 import { noResult, type Result, type Statement } from "../sql/statement.ts";
@@ -56,7 +56,7 @@ function queryForRecord({ sql, args }: Statement): Statement | undefined {
 
 /** Adjusts an error's statement index to account for the statements that were skipped. */
 function withOffset(error: unknown, offset: number): unknown {
-  if (offset === 0 || !(error instanceof QuorateError)) return error;
+  if (offset === 0 || !isAnyQuorateError(error)) return error;
   const { statementIndex } = error.details;
   return typeof statementIndex === "number" ? inBatch(error, statementIndex + offset) : error;
 }

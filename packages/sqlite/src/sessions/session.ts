@@ -9,7 +9,7 @@
 //   migration.ts     runs migrations for third-party tools
 
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { copyError } from "@quorate/contracts/internal";
+import { copyError, isAnyQuorateError } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
 import type { StatementRouter, ReadOptions } from "../calls/statement-router.ts";
 import { LOCAL_CLIENT, type Position } from "../calls/stray-writes.ts";
@@ -437,7 +437,7 @@ function mayCommit({ statement: { sql }, command }: Classified): boolean {
 }
 
 function afterCommit(cause: unknown): unknown {
-  if (!(cause instanceof QuorateError)) return cause;
+  if (!isAnyQuorateError(cause)) return cause;
   return copyError(cause, { outcome: "unknown", retryable: false, cause });
 }
 

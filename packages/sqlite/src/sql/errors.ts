@@ -1,8 +1,13 @@
 // Builds the errors that SQL statements fail with. Errors from SQLite use the name of their
 // extended result code as the error code.
 
-import { codeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
-import { copyError, descriptorRemedy, lacksDescriptor } from "@quorate/contracts/internal";
+import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
+import {
+  copyError,
+  descriptorRemedy,
+  isAnyQuorateError,
+  lacksDescriptor,
+} from "@quorate/contracts/internal";
 import { isShortage } from "../wal/open-file.ts";
 import { nameOfResultCode } from "./result-codes.ts";
 
@@ -77,7 +82,7 @@ export function setupFailed(cause: unknown): QuorateError {
  * Converts anything thrown by `node:sqlite` or by a user-defined function into a `QuorateError`.
  */
 export function sqlErrorOf(cause: unknown): QuorateError {
-  if (cause instanceof QuorateError || isQuorateError(cause)) return cause;
+  if (isAnyQuorateError(cause)) return cause;
   const { errcode = 1 }: { readonly errcode?: number } = Object(cause);
   const isOfSqlite = codeOf(cause) === "ERR_SQLITE_ERROR";
   if (isShortage(cause) || errcode === INDEX_CANNOT_GROW) return diskFull(cause);
