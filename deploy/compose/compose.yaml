@@ -17,7 +17,9 @@ x-node: &node
   restart: unless-stopped
   # Give the node time to hand off its leadership and its vote before it's killed.
   stop_grace_period: 15s
-  # To enable continuous backups, put QUORATE_ARCHIVE and its credentials in this file.
+  # To enable continuous backups, put QUORATE_ARCHIVE, its credentials and QUORATE_ARCHIVE_KEY in
+  # this file. Generate the key with age-keygen, and keep a copy somewhere else, because you can't
+  # restore without it.
   env_file: [{ path: archive.env, required: false }]
   volumes: ["./config:/etc/quorate:ro", "./data:/var/lib/quorate"]
   healthcheck:

@@ -44,7 +44,9 @@ spec:
         - name: quorate
           image: quorate
           args: [start, --config, config/cluster.json]
-          # To enable continuous backups, put QUORATE_ARCHIVE and its credentials in this secret.
+          # To enable continuous backups, put QUORATE_ARCHIVE, its credentials and
+          # QUORATE_ARCHIVE_KEY in this secret. Generate the key with age-keygen, and keep a copy
+          # somewhere else, because you can't restore without it.
           envFrom: [{ secretRef: { name: quorate-archive, optional: true } }]
           env:
             # Advertise the pod's DNS name so that clients can go straight to the leader. The TLS

@@ -172,7 +172,7 @@ export class Cluster {
   async startWitness(): Promise<string> {
     this.#bucket = await startBucket(join(this.#directory, "buckets"));
     const archive = this.#bucket.url;
-    for (const id of this.ids) this.configure(id, { archive, witness: true });
+    for (const id of this.ids) this.configure(id, { archive, archiveKey: "none", witness: true });
     return archive;
   }
 

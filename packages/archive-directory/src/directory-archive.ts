@@ -37,7 +37,7 @@ const pathSchema = schema.is(
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `path` is empty, is a URL, or isn't a string.
  * @example
- * await start({ state, archive: directoryArchive("/mnt/backups/shop") });
+ * await start({ state, archive: directoryArchive("/mnt/backups/shop"), archiveKey });
  */
 export function directoryArchive(path: string): Archive {
   check(pathSchema, { name: "path", value: path, hint: 'pass a path such as "/mnt/backups/shop"' });

@@ -27,7 +27,7 @@ import { uploadObject } from "./upload.ts";
  * @param options An options object, or a URL such as `s3://shop/production?region=eu-west-1`.
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option or the URL is invalid.
  * @example
- * await start({ state, archive: s3Archive({ bucket: "shop", prefix: "production" }) });
+ * await start({ state, archive: s3Archive({ bucket: "shop", prefix: "production" }), archiveKey });
  */
 export function s3Archive(options: S3ArchiveOptions | string): Archive {
   const origin = { meta: import.meta, file: "s3-archive", export: "s3Archive", options };

@@ -1,6 +1,6 @@
-// The preload encrypts its archive if there's a key in the environment.
+// The preload encrypts its archive with the key in the environment, and won't start without one.
 
-import { copyFileSync } from "node:fs";
+import { copyFileSync, readdirSync } from "node:fs";
 import {
   anyArchiveKey,
   archiveKeys,
@@ -9,9 +9,11 @@ import {
 } from "@quorate/testkit/archive-keys";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";
+import { readPlain, writePlain } from "./support/plain-files.ts";
 import { preload, Project } from "./support/project.ts";
 
 const WRITE = `require("better-sqlite3")("shop.db").exec("create table the_secret_recipe (a)");`;
+const keyless = { ...preload, QUORATE_ARCHIVE_KEY: undefined };
 
 test("a relative key file is used, and its path is made absolute for child processes", async () => {
   const project = new Project();
@@ -20,7 +22,7 @@ test("a relative key file is used, and its path is made absolute for child proce
   const variables = { QUORATE_ARCHIVE: archive, QUORATE_ARCHIVE_KEY_FILE: "archive.key" };
   const script = `${WRITE} console.log(process.env.QUORATE_ARCHIVE_KEY_FILE);`;
 
-  const ended = await project.launch(script, { ...preload, ...variables }).ended;
+  const ended = await project.launch(script, { ...keyless, ...variables }).ended;
 
   expect(ended).toEqual({ exitCode: 0, output: `${project.path("archive.key")}\n` });
   expect(filesContaining(archive, "age-encryption.org/v1")).not.toEqual([]);
@@ -31,9 +33,30 @@ test("a key in the path variable stops the program, and isn't printed", async ()
   const archive = temporaryDirectory();
   const variables = { QUORATE_ARCHIVE: archive, QUORATE_ARCHIVE_KEY_FILE: archiveKeys.right };
 
-  const ended = await new Project().launch(WRITE, { ...preload, ...variables }).ended;
+  const ended = await new Project().launch(WRITE, { ...keyless, ...variables }).ended;
 
   expect(ended.exitCode).toBe(1);
   expect(ended.output).toMatch(/QUORATE_ARCHIVE_KEY_FILE: .*can't be read/);
   expect(ended.output).not.toMatch(anyArchiveKey);
 });
+
+test.each(["false", "true"])(
+  "a misspelled variable stops the program (standby: %s)",
+  async (standby) => {
+    const project = new Project();
+    const archive = temporaryDirectory();
+    writePlain(project.file, "old");
+    const variables = {
+      QUORATE_ARCHIVE: archive,
+      QUORATE_ARCHIV_KEY: archiveKeys.right,
+      QUORATE_STANDBY: standby,
+    };
+
+    const ended = await project.launch(WRITE, { ...keyless, ...variables }).ended;
+
+    expect(ended.exitCode).toBe(1);
+    expect(ended.output).toMatch(/QUORATE_ARCHIVE_KEY_FILE=.*QUORATE_ARCHIVE_KEY=none/);
+    expect(readdirSync(archive)).toEqual([]);
+    expect(readPlain(project.file)).toEqual(["old"]);
+  },
+);

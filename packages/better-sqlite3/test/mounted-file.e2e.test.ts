@@ -44,7 +44,8 @@ test.for([
 ])("a mounted file %s is rejected before the archive is used", async ([, script]) => {
   const archive = temporaryDirectory();
 
-  const running = runContainer(newVolume(script), "shop.db", { QUORATE_ARCHIVE: archive });
+  const variables = { QUORATE_ARCHIVE: archive, QUORATE_ARCHIVE_KEY: "none" };
+  const running = runContainer(newVolume(script), "shop.db", variables);
 
   await expect(running).rejects.toThrow(/mount the directory.*set QUORATE_DATA/);
   expect(readdirSync(archive)).toEqual([]);

@@ -8,9 +8,26 @@ import type { ArchiveKey } from "@quorate/raft";
 import { parseKeys } from "@quorate/raft/internal";
 
 export type ArchiveKeyOptions = {
+  readonly archive?: unknown;
   readonly archiveKey?: ArchiveKey | undefined;
   readonly archiveKeyFile?: string | undefined;
 };
+
+/**
+ * Returns the keys for a node's archive, or undefined if it doesn't have one. Throws
+ * `QUORATE_OPTIONS_INVALID` if they aren't set. Raft checks that too, but it doesn't know about key
+ * files or environment variables.
+ */
+export function requireArchiveKey(options: ArchiveKeyOptions): ArchiveKey | undefined {
+  if (options.archive === undefined) return undefined;
+  const key = readArchiveKey(options);
+  if (key !== undefined) return key;
+  const message = "this node has an archive, but neither `archiveKey` nor `archiveKeyFile` is set";
+  const hint =
+    "to encrypt the backups, run `age-keygen -o archive.key` and set " +
+    "QUORATE_ARCHIVE_KEY_FILE=archive.key. To store them unencrypted, set QUORATE_ARCHIVE_KEY=none";
+  throw invalidOption(message, hint, "archiveKey");
+}
 
 /** Returns the keys from whichever option is set. Throws `QUORATE_OPTIONS_INVALID`. */
 export function readArchiveKey(options: ArchiveKeyOptions): ArchiveKey | undefined {

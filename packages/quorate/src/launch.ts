@@ -8,7 +8,7 @@ import type { State } from "@quorate/state";
 import { IN_MEMORY, storageOf, transportOf } from "./adapters.ts";
 import { adminOptionsOf, advertiseAdmin, serveAdmin } from "./admin.ts";
 import { archiveAt } from "./archive.ts";
-import { readArchiveKey } from "./archive-key.ts";
+import { requireArchiveKey } from "./archive-key.ts";
 import { hasSecretVariable } from "./environment.ts";
 import { setExitCodeOnFailure } from "./exit-code.ts";
 import { defaultName, defaultVersion } from "./label.ts";
@@ -32,7 +32,7 @@ export async function launch<S extends State>(
     name: options.name ?? options.advertise?.name ?? defaultName(),
     version: options.version ?? options.advertise?.version ?? defaultVersion(),
     archive: typeof archive === "string" ? await archiveAt(archive) : archive,
-    archiveKey: archive && readArchiveKey(options),
+    archiveKey: requireArchiveKey(options),
     ...(await networkOptionsOf(placement, options)),
     ...(admin && advertiseAdmin(admin, options)),
     storage: storageOf(options),

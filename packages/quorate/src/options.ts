@@ -78,8 +78,8 @@ export type OwnOptions = {
   /**
    * Where to store continuous backups for point-in-time recovery. Each write reaches the archive
    * within about a second. Pass `s3://bucket/prefix`, a directory shared by all nodes, or an
-   * adapter. S3 requires the `@quorate/archive-s3` package. Defaults to `QUORATE_ARCHIVE`, or no
-   * archive if that isn't set.
+   * adapter, and also set `archiveKey` or `archiveKeyFile`. S3 requires the `@quorate/archive-s3`
+   * package. Defaults to `QUORATE_ARCHIVE`, or no archive if that isn't set.
    */
   readonly archive?: string | Archive | AdapterModule | undefined;
   /**

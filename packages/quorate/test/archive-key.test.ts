@@ -34,6 +34,7 @@ test.each([
 });
 
 test.each([
+  ["a misspelled variable", {}, { QUORATE_ARCHIV_KEY: right }, /neither `archiveKey` nor/],
   ["an empty key", {}, { QUORATE_ARCHIVE_KEY: "" }, /QUORATE_ARCHIVE_KEY: .*contain a key/],
   ["an empty path", {}, { QUORATE_ARCHIVE_KEY_FILE: "" }, /QUORATE_ARCHIVE_KEY_FILE: /],
   ["an empty file", { archiveKeyFile: keyFileWith("") }, {}, /`archiveKeyFile` doesn't contain/],

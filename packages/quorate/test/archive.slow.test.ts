@@ -8,13 +8,14 @@ import { directoryArchive } from "@quorate/archive-directory";
 import { listArchive } from "@quorate/raft";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { build } from "rolldown";
-import { afterEach, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { archiveAt } from "../src/archive.ts";
 import { start } from "../src/index.ts";
 
 const state = {};
 const module = import.meta.resolve("@quorate/archive-directory");
 
+beforeEach(() => void vi.stubEnv("QUORATE_ARCHIVE_KEY", "none"));
 afterEach(() => void vi.unstubAllEnvs());
 
 test.each<[string, (path: string) => object]>([

@@ -81,7 +81,7 @@ test("age-encryption is only loaded for a key, and the error says so if it's mis
     });
     const { start } = await import("quorate");
     const options = { ...${JSON.stringify(options)}, onEvent() {} };
-    const node = await start(options);
+    const node = await start({ ...options, archiveKey: "none" });
     await node.ready();
     await node.close();
     console.log("ran without a key");
@@ -91,6 +91,6 @@ test("age-encryption is only loaded for a key, and the error says so if it's mis
   expect(lines).toEqual([
     "ran without a key",
     "loading age",
-    expect.stringMatching(/age-encryption package, which isn't installed.*npm install age-encr/),
+    expect.stringMatching(/which isn't installed.*npm install age-encryption.*is bundled/),
   ]);
 });

@@ -23,7 +23,8 @@ const archive = archiveBeside(data);
 // Don't do this in production, where creating the directory would hide the fact that a network
 // share isn't mounted.
 mkdirSync(archive, { recursive: true });
-const { db, app } = await openShop({ id, data, archive, members: Object.fromEntries(peers) });
+const options = { id, data, archive, archiveKey: "none", members: Object.fromEntries(peers) };
+const { db, app } = await openShop(options);
 // A failed node can't recover, so exit to let the demo know about the failure.
 db.node.signal.addEventListener("abort", () => {
   console.error(db.node.signal.reason);

@@ -52,7 +52,9 @@ export async function undoMistake(shop: Shop, { before, index }: Mistake): Promi
   const args = [...start, "restore", archiveBeside(data), "--at", time, "--to", file];
   log(`quorate restore archive --at ${time} --to before.db`);
   rmSync(file, { force: true });
-  await promisify(execFile)(program, args, { signal });
+  // The user may have set a key for a real archive, but the demo's isn't encrypted.
+  const env = { ...process.env, QUORATE_ARCHIVE_KEY: "none", QUORATE_ARCHIVE_KEY_FILE: undefined };
+  await promisify(execFile)(program, args, { env, signal });
 
   const { copied } = await askLeader(shop, "POST", "/orders/copy-back");
   log(`restored ${copied} orders from before.db without stopping the shop`);

@@ -68,7 +68,11 @@ class Simulation {
   #start(id: string) {
     const transport = this.faults.wrap(this.cluster.network.transport(id));
     const members = Object.fromEntries(this.#ids.map((each) => [each, each]));
-    const witness = this.#ids.length === 2 && { archive: this.#archiveOf(id), witness: true };
+    const witness = this.#ids.length === 2 && {
+      archive: this.#archiveOf(id),
+      archiveKey: "none",
+      witness: true,
+    };
     return this.cluster.start(id, { node: { transport, members, ...witness } });
   }
 

@@ -419,7 +419,7 @@ describe("a standby takes over", () => {
     "right away after restoring a backup onto the old %s",
     async (role) => {
       const archive = memoryArchive();
-      const cluster = await StandbyCluster.startNodes({ node: { archive } });
+      const cluster = await StandbyCluster.startNodes({ node: { archive, archiveKey: "none" } });
       const old = await cluster.startApplications();
       await cluster.settle(old.database.execute(WRITE));
       await cluster.clock.run(3000);

@@ -14,7 +14,7 @@ type Variables = NodeJS.ProcessEnv;
 const PACKAGE = join(import.meta.dirname, "../..");
 const ORIGINAL = "node_modules/better-sqlite3";
 
-const common = { QUORATE_OPTIONS_FILE: "options.mjs" };
+const common = { QUORATE_OPTIONS_FILE: "options.mjs", QUORATE_ARCHIVE_KEY: "none" };
 
 export const preload = {
   NODE_OPTIONS: "--import @quorate/better-sqlite3/register",

@@ -22,7 +22,7 @@ const specialParsers: Readonly<Record<string, Parser>> = {
   access: parseAccess,
 };
 
-/** An empty variable doesn't count as unset for these keys, as that would turn off encryption. */
+/** An empty variable is an error for these keys, so it can't fall back to a `none` in the file. */
 const KEYS_THAT_KEEP_EMPTY = ["archiveKey", "archiveKeyFile"];
 
 /** Maps nested config keys to the top-level names that `start` uses for the same options. */

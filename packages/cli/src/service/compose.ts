@@ -11,7 +11,7 @@ import {
 import { check, schema } from "@quorate/contracts/adapter-kit";
 import type { NodeStores } from "@quorate/raft";
 import { checkWitness, loadKeyring } from "@quorate/raft/internal";
-import { archiveAt, readArchiveKey } from "quorate/internal";
+import { archiveAt, requireArchiveKey } from "quorate/internal";
 import type { StorageContext } from "../adapters.ts";
 import type { CheckedConfig, Rows } from "../config/types.ts";
 
@@ -39,8 +39,8 @@ export async function checkAdapters(
 ): Promise<{ readonly warnings: readonly string[]; readonly isRemote: boolean }> {
   await composeStores(checked, { directory: checked.config.data, onEvent: () => {} });
   const { warnings = [], isRemote = false } = await composeTransport(checked);
-  const archive = await composeArchive(checked);
-  if (archive !== undefined) await loadKeyring(readArchiveKey(checked.config));
+  await composeArchive(checked);
+  await loadKeyring(requireArchiveKey(checked.config));
   return { warnings: [...checked.warnings, ...warnings], isRemote };
 }
 

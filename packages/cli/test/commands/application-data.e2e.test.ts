@@ -19,7 +19,7 @@ import { run } from "../support/run.ts";
 const storages = { file: files, sqlite };
 
 function startApplication(
-  options: Pick<Parameters<typeof RaftNode.start>[0], "storage" | "archive">,
+  options: Pick<Parameters<typeof RaftNode.start>[0], "storage" | "archive" | "archiveKey">,
 ) {
   const stateMachine = {
     apply: (commands: readonly unknown[]) => commands.map(() => undefined),
@@ -38,6 +38,7 @@ async function applicationRoot(type: keyof typeof storages = "file"): Promise<st
   await using node = await startApplication({
     storage: storages[type](join(root, "data")),
     archive,
+    archiveKey: "none",
   });
   await node.ready();
   await node.propose(Uint8Array.of(10));
@@ -108,7 +109,7 @@ test("the library refuses Quorate's data, even after the CLI has rebuilt it", as
   const root = temporaryDirectory();
   const archive = join(root, "archive");
   mkdirSync(archive);
-  await using db = await openDatabase({ data: join(root, "data"), archive });
+  await using db = await openDatabase({ data: join(root, "data"), archive, archiveKey: "none" });
   await db.migrate(["create table orders (item)"]);
   await db.close();
   await quorate(root, "recover --data /data --into /recovered --yes");

@@ -38,7 +38,12 @@ afterEach(() => {
 
 /** Runs the node in the directory `name` for one note and one lock. */
 async function write(name: string, text: string) {
-  await using node = await start({ state, data: at(name), archive: at("archive") });
+  await using node = await start({
+    state,
+    data: at(name),
+    archive: at("archive"),
+    archiveKey: "none",
+  });
   const revision = await node.call.notes.add(text);
   await node.call.locks.endRestoreWait();
   const { token, release } = await locks(node).acquire(text);

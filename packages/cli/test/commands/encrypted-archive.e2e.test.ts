@@ -106,7 +106,7 @@ test("a restore with the wrong key doesn't create the data directory", async () 
 
 test.each([
   ["archiveKey", { archiveKey: right }, {}],
-  ["QUORATE_ARCHIVE_KEY_FILE", {}, { QUORATE_ARCHIVE_KEY_FILE: rightFile }],
+  ["QUORATE_ARCHIVE_KEY_FILE", { archiveKey: undefined }, { QUORATE_ARCHIVE_KEY_FILE: rightFile }],
 ])("a database that's encrypted using %s can be restored to a file", async (_, options, env) => {
   for (const [name, value] of Object.entries<string>(env)) vi.stubEnv(name, value);
   const path = temporaryDirectory();

@@ -19,7 +19,7 @@ test("an archive from the adapter table can be written, verified and restored", 
   const adapters: Adapters = { ...defaultAdapters, archives };
   const program = { ...sampleProgram, adapters };
   const start = async (data: string) => {
-    const config = { id: "n1", data, members, listen, archive: "used://shop" };
+    const config = { id: "n1", data, members, listen, archive: "used://shop", archiveKey: "none" };
     const checked = checkConfig(config, "test", { adapters });
     return startServer(sampleService, checked, { write: () => {} });
   };

@@ -23,6 +23,7 @@ async function check(keys: object, env: Record<string, string>) {
 test.each([
   ["archiveKey", { archiveKey: [right, retired] }, {}],
   ["archiveKeyFile", { archiveKeyFile: keyFile }, {}],
+  ["`none`", { archiveKey: "none" }, {}],
   ["QUORATE_ARCHIVE_KEY", {}, { QUORATE_ARCHIVE_KEY: `${right},none` }],
   ["QUORATE_ARCHIVE_KEY_FILE", {}, { QUORATE_ARCHIVE_KEY_FILE: keyFile }],
 ])("a valid %s is accepted", async (_, keys, env) => {
@@ -30,6 +31,17 @@ test.each([
 });
 
 test.each([
+  ["an archive without a key", {}, {}, "QUORATE_ARCHIVE_KEY=none"],
+  ["a misspelled variable", {}, { QUORATE_ARCHIV_KEY: right }, "QUORATE_ARCHIVE_KEY=none"],
+  ["an empty key", { archiveKey: "" }, {}, "doesn't contain a key"],
+  ["a null key", { archiveKey: null }, {}, "archiveKey"],
+  ["an empty key file", { archiveKeyFile: keyFileWith("") }, {}, "doesn't contain a key"],
+  [
+    "an empty variable over none",
+    { archiveKey: "none" },
+    { QUORATE_ARCHIVE_KEY: "" },
+    "contain a key",
+  ],
   ["an empty key variable", {}, { QUORATE_ARCHIVE_KEY: "" }, "doesn't contain a key"],
   ["an empty path variable", {}, { QUORATE_ARCHIVE_KEY_FILE: "" }, "archiveKeyFile"],
   ["a key in quotes", {}, { QUORATE_ARCHIVE_KEY: `"${right}"` }, "isn't an age secret key"],

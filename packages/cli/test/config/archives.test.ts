@@ -21,7 +21,7 @@ const archives: NonNullable<Adapters["archives"]> = {
 
 async function check(keys: object, table = archives) {
   const adapters = { ...defaultAdapters, archives: table };
-  const file = { id: "n1", data: "d", members, ...keys };
+  const file = { id: "n1", data: "d", members, archiveKey: "none", ...keys };
   return checkAdapters(checkConfig(file, "test", { adapters }));
 }
 

@@ -40,7 +40,7 @@ it.each(commands)("%s names the package for a database, and writes nothing", asy
 
 it.each(commands)("%s does not need the package for tables", async (command) => {
   const paths = newPaths();
-  const node = await start({ data: paths.data, archive: paths.archive, state });
+  const node = await start({ data: paths.data, archive: paths.archive, archiveKey: "none", state });
   await node.call.notes.set({ key: "motto", text: "Drink more" });
   await node.takeSnapshot();
   await node.close();

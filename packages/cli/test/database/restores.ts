@@ -17,7 +17,8 @@ const CONTENT = `select count(*) || ' orders, version ' || (select * from pragma
   || ', ' || (select * from pragma_integrity_check) as content from orders`;
 
 export const newPath = () => join(temporaryDirectory(), "new");
-export const open = (options: DatabaseOptions) => openDatabase({ data: newPath(), ...options });
+export const open = (options: DatabaseOptions) =>
+  openDatabase({ data: newPath(), archiveKey: "none", ...options });
 const indexOf = (db: Database) => db.node.raft.currentStatus().commitIndex;
 const isEmpty = (error: unknown) =>
   /no such table|QUORATE_OPTIONS_INVALID\/noDatabase/.test(String(error));

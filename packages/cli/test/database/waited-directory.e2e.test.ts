@@ -17,7 +17,7 @@ import { newPath, open } from "./restores.ts";
 type Place = { readonly archive: string; readonly data: string };
 
 const state = { locks: locks.state };
-const common = { state, onEvent() {} };
+const common = { state, archiveKey: "none", onEvent() {} };
 const TOKEN = 5e15;
 
 const nodes = {
@@ -28,7 +28,11 @@ const nodes = {
   "the service"(place: Place) {
     const members = { n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" } };
     const listen = { peer: "127.0.0.1:0", http: "127.0.0.1:0" };
-    const config = checkConfig({ id: "n1", members, listen, ...place }, "test", { adapters });
+    const config = checkConfig(
+      { id: "n1", members, listen, archiveKey: "none", ...place },
+      "test",
+      { adapters },
+    );
     return startServer({ state, version: "1.0.0" }, config, { write() {} });
   },
 };

@@ -2,7 +2,7 @@
 # first, as described in the README.
 x-node: &node
   build: .
-  # Passes QUORATE_ARCHIVE and its credentials to the nodes, if you've set them.
+  # Passes QUORATE_ARCHIVE, its key and its credentials to the nodes, if you've set them.
   env_file: .env
   environment:
     QUORATE_PEERS: peers:7100

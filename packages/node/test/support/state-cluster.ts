@@ -98,6 +98,7 @@ export class Cluster {
       },
       // Time stands still while a test awaits `close()`, which stands for a crash there.
       closeTimeoutMs: 0,
+      archiveKey: "none",
       clock: this.clock,
       wallClock: () => 1_700_000_000_000 + this.clock.now(),
       random: this.#random,

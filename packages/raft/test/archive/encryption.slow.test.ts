@@ -12,7 +12,7 @@ const deniedError = { code: denied.code, details: { reason: denied.reason } };
 
 beforeEach(useSynchronousCrypto);
 
-async function restart(cluster: ArchivedCluster, id: string, archiveKey: ArchiveKey | undefined) {
+async function restart(cluster: ArchivedCluster, id: string, archiveKey: ArchiveKey) {
   await cluster.clock.settle(cluster.node(id).close());
   await cluster.start(id, { archiveKey });
   await cluster.clock.run(1000);
@@ -47,7 +47,7 @@ function markersIn({ objects }: ArchivedCluster): string[] {
 }
 
 describe.each([
-  { fault: "no key", archiveKey: undefined },
+  { fault: "none as its key", archiveKey: "none" },
   { fault: "the wrong key", archiveKey: otherKey },
   { fault: "the wrong key and none", archiveKey: [otherKey, "none"] },
 ])("a node with $fault", ({ archiveKey }) => {
@@ -122,11 +122,11 @@ describe.each([
 
 describe.each([0, 3000])("when uploads take %i ms", (uploadMs) => {
   test.each(["n1", "n2", "n3"])(
-    "a new cluster never uploads plain text, even if %s starts first and has no key",
+    "a new cluster never uploads plain text, even if %s starts first with none as its key",
     async (keyless) => {
       const cluster = new ArchivedCluster(3, { archiveKey: newKey });
       cluster.uploadMs = uploadMs;
-      await cluster.start(keyless, { archiveKey: undefined });
+      await cluster.start(keyless, { archiveKey: "none" });
       await cluster.clock.run(1000);
       for (const id of cluster.ids) if (id !== keyless) await cluster.start(id);
 
@@ -276,23 +276,20 @@ test("a leader replaces a corrupted encrypted segment with a snapshot", async ()
   expect(await cluster.restore({ archiveKey: newKey })).toBe("abc");
 });
 
-test("a node that used to have a key only uploads plain text if it's told to", async () => {
-  const cluster = await new ArchivedCluster(1, { archiveKey: newKey }).startAll();
-  await cluster.write("a");
-  await cluster.stop("n1");
-  cluster.objects.clear();
+test.for([undefined, "", [], "# a comment"])(
+  "a node doesn't start if its key is %j",
+  async (archiveKey) => {
+    const cluster = new ArchivedCluster(1, { archiveKey });
 
-  await cluster.start("n1", { archiveKey: undefined });
-  await restart(cluster, "n1", undefined);
-  await cluster.write("b", 10_000);
-  expect(cluster.objects.size).toBe(0);
-  expect(conditionsOf(cluster, "n1")).toMatchObject([denied]);
+    await expect(cluster.start("n1")).rejects.toMatchObject({
+      code: "QUORATE_OPTIONS_INVALID",
+      hint: expect.stringMatching(/key.*"none"/),
+    });
 
-  await restart(cluster, "n1", "none");
-  await restart(cluster, "n1", undefined);
-  await cluster.write("c");
-  expect(await cluster.restore()).toBe("abc");
-});
+    expect(cluster.disks.get("n1")).toEqual(memoryDisk());
+    expect(cluster.objects.size).toBe(0);
+  },
+);
 
 test("a node that never had the key doesn't upload over a damaged, unmarked archive", async () => {
   const cluster = await new ArchivedCluster(1, { archiveKey: newKey }).startAll();
@@ -301,7 +298,7 @@ test("a node that never had the key doesn't upload over a damaged, unmarked arch
   for (const key of markersIn(cluster)) cluster.objects.delete(key);
   for (const key of cluster.keys("log").slice(-3)) cluster.objects.set(key, new Uint8Array(1));
 
-  await cluster.start("n1", { archiveKey: undefined });
+  await cluster.start("n1", { archiveKey: "none" });
   await cluster.write("g", 10_000);
 
   expect(plainObjectsIn(cluster)).toEqual([]);

@@ -39,7 +39,7 @@ test.each([
 });
 
 test("with an archive, the first start is quiet but losing every disk is reported", async () => {
-  const options = { archive: memoryArchive() };
+  const options = { archive: memoryArchive(), archiveKey: "none" };
   const lost = await fleet.bootstrap(options);
   await fleet.run(2000);
   expect(lost.flatMap(reported)).toEqual([]);

@@ -77,7 +77,7 @@ describe.each([false, true])("with zeroCopy %s, an empty snapshot", (zeroCopy) =
 
   test("is restored from an archive", async () => {
     const archive = memoryArchive();
-    const cluster = await newCluster(1).startAll(() => ({ archive }));
+    const cluster = await newCluster(1).startAll(() => ({ archive, archiveKey: "none" }));
     await cluster.write(10);
     await cluster.clock.settle(cluster.close());
     await cluster.startFrom(await readArchive(archive, { at: 5 }));

@@ -97,7 +97,7 @@ test("an archive restore replaces leftover state, even after a slow first snapsh
   const store = memorySnapshotStore(cluster.disks.get("n1"));
   const full = new QuorateError({ code: "QUORATE_STORAGE_FULL", message: "no space" });
   vi.spyOn(store, "create").mockRejectedValueOnce(full);
-  await cluster.startAll(() => ({ archive, snapshots: { store } }));
+  await cluster.startAll(() => ({ archive, archiveKey: "none", snapshots: { store } }));
   await cluster.clock.run(11_000);
   await cluster.write(10);
   await cluster.clock.settle(cluster.close());
@@ -117,7 +117,11 @@ test("the earliest writes can be restored even if the archive was down at first"
   const put = vi.spyOn(archive, "put").mockRejectedValue(new Error("connection refused"));
   const cluster = new SumCluster(1);
   const store = memorySnapshotStore(cluster.disks.get("n1"));
-  await cluster.startAll(() => ({ archive, snapshots: { store, everyEntries: 2 } }));
+  await cluster.startAll(() => ({
+    archive,
+    archiveKey: "none",
+    snapshots: { store, everyEntries: 2 },
+  }));
   await cluster.write(10);
   put.mockRestore();
   await cluster.clock.run(6000);

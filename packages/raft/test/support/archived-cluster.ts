@@ -48,6 +48,7 @@ export class ArchivedCluster extends TestCluster {
     const store = memorySnapshotStore(this.disks.get(id));
     return super.start(id, {
       archive: this.#failingArchive(),
+      archiveKey: "none",
       onEvent: (event) => {
         if (fullCodeOf(event).includes("ARCHIVE")) this.reports.push(`${id} ${fullCodeOf(event)}`);
       },

@@ -35,7 +35,13 @@ export class Pair extends Fleet {
   override start(number: number, options: InstanceOptions = {}): Promise<Instance> {
     const place = { peers: [1, 2].map(addressOf), voters: undefined };
     const archive = this.#archiveOf(number);
-    return super.start(number, { ...place, archive, witness: true, ...options });
+    return super.start(number, {
+      ...place,
+      archive,
+      archiveKey: "none",
+      witness: true,
+      ...options,
+    });
   }
 
   restart(

@@ -14,7 +14,7 @@ async function encryptedPair() {
 }
 
 describe.each([
-  { fault: "no key", archiveKey: undefined },
+  { fault: "none as its key", archiveKey: "none" },
   { fault: "the wrong key", archiveKey: otherKey },
 ])("a node with $fault", ({ archiveKey }) => {
   test("takes over from a failed leader, but doesn't upload", async () => {

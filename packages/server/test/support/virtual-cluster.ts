@@ -64,6 +64,7 @@ export class VirtualCluster implements AsyncDisposable {
       clock: this.clock,
       wallClock: () => epochMs + this.clock.now(),
       random: this.#random,
+      archiveKey: "none",
       onEvent: () => {},
       ...options,
       raft: { electionTimeoutMs: [150, 300], heartbeatMs: 50, ...options.raft },

@@ -431,6 +431,7 @@ export class Machine implements ObservedNode {
         snapshots: { ...tuning, store: simulatedSnapshots(handle) },
       }),
       ...(bucket && { archive: bucket.archiveOf({ id: this.id, process }), witness: true }),
+      archiveKey: "none",
       random: this.#random.next,
       ...this.#cluster.forwarding.narrow(this.settings, this.#random),
       onEvent: (event) => this.#onEvent(boot, event),

@@ -149,7 +149,7 @@ export class Instance {
       cluster: "deploys",
       peers: isAlone || site.broker !== undefined ? undefined : "app.internal:7100",
       voters,
-      ...(archive && { archive, witness: true }),
+      ...(archive && { archive, archiveKey: "none", witness: true }),
       state,
       transport: isAlone ? undefined : site.network.transport(this.#host),
       clock: new ProcessClock(process, { originMs, rate: 1 }),

@@ -62,6 +62,7 @@ export class Life {
       clock: new ProcessClock(process, { originMs: 0, rate: 1 }),
       wallClock: () => world.nowMs,
       archive: store.seenBy({ world, process }),
+      archiveKey: "none",
       archiveRetentionMs,
       onEvent: () => {},
     });

@@ -30,7 +30,13 @@ export async function simulateArchive(seed: number): Promise<Readonly<Record<str
       host.world.settleAfterEveryEvent();
       const snapshots = { ...options.snapshots, pinnedBytes };
       const archive = store.seenBy(host);
-      const node = await RaftNode.start({ ...options, snapshots, archive, archiveRetentionMs });
+      const node = await RaftNode.start({
+        ...options,
+        snapshots,
+        archive,
+        archiveKey: "none",
+        archiveRetentionMs,
+      });
       nodes.push(node);
       return node;
     },

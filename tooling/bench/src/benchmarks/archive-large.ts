@@ -33,7 +33,7 @@ const PRINT_PEAK = `data:text/javascript,${encodeURIComponent(`
 
 /** Returns `archive-large`, and `archive-large-encrypted`, which runs the same steps with a key. */
 export function largeArchiveBenchmarks(sizeMiB: number, { usesSources = false } = {}): Benchmark[] {
-  const benchmark = (name: string, archiveKey?: string): Benchmark => ({
+  const benchmark = (name: string, archiveKey = "none"): Benchmark => ({
     name,
     group: "archive-large",
     unit: "MiB",
@@ -48,7 +48,7 @@ export function largeArchiveBenchmarks(sizeMiB: number, { usesSources = false } 
   ];
 }
 
-async function measureSteps(settings: Settings, archiveKey: string | undefined): Promise<Sample> {
+async function measureSteps(settings: Settings, archiveKey: string): Promise<Sample> {
   const { sizeMiB, sampleMs, usesSources } = settings;
   await using resources = new AsyncDisposableStack();
   const archive = await startS3(resources);
@@ -110,8 +110,7 @@ async function measureSteps(settings: Settings, archiveKey: string | undefined):
 }
 
 /** Saves the key in `folder`, and returns the flags that tell the CLI to read it from there. */
-function keyFlags(folder: string, archiveKey: string | undefined): string[] {
-  if (archiveKey === undefined) return [];
+function keyFlags(folder: string, archiveKey: string): string[] {
   const path = join(folder, "archive.key");
   writeFileSync(path, archiveKey);
   return ["--archive-key-file", path];

@@ -22,7 +22,7 @@ export function snapshotArchiveBenchmarks(
   sizeMiB: number,
   node: NodeCommand = withBuiltPackages,
 ): Benchmark[] {
-  const benchmark = (name: string, archiveKey?: string): Benchmark => ({
+  const benchmark = (name: string, archiveKey = "none"): Benchmark => ({
     name,
     group: "archive-snapshot",
     unit: "MiB",
@@ -65,7 +65,7 @@ async function restore(node: NodeCommand, shared: Shared): Promise<Sample["detai
   const { archive, archiveKey, sizeMiB } = shared;
   using data = temporaryFolder("bench");
   const [program, ...args] = [...node(), join(programs, "restore.ts"), archive, data.path];
-  if (archiveKey !== undefined) args.push(archiveKey);
+  args.push(archiveKey);
   const startMs = performance.now();
   const peakMiB = Number(await run([program, ...args], { deadlineMs: 900_000 }));
   const seconds = (performance.now() - startMs) / 1000;

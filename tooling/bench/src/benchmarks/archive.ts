@@ -67,7 +67,7 @@ function pairOf(name: string, start: Start, baseline?: string): Benchmark[] {
   ];
 }
 
-function withArchive(start: Start, archiveKey?: string): Benchmark["open"] {
+function withArchive(start: Start, archiveKey = "none"): Benchmark["open"] {
   return async (resources) => {
     const running = await start(resources, { archive: await startS3(resources), archiveKey });
     return async (sampleMs) => {

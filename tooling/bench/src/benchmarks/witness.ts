@@ -85,7 +85,11 @@ function latency(command: Command, operation: Operation, bucketMs: number): Benc
 async function startCluster(resources: AsyncDisposableStack, command: Command, nodes: number) {
   Object.assign(process.env, s3Credentials);
   const s3 = resources.use(await S3Server.start());
-  const system = quorate(command, { archive: s3.urlOf("bench"), witness: nodes === 2 });
+  const system = quorate(command, {
+    archive: s3.urlOf("bench"),
+    archiveKey: "none",
+    witness: nodes === 2,
+  });
   const cluster = resources.use(await Deployment.start(system, nodes));
   await untilWhole(cluster);
   return { s3, cluster };

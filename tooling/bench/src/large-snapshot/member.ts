@@ -14,7 +14,7 @@ export interface Settings {
   readonly controlPort: number;
   /** The path of the archive's directory. */
   readonly archive: string;
-  readonly archiveKey: string | undefined;
+  readonly archiveKey: string;
   readonly sizeMiB: number;
 }
 

@@ -39,6 +39,7 @@ const db = await openDatabase({
   state: { notes },
   admin: { port: 0, client: own.client },
   archive,
+  archiveKey: "none",
   // Lower the retention limits. With the defaults, these histories would still be growing at the
   // end of the run.
   archiveRetentionMs: 7 * 60_000,

@@ -47,7 +47,7 @@ export async function recordCycle() {
 
   const archive = join(folder.path, "archive");
   mkdirSync(archive);
-  await using db = await openDatabase({ ...options, archive });
+  await using db = await openDatabase({ ...options, archive, archiveKey: "none" });
   for (let row = 0; row < CYCLE_SEGMENTS; row += 1) {
     await db.sql`insert into orders values (${row})`;
   }

@@ -16,7 +16,7 @@ export interface MemberOptions {
   readonly from?: string;
   /** The URL of the archive to upload to, if any. */
   readonly archive?: string | undefined;
-  /** The key to encrypt the archive with, if any. */
+  /** The key to encrypt the archive with, or `none`. Required if there's an archive. */
   readonly archiveKey?: string | undefined;
   /** The database engine that `sql/application` should use. */
   readonly engine?: Engine;

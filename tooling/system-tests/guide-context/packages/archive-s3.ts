@@ -2,3 +2,4 @@
 import type { RaftNode } from "@quorate/raft";
 
 export declare const raftOptions: Parameters<typeof RaftNode.start>[0];
+export declare const archiveKey: string;

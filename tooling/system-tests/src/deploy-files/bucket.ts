@@ -1,4 +1,5 @@
 // Starts a real S3 server on this host, at an address that containers and pods can reach.
+import { archiveKeys } from "@quorate/testkit/archive-keys";
 import { s3Credentials, S3Server } from "@quorate/testkit/s3-server";
 import { onTestFinished } from "vitest";
 import type { Shell } from "./shell.ts";
@@ -13,6 +14,7 @@ export async function startBucket(shell: Shell): Promise<Bucket> {
   const url = "s3://shop/production";
   const variables = {
     QUORATE_ARCHIVE: url,
+    QUORATE_ARCHIVE_KEY: archiveKeys.right,
     AWS_REGION: "eu-west-1",
     AWS_ENDPOINT_URL: server.endpoint,
     ...s3Credentials,

@@ -56,5 +56,5 @@ async function generate(shell: Shell, template: Template): Promise<void> {
   const clone = shell.in(root, { FOLDER: shell.folder });
   await clone.run(`pnpm create-quorate "$FOLDER" --template ${template} --name seats`);
   await clone.run('pnpm pack-all "$FOLDER" @quorate/archive-s3');
-  await shell.run("npm install --package-lock-only");
+  await shell.run("npm install --package-lock-only age-encryption");
 }

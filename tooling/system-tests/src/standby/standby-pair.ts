@@ -22,6 +22,7 @@ export async function startPair(archive: string): Promise<readonly [PairNode, Pa
       QUORATE_STANDBY: "true",
       QUORATE_WITNESS: "true",
       QUORATE_ARCHIVE: archive,
+      QUORATE_ARCHIVE_KEY: "none",
       QUORATE_PEERS: `127.0.0.1:${peer1},127.0.0.1:${peer2}`,
       QUORATE_LISTEN: `127.0.0.1:${peerPort}`,
       QUORATE_ADMIN: String(adminPort),

@@ -19,7 +19,7 @@ beforeEach(() => void Object.assign(process.env, s3Credentials));
 const SECRET = "the-secret-recipe";
 const { right, wrong, retired } = archiveKeys;
 
-test("a leader with a missing or wrong key is reported, and nothing leaks", async () => {
+test("a leader with `none` or the wrong key is reported, and nothing leaks", async () => {
   await using s3 = await S3Server.start();
   const site = await createSite(s3, ["n1", "n2", "n3"]);
   await Promise.all(["n1", "n2", "n3"].map((id) => restart(site, id, { archiveKey: right })));
@@ -28,7 +28,7 @@ test("a leader with a missing or wrong key is reported, and nothing leaks", asyn
   await untilArchived(site, "n1");
   const outputs: string[] = [];
 
-  for (const keys of [{}, { archiveKey: wrong }]) {
+  for (const keys of [{ archiveKey: "none" }, { archiveKey: wrong }]) {
     await restart(site, "n3", keys);
     await expect.poll(() => deniedNodes(site)).toEqual(["n3"]);
     await untilLeader(site, "n3", () => true);

@@ -75,7 +75,7 @@ test("a node restarts with wrong credentials, and reports them without the secre
 
 async function startService(nodes: number, archive: string): Promise<Cluster> {
   const options = { command: serverCommand(), nodes, transport: "tcp", storage: "file" };
-  const cluster = await Cluster.create({ ...options, config: { archive } });
+  const cluster = await Cluster.create({ ...options, config: { archive, archiveKey: "none" } });
   onTestFinished(() => cluster.close());
   await cluster.startAll();
   return cluster;

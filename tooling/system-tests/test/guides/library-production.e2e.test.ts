@@ -3,6 +3,7 @@ import { register } from "@prometheus-io/client";
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import { healthOf } from "@quorate/raft";
 import { tcp } from "@quorate/transport-tcp";
+import { archiveKeys } from "@quorate/testkit/archive-keys";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { ProductionGuide, type SumNode } from "../../src/guides/production.ts";
 
@@ -70,12 +71,13 @@ test("a node that lost its disk catches up, and its vote counts again", async ()
 
 test("the archive receives every write and passes verification", async () => {
   const { archive } = await guide.run("directoryArchive(", {}, ["archive"]);
-  const [n1] = await guide.startCluster(() => ({ archive }));
+  const archiveKey = archiveKeys.right;
+  const [n1] = await guide.startCluster(() => ({ archive, archiveKey }));
   const { index } = await n1.propose(Uint8Array.of(10), { forward: true });
 
   const verify = async () => {
     const log = vi.fn<(...values: unknown[]) => void>();
-    await guide.run("verifyArchive(", { archive, console: { log } });
+    await guide.run("verifyArchive(", { archive, archiveKey, console: { log } });
     return log.mock.calls;
   };
   const period = { to: { index: expect.toSatisfy((last) => last >= index) } };

@@ -17,6 +17,7 @@ import {
 } from "@quorate/raft";
 import { fileLogStorage, files } from "@quorate/storage-file";
 import { sqlite } from "@quorate/storage-sqlite";
+import { archiveKeys } from "@quorate/testkit/archive-keys";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { nats } from "@quorate/transport-nats";
 import { NatsServer } from "@quorate/transport-nats/test-server";
@@ -74,6 +75,7 @@ function siteIn(root: string, data: Data) {
       bootstrapUntil,
       transport: network.transport(id),
       archive: directoryArchive(join(root, "archive")),
+      archiveKey: archiveKeys.right,
       ...data(join(root, directory)),
     });
 }
@@ -105,7 +107,8 @@ async function runScript(root: string, name: string): Promise<void> {
   writeFileSync(join(root, "script.mts"), placeholder + code);
   symlinkSync(join(import.meta.dirname, "../../node_modules"), join(root, "node_modules"));
   const args = ["script.mts"];
-  await promisify(execFile)(process.execPath, args, { cwd: root });
+  const env = { ...process.env, ARCHIVE_KEY: archiveKeys.right };
+  await promisify(execFile)(process.execPath, args, { cwd: root, env });
 }
 
 test.each([
@@ -135,7 +138,9 @@ test("a durable state machine is restored from the archive", async () => {
   await writeThreeAndStop([alone]);
   // Turn the archive on late, so that it starts with a snapshot rather than the first entry.
   const archive = directoryArchive(temporaryDirectory());
-  await writeThreeAndStop([await start({ ...durable(join(root, "old")), archive })]);
+  await writeThreeAndStop([
+    await start({ ...durable(join(root, "old")), archive, archiveKey: "none" }),
+  ]);
 
   const { storage, stateMachine } = durable(join(root, "new"));
   const into = { storage, snapshots: { store: stateMachine.snapshots } };

@@ -21,6 +21,7 @@ test("a database that must exist is restored after its waiting program was kille
     QUORATE_DATABASE: join(temporaryDirectory(), "shop.db"),
     QUORATE_DATA: join(temporaryDirectory(), "node"),
     QUORATE_ARCHIVE: temporaryDirectory(),
+    QUORATE_ARCHIVE_KEY: "none",
   };
   const place = { cwd: import.meta.dirname, env };
   const read = program("{ fileMustExist: true }", `prepare("select a from t").get()`);

@@ -24,6 +24,7 @@ test.each([
   await using broker = await NatsServer.start();
   for (const [name, value] of Object.entries(s3Credentials)) vi.stubEnv(name, value);
   vi.stubEnv("QUORATE_ARCHIVE", bucket.urlOf("production"));
+  vi.stubEnv("QUORATE_ARCHIVE_KEY", "none");
   vi.stubEnv("QUORATE_WITNESS", "true");
   const servers = [broker.url];
   await using one = await startWith({ data: temporaryDirectory(), transport: nats({ servers }) });

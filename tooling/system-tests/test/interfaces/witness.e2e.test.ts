@@ -59,7 +59,7 @@ test("a worker rejects a directory that only it has loaded", async () => {
   const data = join(temporaryDirectory(), "data");
   const module = import.meta.resolve("@quorate/archive-directory");
   const archive = { module, export: "directoryArchive", options: "/mnt/share" };
-  const starting = start({ state, data, archive, witness: true, worker: true });
+  const starting = start({ state, data, archive, archiveKey: "none", witness: true, worker: true });
   await expect(starting).rejects.toThrow("can't be used as a witness");
   expect(existsSync(data)).toBe(false);
 });

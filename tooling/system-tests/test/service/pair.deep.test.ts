@@ -30,7 +30,13 @@ async function prepare({ usesNats = false, isNamed = false }) {
     const members = Object.fromEntries(places.map((id) => [id, memberAt(id)]));
     const peers = places.map((id) => memberAt(id).peer);
     const placement = isNamed ? { members } : { peers };
-    site.configure("~/cluster.json", { archive, transport, ...placement, ...keys });
+    site.configure("~/cluster.json", {
+      archive,
+      archiveKey: "none",
+      transport,
+      ...placement,
+      ...keys,
+    });
   };
   const flagsOf = (place: string) => (isNamed ? ` --id ${place}` : "");
   const start = (place: string, folder = "data"): void =>

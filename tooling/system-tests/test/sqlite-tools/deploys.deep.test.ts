@@ -112,6 +112,7 @@ function newMachine(variables: NodeJS.ProcessEnv = {}): Place {
     QUORATE_DATABASE: "app.db",
     QUORATE_DATA: "data",
     QUORATE_ARCHIVE: bucket.urlOf("production"),
+    QUORATE_ARCHIVE_KEY: "none",
     ...variables,
   };
   return { cwd, env };

@@ -1,21 +1,17 @@
 // Stops a node from uploading if it doesn't have the key that the archive currently uses. Otherwise
-// a node that was started without the key would upload the data in plain text, and one with the
+// a node that was given `none` by mistake would upload the data in plain text, and one with the
 // wrong key would upload objects that nobody could restore.
 //
 // Before a leader starts using a different key, it stores a *key marker*. Only the latest marker
 // counts, so a node with an outdated configuration can't bring back a retired key:
 //
 //   encryption/<sequence number>-<key id>
-//
-// Anyone who can write to the archive can delete the markers, and a new prefix doesn't have any. So
-// a node also records on its own disk that it has a key, and won't fall back to plain text unless
-// it's explicitly given `none`.
 
 import type { Archive } from "@quorate/contracts";
 import { putMarker } from "../format/object.ts";
 import { NO_KEY } from "./key-list.ts";
 import type { Keyring } from "./keyring.ts";
-import { keyRemoved, wrongKey } from "./wrong-key.ts";
+import { wrongKey } from "./wrong-key.ts";
 
 export type KeyMarker = { readonly sequence: number; readonly keyId: string };
 
@@ -24,12 +20,9 @@ const MARKER = /^encryption\/(\d{8})-([\da-f]+)$/;
 
 export class KeyGuard {
   readonly keyring: Keyring;
-  readonly #wasKeyRemoved: boolean;
 
-  /** Set `wasKeyRemoved` if this node used to encrypt, but `archiveKey` is now unset. */
-  constructor(keyring: Keyring, { wasKeyRemoved }: { readonly wasKeyRemoved: boolean }) {
+  constructor(keyring: Keyring) {
     this.keyring = keyring;
-    this.#wasKeyRemoved = wasKeyRemoved;
   }
 
   /**
@@ -42,7 +35,6 @@ export class KeyGuard {
     if (latest !== undefined && !ids.includes(latest.keyId)) {
       throw wrongKey({ archive: archive.name, neededId: latest.keyId, ownIds: ids });
     }
-    if (this.#wasKeyRemoved) throw keyRemoved(archive.name);
     return latest;
   }
 

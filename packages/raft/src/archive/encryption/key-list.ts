@@ -25,6 +25,12 @@ export const keysJsonSchema: object = { type: "string", pattern: "AGE-SECRET-KEY
 
 /** Returns the keys in order. Throws `QUORATE_OPTIONS_INVALID` unless there's at least one. */
 export function parseKeys(value: unknown, option = "archiveKey"): readonly string[] {
+  if (value === undefined) {
+    const hint =
+      `to encrypt the backups, generate a key with \`age-keygen\` and pass it as \`${option}\`. ` +
+      `To store them unencrypted, pass \`${option}: "${NO_KEY}"\``;
+    throw invalidKey(option, `this node has an archive, but \`${option}\` isn't set`, hint);
+  }
   const texts: readonly unknown[] = [value].flat();
   if (!texts.every((text) => typeof text === "string")) {
     throw invalidKey(option, `\`${option}\` must be a string or an array of strings`);
@@ -35,11 +41,6 @@ export function parseKeys(value: unknown, option = "archiveKey"): readonly strin
   if (position === -1) return keys;
   const problem = describeMistake(keys[position] ?? "");
   throw invalidKey(option, `key ${position + 1} in \`${option}\` ${problem}`);
-}
-
-/** Returns true if the list starts with a real key, so that new objects will be encrypted. */
-export function startsWithKey(keys: ArchiveKey): boolean {
-  return parseKeys(keys)[0] !== NO_KEY;
 }
 
 /** Validates `archiveKey` as part of an options schema. */

@@ -112,6 +112,9 @@ async function importAge(name: string): Promise<typeof Age> {
     const isAbsent = codeOf(error)?.endsWith("MODULE_NOT_FOUND") === true;
     const problem = isAbsent ? "isn't installed" : `couldn't be loaded: ${messageOf(error)}`;
     const message = `\`archiveKey\` requires the ${name} package, which ${problem}`;
-    throw invalidKey("archiveKey", message, `run \`npm install ${name}\``);
+    const hint =
+      `run \`npm install ${name}\`. If your program is bundled, install the package next to the ` +
+      "bundle, because it's loaded at run time and bundlers leave it out";
+    throw invalidKey("archiveKey", message, hint);
   }
 }

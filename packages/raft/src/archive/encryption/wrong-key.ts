@@ -27,18 +27,6 @@ export function wrongKey(mismatch: Mismatch): QuorateError {
   });
 }
 
-export function keyRemoved(archive: string): QuorateError {
-  return denied({
-    message:
-      `refusing to upload to archive "${archive}" without encryption, because this node used to ` +
-      "have an archive key",
-    hint:
-      `put the key back in ${SETTING}. If you meant to turn encryption off, use ` +
-      `"${NO_KEY}" instead`,
-    details: { archive },
-  });
-}
-
 /** Tells a wrong key from other `denied` errors, such as an object that's in cold storage. */
 export function isWrongKey(error: unknown): boolean {
   return isQuorateError(error) && error.details["keyId"] !== undefined;

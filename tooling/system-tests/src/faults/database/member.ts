@@ -129,6 +129,7 @@ const database = await openDatabase({
   data,
   members,
   archive,
+  archiveKey: "none",
   ...(witness && { witness, raft: pairTiming }),
   storage: { module: adapters, export: "stores", options: { data, stopAt } },
   transport: { module: adapters, export: "transport" },
