@@ -5,7 +5,7 @@ import { isQuorum } from "../checkers/configurations.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { Machine } from "../cluster/machine.ts";
 import type { Stall } from "../options/stall.ts";
-import type { RunUntil } from "../run/run.ts";
+import type { RunUntil } from "../run/until.ts";
 import type { Clients } from "../workload/clients.ts";
 import { isReadyForOutage } from "./outage.ts";
 

@@ -18,6 +18,7 @@ import type { Clients } from "../workload/clients.ts";
 import type { HistoryEvent } from "../workload/history.ts";
 import { faultEffectsIn, type ReachedCounters } from "../world/reached.ts";
 import { SimulationFailure } from "./failure.ts";
+import type { Limit, RunUntil } from "./until.ts";
 
 /** How often to poll while waiting for a condition, in milliseconds. */
 const POLL_MS = 20;
@@ -81,19 +82,6 @@ type Run = {
    */
   readonly endApplication?: (until: RunUntil) => Promise<void>;
 };
-
-type Limit = {
-  readonly limitMs: number;
-  /** The property to report if the limit is exceeded. Defaults to `liveness`. */
-  readonly property?: string;
-  readonly finding: () => string;
-};
-
-/**
- * Runs the simulation until `condition` is true. Fails with the message from `finding` if that
- * takes longer than `limitMs`.
- */
-export type RunUntil = (condition: () => boolean, limit: Limit) => Promise<void>;
 
 /**
  * Runs the simulation to completion. Throws a {@link SimulationFailure} if a property is violated.
