@@ -236,6 +236,19 @@ describe("the active node keeps its role", () => {
     expect(cluster.activeIds).toEqual([active.id]);
   });
 
+  test.for([2500, 7000])("while a write takes %i ms on every host's disk", async (delayMs) => {
+    const { cluster, active } = await startActive();
+    const { term } = active.database.node.raft.currentStatus();
+
+    cluster.writeDelayMs = delayMs;
+    for (let count = 0; count < 4; count += 1) await cluster.settle(active.database.execute(WRITE));
+    cluster.writeDelayMs = 0;
+    await cluster.clock.run(delayMs);
+
+    expect(cluster.activeIds).toEqual([active.id]);
+    expect(active.database.node.raft.currentStatus().term).toBe(term);
+  });
+
   test("during a statement that takes 20 seconds", async () => {
     const { cluster, active } = await startActive({ hasWorker: true });
     const thread = cluster.threads.get(active.id)?.application;

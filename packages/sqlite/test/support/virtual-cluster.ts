@@ -3,7 +3,7 @@
 
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Archive, Message, Transport } from "@quorate/contracts";
+import type { Archive, LogStorage, Message, Transport } from "@quorate/contracts";
 import {
   type MemoryDisk,
   memoryDisk,
@@ -60,6 +60,8 @@ export class VirtualCluster {
   readonly threads = new Map<string, VirtualThread>();
   isLost = (_message: Message): boolean => false;
   delayMsOf = (_message: Message): number => 0;
+  /** How long each log write takes, on every member. */
+  writeDelayMs = 0;
   readonly #options: MemberOptions;
   readonly #places = new Map<string, { readonly disk: MemoryDisk; readonly directory: string }>();
   readonly #root = temporaryDirectory();
@@ -108,7 +110,7 @@ export class VirtualCluster {
           id,
           members: Object.fromEntries(members.map((member) => [member, member])),
           state: {},
-          storage: memoryLogStorage(disk),
+          storage: this.#storage(disk),
           transport: this.#transport(id),
           onEvent: (event) => {
             listed.check(event);
@@ -234,6 +236,19 @@ export class VirtualCluster {
     const place = this.#places.get(id) ?? fresh;
     this.#places.set(id, place);
     return place;
+  }
+
+  #storage(disk: MemoryDisk): LogStorage {
+    const storage = memoryLogStorage(disk);
+    return {
+      ...storage,
+      write: (write) => {
+        if (this.writeDelayMs === 0) return storage.write(write);
+        const { promise, resolve } = Promise.withResolvers<void>();
+        this.clock.schedule(this.clock.now() + this.writeDelayMs, resolve);
+        return promise.then(() => storage.write(write));
+      },
+    };
   }
 
   #transport(id: string): Transport {
