@@ -100,6 +100,11 @@ export function diagnoseRunningNode(
   if (isWaitingToBeAdded) return plainLines(`Node "${id}" is waiting to be added to the cluster.`);
   if (notBootstrapped !== undefined) return conditionLines(notBootstrapped);
   const lines = [...plainLines(raft.explain(clock.now())), ...conditions.flatMap(conditionLines)];
+  const { stall } = raft.status();
+  if (stall !== undefined) {
+    const cause = stall.cause === "disk" ? "disk" : "state machine";
+    lines.push({ text: `Node "${id}" has been waiting ${stall.ms} ms for its ${cause}.` });
+  }
   return isDiskLow ? [...lines, ...plainLines(storageFull(id).message)] : lines;
 }
 

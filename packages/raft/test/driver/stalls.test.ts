@@ -1,5 +1,6 @@
 // Tests that a node whose state machine or disk is stuck says so, and doesn't stay the leader.
 import type { CommittedCommand } from "@quorate/contracts";
+import { seededRandom } from "@quorate/testkit/random";
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, describe, expect, test } from "vitest";
 import { healthOf, type NodeEvent } from "../../src/index.ts";
@@ -8,6 +9,8 @@ import { TestCluster, type TestOptions, WordList, word } from "../support/cluste
 /** A cluster in which a test can make any node's `apply` calls or disk writes hang. */
 class StallingCluster extends TestCluster {
   readonly events: NodeEvent[] = [];
+  /** Returns the duration of the next disk write on any node. */
+  writeMs: (() => number) | undefined;
   readonly #gates = new Map<string, PromiseWithResolvers<void>>();
 
   hang(part: "apply" | "disk", ...ids: readonly string[]): void {
@@ -22,6 +25,7 @@ class StallingCluster extends TestCluster {
   override start(id: string, options: TestOptions = {}) {
     const list = new WordList();
     const log = this.storage(id);
+    let doneAtMs = 0;
     const ignore = (): void => {};
     return super.start(id, {
       stateMachine: {
@@ -37,6 +41,11 @@ class StallingCluster extends TestCluster {
         ...log,
         write: async (change) => {
           await this.#gates.get(`disk ${id}`)?.promise;
+          if (this.writeMs !== undefined) {
+            // Writes have to complete in order.
+            doneAtMs = Math.max(doneAtMs + 1, this.clock.now() + this.writeMs());
+            await new Promise<void>((resolve) => this.clock.schedule(doneAtMs, resolve));
+          }
           await log.write(change);
         },
       },
@@ -86,6 +95,7 @@ describe("a node reports a stall after five seconds, and until it recovers", () 
     expect(cluster.slownessOf(first)).toEqual([]);
     await cluster.clock.run(3500);
     expect(cluster.slownessOf(first)).toEqual([reason]);
+    expect(cluster.node(first).explain()).toMatch(/has been waiting \d+ ms for its/);
     expect(cluster.events).toContainEqual(expect.objectContaining({ type: "condition", reason }));
     cluster.resume();
     await cluster.clock.run(100);
@@ -179,4 +189,16 @@ test("a leader with a hung disk stays until a healthy majority could replace it"
   expect(cluster.node(leader).currentStatus().role).toBe("leader");
   await cluster.clock.run(3000);
   expect([first, last]).toContain(await cluster.elect());
+});
+
+test("leadership stays put if every disk is equally slow, although write times vary", async () => {
+  const { leader } = await started();
+  const random = seededRandom(1);
+  cluster.writeMs = () => 100 + Math.round(1400 * random());
+  for (let count = 0; count < 300; count += 1) {
+    cluster.write(leader);
+    await cluster.clock.run(200);
+  }
+  await cluster.clock.run(5000);
+  expect(cluster.node(leader).currentStatus()).toMatchObject({ role: "leader", term: 1 });
 });
