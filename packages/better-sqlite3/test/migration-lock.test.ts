@@ -7,7 +7,7 @@ import { MigrationLock } from "../src/node-thread/migration-lock.ts";
 
 const CREATE = ["create table if not exists t (a)"];
 
-beforeEach(() => void vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "performance"] }));
+beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 /** Returns the migration locks of two nodes, and the state that they share. */
@@ -15,6 +15,7 @@ function twoNodes() {
   const shared = {
     isLocked: false,
     isWanted: false,
+    lease: new AbortController(),
     schemaVersion: 0,
     localReadEndsAtMs: -Infinity,
     hasWriteTransaction: false,
@@ -31,15 +32,19 @@ function twoNodes() {
     if (shared.outage) throw new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", message: "" });
     if (shared.isLocked) return undefined;
     shared.isLocked = true;
-    return { release, signal: new AbortController().signal } as Lock;
+    return { release, signal: shared.lease.signal, name: "migration", token: 1 } as Lock;
   };
   async function* lead() {
     shared.isWanted = true;
     yield;
   }
-  const inspect = async () => (shared.isWanted ? {} : undefined);
+  const inspect = async (name: string) => {
+    if (name === "migration") return shared.isLocked ? { token: 1 } : undefined;
+    return shared.isWanted ? {} : undefined;
+  };
+  const acquire = () => new Promise(() => {});
   const parts = {
-    locks: { tryAcquire, lead, inspect } as unknown as Locks,
+    locks: { tryAcquire, acquire, lead, inspect } as unknown as Locks,
     isInTransaction: () => shared.hasWriteTransaction,
     holdsWriteLock: () => shared.hasWriteTransaction,
     waitForWriteLock: async () => (shared.hasWriteTransaction = false),
@@ -108,6 +113,34 @@ test("a node keeps the lock after a long statement that doesn't change the schem
   await first.during(() => vi.advanceTimersByTimeAsync(120_000));
 
   expect(shared.isLocked).toBe(true);
+});
+
+test("a pause between two statements doesn't end a node's turn", async () => {
+  const { shared, first } = twoNodes();
+  await first.acquireFor(CREATE);
+  const now = performance.now.bind(performance);
+  vi.spyOn(performance, "now").mockImplementation(() => now() + 60_000);
+
+  await vi.advanceTimersToNextTimerAsync();
+  await first.during(async () => {});
+
+  expect(shared.isLocked).toBe(true);
+});
+
+test.each([
+  ["has also expired in the cluster", false, [{ code: "SQLITE_BUSY", outcome: "none" }]],
+  ["is still valid in the cluster", true, []],
+])("after its lease runs out, a node checks whether its claim %s", async (_, isValid, failures) => {
+  const { shared, first } = twoNodes();
+  const errors: unknown[] = [];
+  await first.acquireFor(CREATE);
+
+  shared.isLocked = isValid;
+  shared.lease.abort();
+  await first.checkTurn().catch((error: unknown) => errors.push(error));
+  await first.checkTurn();
+
+  expect(errors).toMatchObject(failures);
 });
 
 test("an idle transaction keeps the lock until another node wants it, and then ends", async () => {

@@ -56,9 +56,13 @@ export class MigrationLock {
   readonly #parts: Parts;
   #schemaVersion: unknown;
   #lock: KeptLock | undefined;
+  /** Counts timer ticks rather than elapsed time, so that a pause doesn't look like inactivity. */
+  #nowMs = 0;
   #changedAtMs = 0;
   #lastStatementAtMs = 0;
   #statementCount = 0;
+  /** When to check whether this process has finished migrating. */
+  #checkAtMs = Infinity;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(parts: Parts) {
@@ -75,24 +79,33 @@ export class MigrationLock {
     this.#lock = lock && new KeptLock(this.#parts.locks, lock);
     this.wasAcquired = true;
     this.#schemaVersion = await this.#parts.schemaVersion();
-    this.#changedAtMs = performance.now();
-    this.#lastStatementAtMs = this.#changedAtMs;
+    if (this.#lock !== undefined) this.#timer = setInterval(() => this.#tick(), POLL_MS).unref();
     this.#releaseWhenQuiet();
+  }
+
+  /** Rejects, only once, if another node may have migrated since this link inspected the schema. */
+  async checkTurn(): Promise<void> {
+    if ((await this.#lock?.wasLost()) !== true) return;
+    await this.release();
+    const hint =
+      "this process was paused during its turn to change the schema, so another node may have " +
+      "changed it. Restart the process, so that it checks for pending migrations again";
+    throw rejection("SQLITE_BUSY", "database is locked", hint);
   }
 
   /** Calls `run` to execute statements, making sure that the lock isn't released while they run. */
   async during<Value>(run: () => Promise<Value>): Promise<Value> {
     if (this.#lock === undefined) return run();
-    clearTimeout(this.#timer);
+    this.#checkAtMs = Infinity;
     this.#statementCount += 1;
-    const startMs = performance.now();
+    const startMs = this.#nowMs;
     try {
       return await run();
     } finally {
       // Compare schema versions rather than looking at the SQL, because some applications run
       // CREATE TABLE IF NOT EXISTS on every request.
       const schemaVersion = await this.#parts.schemaVersion();
-      const nowMs = performance.now();
+      const nowMs = this.#nowMs;
       this.#lastStatementAtMs = nowMs;
       // Count at most `QUIET_MS` of each statement's running time. Otherwise a migration that
       // rewrites a large table would lose the lock before it could record that it had finished.
@@ -107,22 +120,26 @@ export class MigrationLock {
   async release(): Promise<void> {
     const lock = this.#lock;
     this.#lock = undefined;
+    clearInterval(this.#timer);
     await lock?.release();
   }
 
-  #releaseWhenQuiet(waitMs = QUIET_MS): void {
-    this.#timer = setTimeout(() => this.#releaseIfQuiet(), waitMs).unref();
+  #releaseWhenQuiet(): void {
+    this.#checkAtMs = this.#nowMs + QUIET_MS;
   }
 
-  #releaseIfQuiet(): void {
-    const remainingMs = QUIET_MS - this.#parts.msSinceLocalRead();
-    if (remainingMs > 0) this.#releaseWhenQuiet(remainingMs);
-    else this.#releaseUnlessInTransaction();
+  #tick(): void {
+    this.#nowMs += POLL_MS;
+    const afterReadMs = this.#nowMs + QUIET_MS - this.#parts.msSinceLocalRead();
+    this.#checkAtMs = Math.max(this.#checkAtMs, afterReadMs);
+    if (this.#nowMs < this.#checkAtMs) return;
+    this.#checkAtMs = Infinity;
+    this.#releaseUnlessInTransaction();
   }
 
   #releaseUnlessInTransaction(): void {
     const { isInTransaction, holdsWriteLock } = this.#parts;
-    const isIdle = performance.now() - this.#lastStatementAtMs > WITHOUT_CHANGE_MS;
+    const isIdle = this.#nowMs - this.#lastStatementAtMs > WITHOUT_CHANGE_MS;
     if (!isInTransaction()) void this.release();
     else if (!isIdle) this.#releaseWhenQuiet();
     else if (holdsWriteLock()) void this.#giveWayIfWanted();

@@ -206,6 +206,7 @@ export class OpenConnection implements Methods {
     let takesWriteLock = !onlyReads && this.#session.mayWrite;
     if (takesWriteLock) this.#checkWriteLockIsFree();
     await this.#lockForMigration(statements);
+    if (takesWriteLock) await migrationLock?.checkTurn();
     const wasInTransaction = this.#session.isInTransaction;
     const callCount = callbacks.count;
     try {
