@@ -54,6 +54,10 @@ export async function launch<S extends State>(
     if (usesBroker(options) && hasSecretVariable()) {
       node.reportCondition({ ...unusedSecret(), until: "restart" });
     }
+    const key = options.archiveKeyFile ?? options.archiveKey ?? "none";
+    if (archive === undefined && key !== "none") {
+      node.reportCondition({ ...unusedKey(), until: "restart" });
+    }
     setExitCodeOnFailure(node);
     return node;
   } catch (error) {
@@ -101,5 +105,14 @@ function unusedSecret(): Condition {
     detail:
       "QUORATE_SECRET is ignored; traffic is only protected by the broker's authentication and TLS",
     hint: "connect to the broker using tls:// and credentials, and unset QUORATE_SECRET",
+  };
+}
+
+/** Warns about a key without an archive, which usually means that a variable is misspelled. */
+function unusedKey(): Condition {
+  return {
+    code: "QUORATE_OPTIONS_INVALID",
+    detail: "this node has an archive key but no archive, so it isn't making any backups",
+    hint: "set QUORATE_ARCHIVE or the `archive` option, or remove the key",
   };
 }

@@ -109,6 +109,7 @@ test("without peers, the options of a cluster are ignored, and a secret is repor
 
 test.each<[string, () => Promise<Options>]>([
   ["QUORATE_RUNS_ALONE", async () => ({ data: temporaryDirectory(), secret })],
+  ["QUORATE_OPTIONS_INVALID", async () => ({ data: temporaryDirectory(), archiveKeyFile: "key" })],
   [
     "QUORATE_NO_SNAPSHOTS",
     async () => ({ storage: fileLogStorage({ directory: temporaryDirectory() }) }),

@@ -11,7 +11,8 @@ import { type Cli, UsageError } from "./cli.ts";
 import { describeCode, exitCodes } from "./exit-codes.ts";
 
 const ARCHIVE_KEY_HINT =
-  "This command reads the keys from `--archive-key-file` or QUORATE_ARCHIVE_KEY.";
+  "This command reads the keys from `--archive-key-file`, QUORATE_ARCHIVE_KEY_FILE or " +
+  "QUORATE_ARCHIVE_KEY.";
 const EARLIER_STEP_WARNING =
   "An earlier step of this command may have taken effect. Check whether it did before retrying.";
 

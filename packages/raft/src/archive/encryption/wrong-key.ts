@@ -19,10 +19,11 @@ export function wrongKey(mismatch: Mismatch): QuorateError {
   const subject = `${key === undefined ? "" : `object "${key}" in `}archive "${archive}"`;
   return denied({
     message: `${subject} is encrypted with key ID "${neededId}", but ${describeOwn(ownIds)}`,
-    hint:
-      `list all of this archive's keys in ${SETTING}, newest first. After a rotation, that ` +
-      "includes the old key. If the key is lost, these backups can't be read, so give the " +
-      "cluster a new key and a new archive prefix",
+    hint: ownIds.every((id) => id === NO_KEY)
+      ? `put the archive's key in ${SETTING}`
+      : `list all of this archive's keys in ${SETTING}, newest first. After a rotation, that ` +
+        "includes the old key. If the key is lost, these backups can't be read, so give the " +
+        "cluster a new key and a new archive prefix",
     details: { archive, key, keyId: neededId },
   });
 }
