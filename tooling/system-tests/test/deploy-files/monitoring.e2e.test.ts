@@ -215,6 +215,20 @@ const scenarios: [when: string, alerts: string[], action: Action][] = [
     },
   ],
   [
+    "a follower's state machine is stuck",
+    ["StateMachineStalled"],
+    async (cluster) => {
+      const { node } = cluster.service("n3");
+      const closing = Promise.withResolvers<void>();
+      node.signal.addEventListener("abort", () => closing.resolve());
+      const apply = node.machine.apply.bind(node.machine);
+      const stuck = (batch: never) => closing.promise.then(() => apply(batch));
+      Object.assign(node.machine, { apply: stuck });
+      await cluster.write();
+      await cluster.clock.run(7000);
+    },
+  ],
+  [
     "limits come close",
     ["StateNearQuota", "SessionsNearQuota", "CertificateExpiring"],
     async (cluster) => {
