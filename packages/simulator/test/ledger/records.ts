@@ -36,8 +36,8 @@ export class Records {
   readonly reads: ReadRecord[] = [];
   /** How often each situation or error code occurred. */
   readonly counts: Record<string, number> = {};
-  /** The IDs of the writes that were rejected as poison. */
-  readonly poisoned = new Set<number>();
+  /** A write's ID for each poison error. A batch is one call, so its writes share an error. */
+  readonly poisoned = new Map<QuorateError, number>();
   #steps = 0;
 
   at(trueMs: number): Moment {
@@ -63,7 +63,7 @@ export class Records {
     if (!(error instanceof QuorateError)) throw error;
     this.count(fullCodeOf(error));
     this.count(`outcome ${error.outcome}`);
-    if (error.code === "QUORATE_POISON_COMMAND") this.poisoned.add(record.write.id);
+    if (error.code === "QUORATE_POISON_COMMAND") this.poisoned.set(error, record.write.id);
     if (error.outcome === "none") record.possibleAttempts -= 1;
     const thrown = /odd after write (\d+)/.exec(error.message)?.[1];
     const previous = rejectionOf<(typeof releases)[0]>(error)?.details.previous ?? thrown;

@@ -73,8 +73,9 @@ export async function simulateLedger(seed: number, variant: Variant = {}) {
     },
   });
   // Every command in the ledger is healthy, so only two injected timeouts can excuse a rejection.
-  if (2 * records.poisoned.size > result.faults.timedOutCommand) {
-    const finding = `writes ${[...records.poisoned].join(", ")} were rejected as poison`;
+  const poisoned = new Set(records.poisoned.values());
+  if (2 * poisoned.size > result.faults.timedOutCommand) {
+    const finding = `writes ${[...poisoned].join(", ")} were rejected as poison`;
     throw Object.assign(new Error(`seed ${seed}: ${finding}`), { property: "no poison", finding });
   }
   return { ...result, counts: records.counts };
