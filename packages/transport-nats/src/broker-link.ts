@@ -391,6 +391,7 @@ export class BrokerLink {
   #connectOptions({ credentialsFile, ...connectTo }: BrokerOptions): ConnectionOptions {
     const { connectMs, pingMs } = this.#owner.settings.timeouts;
     return {
+      ignoreClusterUpdates: true,
       ...connectTo,
       ...(credentialsFile !== undefined && { authenticator: authenticatorOf(credentialsFile) }),
       servers: [...connectTo.servers],

@@ -108,6 +108,11 @@ export type NatsOwnConnection = {
    * `token@` before the host. Use `tls://` to require encryption.
    */
   readonly servers: string | readonly string[];
+  /**
+   * Set this to true to also reconnect to the addresses that a NATS cluster advertises. Defaults to
+   * false, because each unreachable address delays a reconnection by `timeouts.connectMs`.
+   */
+  readonly discoversServers?: boolean;
   /** The path to a `.creds` file containing a user JWT and seed. */
   readonly credentialsFile?: string;
   /**
@@ -194,6 +199,7 @@ const transportOptions = exactObject<CommonOptions & NatsOwnConnection>({
   // Server URLs are validated separately, because a schema error would include the URL and could
   // leak a password.
   servers: () => undefined,
+  discoversServers: optional(schema.flag),
   credentialsFile: optional(schema.text),
   // If we're given a string here it's probably a private seed, so redact it from the error message.
   authenticator: optional((value, path) =>
@@ -290,7 +296,7 @@ function checkIsOnLoopback(connectTo: Settings["connectTo"]): void {
  * be dangerous, since a user who sets `tls` would assume that the traffic is encrypted.
  */
 function checkNoOwnConnection(options: object): void {
-  for (const name of ["servers", "credentialsFile", "authenticator", "tls"]) {
+  for (const name of ["servers", "discoversServers", "credentialsFile", "authenticator", "tls"]) {
     if (Reflect.get(options, name) === undefined) continue;
     const message = `\`${name}\` can't be combined with \`connection\`; remove one of them.`;
     throw new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
@@ -338,6 +344,7 @@ function readReconnect(given: NatsReconnect = {}): Required<NatsReconnect> {
  */
 export function readOwnConnection({
   servers,
+  discoversServers = false,
   credentialsFile,
   authenticator,
   tls,
@@ -364,6 +371,7 @@ export function readOwnConnection({
   const isTls = tls !== undefined || urls.some((url) => url.protocol === "tls:");
   return {
     servers: urls.map((url) => `${url.hostname}:${url.port === "" ? defaultPort : url.port}`),
+    ...(discoversServers ? { ignoreClusterUpdates: false } : {}),
     ...login,
     ...(authenticator === undefined ? {} : { authenticator }),
     ...(credentialsFile === undefined ? {} : { credentialsFile }),
