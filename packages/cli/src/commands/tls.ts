@@ -22,9 +22,9 @@ type InitFlags = Readonly<{
   renew?: boolean;
   config?: string;
   cluster?: string;
-  nodes?: string;
-  hosts?: string;
-  clients?: string;
+  nodes?: readonly string[];
+  hosts?: readonly string[];
+  clients?: readonly string[];
 }>;
 type RotateFlags = Readonly<{ directory: string; days: number; copy?: string; until?: string }>;
 
@@ -52,19 +52,23 @@ function addInitCommand(cli: Cli, tls: Command): void {
     .option("--directory <folder>", "directory to write the files to", "tls")
     .option("--config <file>", "config file to read the cluster name and node IDs from")
     .option("--cluster <name>", "cluster name")
-    .option("--nodes <id,id>", "node IDs")
+    .option("--nodes <id,id>", "node IDs", parseList)
     .option(
       "--hosts <host,host>",
       "host names and IP addresses for HTTPS, in addition to those in the configuration",
+      parseList,
     )
-    .option("--clients <name,name>", "also create certificates for these clients")
+    .option("--clients <name,name>", "also create certificates for these clients", parseList)
     .option(
       "--days <n>",
       "how many days the node certificates are valid for, from 1 to 3650",
       parseDays,
       DEFAULT_DAYS,
     )
-    .option("--renew", "replace existing certificates too")
+    .option(
+      "--renew",
+      "also replace the listed nodes' and clients' certificates, keeping their host names",
+    )
     .action(async (flags: InitFlags) => {
       const { directory, days, renew = false } = flags;
       const { initTls } = await import("../tls/init.ts");
@@ -117,29 +121,38 @@ function addRotateCommand(cli: Cli, tls: Command): void {
     });
 }
 
+/** Adds to the earlier values, so that repeating a flag doesn't drop any names. */
+function parseList(text: string, earlier: readonly string[] = []): readonly string[] {
+  return [...earlier, ...text.split(",")];
+}
+
 /**
  * Reads the cluster, node and host names from the flags, falling back to the config file. The file
  * isn't validated, so it can be incomplete.
  */
 function namesOf(flags: InitFlags): Pick<InitOptions, "cluster" | "nodes" | "hostsOf" | "clients"> {
-  const { members, peers, cluster: configured } = loadRaw(flags.config);
+  const { members, peers, advertise, cluster: configured } = loadRaw(flags.config);
   const cluster = flags.cluster ?? configured;
   // Nodes with random IDs share a single certificate, named "server", which they present to
   // clients.
   const shared = peers === undefined ? undefined : ["server"];
-  const nodes = flags.nodes?.split(",") ?? (isObject(members) ? Object.keys(members) : shared);
+  const nodes = flags.nodes ?? (isObject(members) ? Object.keys(members) : shared);
   if (typeof cluster !== "string" || nodes === undefined) {
     const hint = "Pass `--config FILE`, or both `--cluster NAME` and `--nodes n1,n2,n3`.";
     throw new UsageError("The cluster name and node IDs are required.", hint);
   }
   const hostsOf = (id: string): readonly string[] => {
-    const addresses = ["http", "client"].map((port) => valueAt(members, [id, port]));
+    const addresses = ["http", "client"].flatMap((port) => [
+      valueAt(members, [id, port]),
+      valueAt(advertise, [port]),
+    ]);
     const ownHosts = addresses
       .filter((address) => typeof address === "string")
+      .filter((address) => !address.includes("{"))
       .flatMap((address) => parseHttpAddress(address)?.host ?? []);
-    return [...ownHosts, ...(flags.hosts?.split(",") ?? [])];
+    return [...ownHosts, ...(flags.hosts ?? [])];
   };
-  return { cluster, nodes, hostsOf, clients: flags.clients?.split(",") ?? [] };
+  return { cluster, nodes, hostsOf, clients: flags.clients ?? [] };
 }
 
 /** Returns one line per certificate, showing the config or flags needed to use it. */

@@ -136,6 +136,14 @@ export function certificateOfKey(pair: Pair): X509Certificate | undefined {
   }
 }
 
+/** Returns the host names and IP addresses that a certificate covers. */
+export function hostsIn({ subjectAltName = "" }: X509Certificate): string[] {
+  return Array.from(
+    subjectAltName.matchAll(/(?:DNS|IP Address):([^,]+)/g),
+    ([, host = ""]) => host,
+  );
+}
+
 function altNameOf(host: string): object {
   const isName = isIP(host) === 0;
   return isName ? { type: altNameTypes.dns, value: host } : { type: altNameTypes.ip, ip: host };

@@ -1,15 +1,21 @@
 // Creates a directory of certificates for a cluster: a CA, plus a certificate for each node and
 // client. Running it again adds any files that are missing.
 
+import { X509Certificate } from "node:crypto";
 import { existsSync } from "node:fs";
-import { certificateIdentity } from "@quorate/connection/certificates";
+import { isIP } from "node:net";
+import { certificateIdentity, identitiesOf } from "@quorate/connection/certificates";
 import { QuorateError } from "@quorate/contracts";
 import { nodeFileSystem } from "@quorate/storage-file/internal";
 import { nameHint, namePattern } from "../config/values.ts";
+import { readTextFile } from "../files/system-errors.ts";
 import {
+  certificateOfKey,
   createAuthority,
   filesOf,
+  hostsIn,
   issueCertificate,
+  type Pair,
   readAuthority,
   writePair,
 } from "./authority.ts";
@@ -25,7 +31,7 @@ export type InitOptions = {
   readonly clients?: readonly string[];
   /** How many days the certificates are valid for. The CA is valid for ten times as long. */
   readonly validDays: number;
-  /** If true, existing node and client certificates are replaced. */
+  /** If true, existing node and client certificates are replaced, but keep their host names. */
   readonly renew: boolean;
 };
 
@@ -50,15 +56,18 @@ export type InitResult = {
  * Creates any files that are missing from the certificate directory. The CA is never replaced, and
  * other certificates are only replaced if `renew` is set.
  *
- * Rejects with `QUORATE_CONFIG_INVALID` if a name can't be used, or with
- * `QUORATE_TLS_FAILED/unusable` if the directory contains a CA certificate without its key.
+ * Rejects with `QUORATE_CONFIG_INVALID` if a name can't be used or is missing from a certificate
+ * that would be kept, or with `QUORATE_TLS_FAILED/unusable` if the directory contains a CA
+ * certificate without its key.
  */
 export async function initTls(options: InitOptions): Promise<InitResult> {
-  const { directory, cluster, validDays, hostsOf } = options;
+  const { directory, cluster, validDays } = options;
   const nodeIds = [...new Set(options.nodes)];
   const clientNames = [...new Set(options.clients)];
   rejectInvalidNames([cluster, ...nodeIds, ...clientNames]);
   rejectSharedFiles(directory, ["ca", "ca-next", ...nodeIds, ...clientNames.map(clientFileName)]);
+  // Check every node before we write anything.
+  const plans = nodeIds.map((id) => ({ id, names: namesOfNode(id, options) }));
 
   await nodeFileSystem.makeDirectory(directory);
   const caFiles = filesOf(directory, "ca");
@@ -71,28 +80,93 @@ export async function initTls(options: InitOptions): Promise<InitResult> {
 
   const issue = async (fileName: string, names: CertificateNames) => {
     const files = filesOf(directory, fileName);
-    const isNew = options.renew || !existsSync(files.cert) || !existsSync(files.key);
+    const isNew = needsIssuing(files, options);
     if (isNew) {
       await writePair(files, await issueCertificate({ authority, validDays, ...names }));
     }
     return { ...files, isNew };
   };
-  const issueNode = async (id: string): Promise<NodeFiles> => {
-    const identity = certificateIdentity({ clusterName: cluster, nodeId: id });
-    const hosts = [...new Set(hostsOf?.(id))];
-    const files = await issue(id, { subject: `${id} of ${cluster}`, identity, hosts });
+  const issueNode = async ({ id, names }: (typeof plans)[number]): Promise<NodeFiles> => {
+    const files = await issue(id, names);
     return { id, ...files };
   };
   const issueClient = async (name: string): Promise<NodeFiles> => {
     const files = await issue(clientFileName(name), { subject: name });
     return { id: name, ...files };
   };
-  const nodes = await Promise.all(nodeIds.map(issueNode));
+  const nodes = await Promise.all(plans.map(issueNode));
   const clients = await Promise.all(clientNames.map(issueClient));
   return { ca: caFiles.cert, caKey: caFiles.key, isNewAuthority, nodes, clients };
 }
 
 type CertificateNames = { subject: string; identity?: string; hosts?: string[] };
+
+const hostPattern = /^(\*\.)?[\w-]+(\.[\w-]+)*$/;
+
+function needsIssuing(files: Pair, { renew }: InitOptions): boolean {
+  return renew || !existsSync(files.cert) || !existsSync(files.key);
+}
+
+/**
+ * Returns the names for a node's certificate, including any that its current one has. Nodes reload
+ * their certificates, so dropping a name would immediately lock out the clients that use it.
+ */
+function namesOfNode(id: string, options: InitOptions): CertificateNames {
+  const { directory, cluster, hostsOf } = options;
+  const identity = certificateIdentity({ clusterName: cluster, nodeId: id });
+  const wanted = [...new Set(hostsOf?.(id).map((host) => host.replace(/\.$/, "")))];
+  const invalid = wanted.find((host) => isIP(host) === 0 && !hostPattern.test(host));
+  if (invalid !== undefined) {
+    const hint = "Separate the names with commas, and leave out spaces, schemes and ports.";
+    throw invalidName(`"${invalid}" is not a host name or IP address.`, hint);
+  }
+  const names = { subject: `${id} of ${cluster}`, identity, hosts: wanted };
+  const files = filesOf(directory, id);
+  const current = currentCertificate(files);
+  if (current === undefined) {
+    return { ...names, hosts: [...new Set([...wanted, ...sharedHosts(options)])] };
+  }
+
+  const added = wanted.filter((host) => !lists(current, host));
+  const missing = identitiesOf(current).includes(identity) ? added : [identity, ...added];
+  if (missing.length > 0 && !needsIssuing(files, options)) {
+    const message = `"${files.cert}" already exists, but doesn't include ${missing.join(", ")}.`;
+    throw invalidName(message, "Add `--renew` to replace it. Its current host names are kept.");
+  }
+  return { ...names, hosts: [...hostsIn(current), ...added] };
+}
+
+/** Returns the names that were added to all the existing certificates, such as a balancer's. */
+function sharedHosts({ directory, nodes, hostsOf }: InitOptions): readonly string[] {
+  const certificates = nodes.flatMap((id) => currentCertificate(filesOf(directory, id)) ?? []);
+  const configured = nodes.flatMap((id) => hostsOf?.(id) ?? []);
+  return certificates
+    .flatMap(hostsIn)
+    .filter(
+      (host) => !configured.includes(host) && certificates.every((each) => lists(each, host)),
+    );
+}
+
+function currentCertificate(files: Pair): X509Certificate | undefined {
+  if (!existsSync(files.cert)) return undefined;
+  const cert = readTextFile(files.cert);
+  const key = existsSync(files.key) ? readTextFile(files.key) : "";
+  try {
+    return certificateOfKey({ cert, key }) ?? new X509Certificate(cert);
+  } catch {
+    const message = `"${files.cert}" isn't a valid certificate, so its host names can't be kept.`;
+    throw invalidName(message, "Delete the file, and pass all of its names in `--hosts`.");
+  }
+}
+
+function lists(certificate: X509Certificate, host: string): boolean {
+  if (isIP(host) !== 0) return certificate.checkIP(host) !== undefined;
+  return hostsIn(certificate).some((each) => each.toLowerCase() === host.toLowerCase());
+}
+
+function invalidName(message: string, hint: string): QuorateError {
+  return new QuorateError<string>({ code: "QUORATE_CONFIG_INVALID", message, hint });
+}
 
 function clientFileName(name: string): string {
   return `client-${name}`;
@@ -101,8 +175,7 @@ function clientFileName(name: string): string {
 function rejectInvalidNames(names: readonly string[]): void {
   const invalid = names.find((name) => !namePattern.test(name));
   if (invalid === undefined) return;
-  const message = `"${invalid}" is not a valid name.`;
-  throw new QuorateError<string>({ code: "QUORATE_CONFIG_INVALID", message, hint: nameHint });
+  throw invalidName(`"${invalid}" is not a valid name.`, nameHint);
 }
 
 /**
@@ -114,11 +187,8 @@ function rejectSharedFiles(directory: string, names: readonly string[]): void {
   const seen = new Set<string>();
   for (const file of names.flatMap((name) => Object.values(filesOf(directory, name)))) {
     if (seen.has(file.toLowerCase())) {
-      throw new QuorateError<string>({
-        code: "QUORATE_CONFIG_INVALID",
-        message: `"${file}" would be used for two different certificates or keys.`,
-        hint: "Rename the node or client.",
-      });
+      const message = `"${file}" would be used for two different certificates or keys.`;
+      throw invalidName(message, "Rename the node or client.");
     }
     seen.add(file.toLowerCase());
   }

@@ -19,6 +19,7 @@ import {
   certificateOfKey,
   createAuthority,
   filesOf,
+  hostsIn,
   issueCertificate,
   type Pair,
   readAuthority,
@@ -138,7 +139,6 @@ async function reissue(rotation: Rotation, fileName: string): Promise<void> {
   if (certificate.ca || !certificate.checkIssued(old)) return;
 
   const [identity] = identitiesOf(certificate);
-  const hostMatches = certificate.subjectAltName?.matchAll(/(?:DNS|IP Address):([^,]+)/g) ?? [];
   // A certificate without an extended key usage list can be used for any purpose.
   const permitsServer = certificate.keyUsage?.includes(SERVER_AUTH) ?? true;
   const replacement = await issueCertificate({
@@ -148,7 +148,7 @@ async function reissue(rotation: Rotation, fileName: string): Promise<void> {
     // Node.js returns undefined for an empty subject, even though the property is typed as a
     // string.
     subject: certificate.subject && subjectOf(certificate).replace(/^CN=/, ""),
-    hosts: Array.from(hostMatches, ([, host = ""]) => host),
+    hosts: hostsIn(certificate),
     isServer: identity !== undefined || permitsServer,
   });
   await writePair(files, replacement);

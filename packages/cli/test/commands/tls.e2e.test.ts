@@ -142,3 +142,44 @@ describe("quorate tls init", () => {
     expect(stderr).toMatch(/QUORATE_TLS_FAILED\/unusable: .* one of them is missing/);
   });
 });
+
+describe("quorate tls init never drops or ignores a name", () => {
+  const namesOf = (id: string) => certificate(`${id}.pem`).subjectAltName?.split(", ").slice(1);
+
+  test("when it renews a certificate, replaces a lost key or is given a flag twice", async () => {
+    const names = ["DNS:lb.example", "DNS:*.example", "IP Address:0:0:0:0:0:0:0:1"];
+    await forDemo("--hosts", "lb.example", "--hosts", "*.example,::1");
+    rmSync(join(directory, "n2-key.pem"));
+    expect(await forDemo("--hosts", "LB.example,::1")).toMatchObject({ exitCode: 0 });
+    expect(namesOf("n2")).toEqual(names);
+    await forDemo("--renew", "--hosts", "new.example");
+    expect(namesOf("n1")).toEqual([...names, "DNS:new.example"]);
+  });
+
+  test.each([
+    [["--hosts", "new.example"], "doesn't include new.example"],
+    [["--cluster", "renamed"], "doesn't include quorate://renamed/n1"],
+    [["--renew", "--hosts", "a.example, b.example"], "is not a host name"],
+    [["--renew", "--hosts", "a.example:8101"], "is not a host name"],
+  ])("but fails without changing anything if it's given %j", async (args, message) => {
+    await forDemo();
+    const before = String(certificate("n1.pem"));
+    const { exitCode, stderr } = await forDemo(...args);
+    expect({ exitCode, stderr }).toEqual({ exitCode: 2, stderr: expect.stringContaining(message) });
+    expect(String(certificate("n1.pem"))).toBe(before);
+  });
+
+  test("that the other nodes have when it adds a node", async () => {
+    await forDemo("--hosts", "lb.example.");
+    await forDemo("--nodes", "n3");
+    expect(namesOf("n3")).toEqual(["DNS:lb.example"]);
+  });
+
+  test("that the config file advertises", async () => {
+    const file = join(directory, "cluster.json");
+    const advertise = { http: "https://lb.example:8101", client: "{host}:8201" };
+    writeFileSync(file, JSON.stringify({ cluster: "demo", peers: "nodes:7101", advertise }));
+    await init("--config", file);
+    expect(namesOf("server")).toEqual(["DNS:lb.example"]);
+  });
+});
