@@ -25,7 +25,8 @@ const overdue = defineState({
     },
   },
 });
-const claim = { name: "x", id: "1", owner: "a", ttlMs: 1000, waits: true };
+const runClaim = { name: "x", id: "1", owner: "a", ttlMs: 1000 };
+const claim = { ...runClaim, waits: true };
 const numbers = (length: number) => Array.from({ length }, (_, at) => at + 1);
 
 function start() {
@@ -141,7 +142,7 @@ test("names that begin alike have separate queues", async () => {
 test("a job has at most 32 running runs and 32 reports, and no due time in the future", async () => {
   const { call, time } = start();
   const run = (dueAt: number) =>
-    call.locks.startRun({ ...claim, id: String(dueAt), dueAt, previousDueAt: dueAt - 1 });
+    call.locks.startRun({ ...runClaim, id: String(dueAt), dueAt, previousDueAt: dueAt - 1 });
   for (const dueAt of numbers(32)) await run(dueAt);
   await expect(run(33)).rejects.toMatchObject({ code: "QUORATE_BUSY" });
   time.now += 1100;
@@ -156,7 +157,7 @@ test.each([
   const { call, time } = start();
   const run = (dueAt: number) => {
     const times = { dueAt, previousDueAt: dueAt - 1 };
-    return call.locks.startRun({ ...claim, id: String(dueAt), ...times, ...rulesOf(dueAt) });
+    return call.locks.startRun({ ...runClaim, id: String(dueAt), ...times, ...rulesOf(dueAt) });
   };
   for (const dueAt of numbers(32)) {
     await run(dueAt);
@@ -189,4 +190,35 @@ test("locks rejects a local state, and names a node in memory instead", () => {
     hint: expect.stringContaining('":memory:"'),
   };
   expect(() => locks(local as never)).toThrow(expect.objectContaining(rejection));
+});
+
+test("a job's commands can only take that job's own locks", async () => {
+  const { call, read, time } = start();
+  const run = { ...runClaim, dueAt: 1, maxAttempts: 2 };
+  const manual = call.locks.startRun({ ...run, previousDueAt: 0, manualLock: "other" });
+  await expect(manual).rejects.toThrow('manualLock: must be "x@" followed by');
+
+  await call.locks.startRun({ ...run, previousDueAt: 0 });
+  time.now += 1100;
+  const retry = { ...run, id: "2", manualLock: "other" };
+  await expect(call.locks.retryRun(retry)).rejects.toThrow('field name "manualLock"');
+  expect(await read.locks.get("other")).toBeUndefined();
+});
+
+test("no command or query accepts a field that it doesn't declare", async () => {
+  const { call, read } = start();
+  const { name, id } = claim;
+  const decoy = { decoy: "allowed" };
+  const run = { ...runClaim, dueAt: 1, ...decoy };
+  const attempts = await Promise.allSettled([
+    call.locks.acquire({ ...claim, ...decoy }),
+    call.locks.renew({ name, id, token: 1, ...decoy }),
+    call.locks.release({ name, id, ...decoy }),
+    call.locks.startRun({ ...run, previousDueAt: 0 }),
+    call.locks.retryRun(run),
+    call.locks.finishRun({ name, id, ...decoy }),
+    read.locks.hasClaim({ key: name, ...decoy }),
+  ]);
+  const rejected = { reason: { message: expect.stringContaining('field name "decoy"') } };
+  expect(attempts).toMatchObject(attempts.map(() => rejected));
 });

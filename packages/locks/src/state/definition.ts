@@ -22,7 +22,6 @@ import {
   type ListOptions,
   listOptions,
   natural,
-  inputSchema,
   standardSchema,
   text,
 } from "./inputs.ts";
@@ -94,33 +93,45 @@ const tokenFloor = exactInput<{ above: number }>({
 });
 
 const run = { ...claim, ...jobRules, dueAt: natural };
-const runStart = inputSchema<jobs.StartInput>({
-  ...run,
-  previousDueAt: natural,
-  awaitsPrevious: schema.optional(schema.flag),
-  manualLock: schema.optional(text),
+const runStart = exactInput<jobs.StartInput>(
+  {
+    ...run,
+    previousDueAt: natural,
+    awaitsPrevious: schema.optional(schema.flag),
+    manualLock: schema.optional(text),
+  },
+  // Otherwise, permission to run one job would be enough to take any lock.
+  ({ name, manualLock }) => {
+    const isOfJob = (lock: unknown) => String(lock).replace(/@\w+$/, "@") === `${name}@`;
+    const ofJob = schema.is(`"${name}@" followed by letters and digits`, isOfJob);
+    return schema.optional(ofJob)(manualLock, "manualLock");
+  },
+);
+const watchedClaim = exactInput<queue.WatchedClaim>({
+  key: schema.text,
+  token: schema.optional(natural),
 });
 
 const rules = defineState({
   tables: jobs.jobTables,
   commands: {
     acquire: checked(
-      inputSchema<queue.AcquireInput>({ ...claim, waits: schema.flag }),
+      exactInput<queue.AcquireInput>({ ...claim, waits: schema.flag }),
       queue.acquire,
     ),
     renew: checked(
-      inputSchema<ClaimName & queue.HeldLock>({ ...claimName, token: natural }),
+      exactInput<ClaimName & queue.HeldLock>({ ...claimName, token: natural }),
       queue.renew,
     ),
-    release: checked(inputSchema<ClaimName>(claimName), queue.release),
+    release: checked(exactInput<ClaimName>(claimName), queue.release),
     check: checked(
       exactInput<queue.HeldLock>({ name: text, token: natural }),
       asOwner(queue.check),
     ),
     startRun: checked(runStart, jobs.startRun),
-    retryRun: checked(inputSchema<jobs.RetryInput>(run), jobs.retryRun),
+    retryRun: checked(exactInput<jobs.RetryInput>(run), jobs.retryRun),
     finishRun: checked(
-      inputSchema<jobs.FinishInput>({ ...claimName, hasFailed: schema.optional(schema.flag) }),
+      exactInput<jobs.FinishInput>({ ...claimName, hasFailed: schema.optional(schema.flag) }),
       jobs.finishRun,
     ),
     revoke: checked(
@@ -134,7 +145,7 @@ const rules = defineState({
   adminCommands: ["revoke", "raiseTokens", "endRestoreWait", "resetJob"],
   onRestore: queue.onRestore,
   queries: {
-    hasClaim: queue.hasClaim,
+    hasClaim: checked(watchedClaim, queue.hasClaim),
     get: checked(standardSchema<string>(text), queries.get),
     list: checked(exactInput<ListOptions>(listOptions), queries.list),
     job: checked(standardSchema<string>(text), queries.job),

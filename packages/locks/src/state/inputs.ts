@@ -52,17 +52,17 @@ export const listOptions = {
   limit: schema.optional(schema.wholeNumber({ from: 1, to: 1000 })),
 };
 
-/** Returns a schema for an object with the given fields. Unknown fields are allowed. */
-export function inputSchema<T>(fields: Parameters<typeof schema.object<T>>[0]): StandardSchema<T> {
-  return standardSchema(schema.object<T>(fields));
-}
-
 /**
- * Like `inputSchema`, but rejects unknown fields. Used for inputs that users write by hand, so that
- * a misspelled field isn't silently ignored.
+ * Returns a schema for an object with exactly the given fields. An unknown field may be misspelled,
+ * or may be a decoy for an `authorize` callback that checks `key` instead of `name`.
  */
-export function exactInput<T>(fields: Parameters<typeof schema.object<T>>[0]): StandardSchema<T> {
-  return standardSchema(schema.exactObject<T>(fields));
+export function exactInput<T>(
+  fields: Parameters<typeof schema.object<T>>[0],
+  checkTogether: (input: T) => ReturnType<schema.Schema> = () => undefined,
+): StandardSchema<T> {
+  const checkFields = schema.exactObject<T>(fields);
+  // The cast is safe because the fields have been checked by then.
+  return standardSchema((value, path) => checkFields(value, path) ?? checkTogether(value as T));
 }
 
 export function standardSchema<T>(findMismatch: schema.Schema): StandardSchema<T> {
