@@ -7,6 +7,7 @@ import type { MemberStatus, NodeStatus } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
 import { type Attempt, hedge, repeatForBalancer } from "./hedge.ts";
 import { askNode } from "./requests.ts";
+import { untilDnsResponds } from "./slow-dns.ts";
 
 /** A node's status, or the error that prevented us from fetching it. */
 export type NodeReport = {
@@ -118,7 +119,7 @@ async function askMember(
 ): Promise<{ readonly report?: NodeReport; readonly stranger?: Answered }> {
   const { id, http } = target.member;
   const endpointError = ofEndpoints.find(({ endpoint }) => endpoint === http)?.error;
-  const direct = http === null || endpointError !== undefined ? [] : [statusRequest(survey, http)];
+  const direct = http === null || endpointError !== undefined ? [] : [directRequest(survey, http)];
   const relayed = repeatForBalancer(survey.cli, statusRequest(survey, target.source.endpoint, id));
   const reports = await hedge([...direct, ...relayed], (report) => isFrom(target, report));
   const report = reports.find((each) => isFrom(target, each));
@@ -146,6 +147,16 @@ function wrongNode({ endpoint, status }: Answered, expectedId: string): QuorateE
       `instead of to member "${expectedId}".`,
     hint: "Check that the member is running and that its advertised address is correct.",
   });
+}
+
+/** Requests a status from an advertised address, whose name may only resolve inside the cluster. */
+function directRequest(survey: Survey, address: string): Attempt<NodeReport> {
+  const request = statusRequest(survey, address);
+  return async (signal) => {
+    // A custom `fetch` finds its hosts in its own way.
+    if (survey.cli.io.fetch === undefined) await untilDnsResponds(address, signal);
+    return await request(signal);
+  };
 }
 
 /** Requests the status of the node at `endpoint`, or has it relay the status of `memberId`. */
