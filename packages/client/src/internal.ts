@@ -3,4 +3,4 @@
 
 export { searchLeader } from "./leader-search.ts";
 export { fetchWith } from "./links/credentials.ts";
-export { isUntrusted, wasNotSent } from "./links/http.ts";
+export { isUntrusted, notFromNode, wasNotSent } from "./links/http.ts";

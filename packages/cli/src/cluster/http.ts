@@ -2,7 +2,7 @@
 // and retries are handled in `requests.ts`.
 
 import type { FetchFunction } from "@quorate/client";
-import { wasNotSent } from "@quorate/client/internal";
+import { notFromNode, wasNotSent } from "@quorate/client/internal";
 import { type ErrorFields, QuorateError, rootCauseOf } from "@quorate/contracts";
 import { systemCodeOf } from "./credentials.ts";
 
@@ -45,8 +45,7 @@ export async function sendJson(fetch: FetchFunction, attempt: Attempt): Promise<
   // Quorate nodes always include.
   const isFromNode = headers.has("raft-term") || body?.["term"] !== undefined;
   if (response.ok && body !== undefined && isFromNode) return { body, headers };
-  const problem =
-    body === undefined ? withoutJson(endpoint, status) : problemOf(body, endpoint, status);
+  const problem = problemOf(body ?? {}, endpoint, status);
   throw new QuorateError(method === "GET" ? { ...problem, outcome: "none" } : problem);
 }
 
@@ -60,22 +59,31 @@ export function parseBody(text: string): Body | undefined {
   }
 }
 
-/**
- * Extracts the error from a response body. The response may come from a proxy rather than a node,
- * so every field needs a fallback.
- */
+/** Extracts the error from a response body, which may have come from a proxy rather than a node. */
 export function problemOf(body: Body, endpoint: string, status: number): ErrorFields {
   const text = (name: string): string => (typeof body[name] === "string" ? body[name] : "");
-  // If a proxy rejected the request, it never reached the node and can't have taken effect.
+  const summary = `${endpoint} responded with status ${status}`;
+  // If the request was rejected, it can't have taken effect.
   const isRejected = status >= 400 && status < 500 && status !== 408;
-  const { outcome = isRejected ? "none" : "unknown" } = body;
+  const { outcome: reported = isRejected ? "none" : "unknown" } = body;
+  const outcome = reported === "none" ? "none" : "unknown";
+  // A proxy's errors can have a `code` too. An application's own codes come with an `outcome`.
+  if (text("code").startsWith("QUORATE_") || (text("code") !== "" && text("outcome") !== "")) {
+    return {
+      code: text("code"),
+      message: text("detail") || `${summary}.`,
+      hint: text("hint"),
+      retryable: body["retryable"] === true,
+      outcome,
+      details: body,
+    };
+  }
   return {
-    code: text("code") || "QUORATE_RESPONSE_INVALID",
-    message: text("detail") || `${endpoint} responded with status ${status}.`,
-    hint: text("hint"),
+    code: "QUORATE_RESPONSE_INVALID",
+    ...notFromNode(summary, status),
     // Proxies return these status codes when the node behind them is down.
-    retryable: (body["retryable"] ?? [502, 503, 504].includes(status)) === true,
-    outcome: outcome === "none" ? "none" : "unknown",
+    retryable: [502, 503, 504].includes(status),
+    outcome,
     details: body,
   };
 }
@@ -126,12 +134,4 @@ function initOf({ method = "GET", headers = {}, body, signal }: Attempt): Reques
   if (body === undefined) return init;
   const withType = { "content-type": "application/json", ...headers };
   return { ...init, headers: withType, body: JSON.stringify(body) };
-}
-
-function withoutJson(endpoint: string, status: number): ErrorFields {
-  return {
-    ...problemOf({}, endpoint, status),
-    message: `${endpoint} responded with status ${status}, but the body wasn't JSON.`,
-    hint: "Check that the endpoint is a Quorate node.",
-  };
 }

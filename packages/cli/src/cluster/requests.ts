@@ -134,8 +134,7 @@ export function openResponse(
     if (response.status === 200 && isFromNode) return response;
     const text = await response.text().catch(() => "");
     const problem = problemOf(parseBody(text) ?? {}, endpoint, response.status);
-    const hint = problem.hint || "Check that the endpoint is the HTTP address of a Quorate node.";
-    throw new QuorateError({ ...problem, hint, outcome: "none" });
+    throw new QuorateError({ ...problem, outcome: "none" });
   });
 }
 

@@ -14,7 +14,10 @@ const problem = {
 };
 const busy = "error: QUORATE_BUSY: n1 has much to do.\n  Wait.\n";
 const unknown = { ...problem, outcome: "unknown" };
-const noNode = `error: QUORATE_RESPONSE_INVALID: ${endpoint} responded with status 503`;
+const fromProxy =
+  `error: QUORATE_RESPONSE_INVALID: ${endpoint} responded with status 503, which came from a ` +
+  "proxy or another server rather than a Quorate node\n  Check that the proxy can reach the " +
+  "nodes and that they pass its health check.\n";
 
 /** Runs a command against a node that gives this response to everything. */
 function runAgainst(argv: readonly string[], body: string) {
@@ -32,15 +35,15 @@ test.each([
   },
   {
     what: "that another program has responded",
-    body: '{"message":"no route"}',
+    body: '{"code":"NoRoute","detail":"no route"}',
     exitCode: 4,
-    stderr: `${noNode}.\n  Check the endpoint and any proxy in front of it.\n`,
+    stderr: fromProxy,
   },
   {
     what: "that the response has no JSON",
     body: "<html>",
     exitCode: 4,
-    stderr: `${noNode}, but the body wasn't JSON.\n  Check that the endpoint is a Quorate node.\n`,
+    stderr: fromProxy,
   },
 ])(
   "members remove reports $what, with the exit code for its outcome",
@@ -63,7 +66,7 @@ test.each([
   ...['{"message":"no route"}', "<html>"].map((body) => ({
     what: `that ${body} is not a response of a node`,
     body,
-    stderr: `${noNode}.\n  Check that the endpoint is the HTTP address of a Quorate node.\n`,
+    stderr: fromProxy,
   })),
 ])("snapshot take reports $what, and never an unknown outcome", async ({ body, stderr }) => {
   expect(await runAgainst(["snapshot", "take"], body)).toEqual({ exitCode: 1, stdout: "", stderr });
@@ -104,4 +107,23 @@ test.each([
 ])("%s is a mistake of the caller", async (words, rule) => {
   const shown = await run(["--timeout-ms", "500", ...words.split(" ")], oneNode().nodes);
   expect(shown).toMatchObject({ exitCode: 2, stderr: expect.stringContaining(rule) });
+});
+
+test.each([
+  ["a proxy", "text/html", "<html>", /came from a proxy/],
+  ["a node", "application/problem+json", JSON.stringify(problem), /^(?!.*proxy).*much to do/s],
+])("the client says whether a 503 came from %s", async (_, type, body, expected) => {
+  const init = { status: 503, headers: { "content-type": type } };
+  const fetch = () => Promise.resolve(new Response(body, init));
+  for (const verb of ["get", "add"]) {
+    const argv = ["counter", verb, "hits", "--endpoints", endpoint, "--timeout-ms", "100"];
+    expect((await run(argv, {}, { fetch })).stderr).toMatch(expected);
+  }
+});
+
+test("the client says that a redirect came from a proxy", async () => {
+  const cause = new Error("unexpected redirect");
+  const fetch = () => Promise.reject(new TypeError("fetch failed", { cause }));
+  const { stderr } = await run(["counter", "get", "hits", "--endpoints", endpoint], {}, { fetch });
+  expect(stderr).toContain("a redirect, which came from a proxy");
 });

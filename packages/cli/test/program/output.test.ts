@@ -11,7 +11,10 @@ const controls = /[^\P{Cc}\n\t]/u;
 
 test("an error of a node is printed with its control characters escaped", async () => {
   const fetch = async () =>
-    Response.json({ code: hostile, detail: hostile, hint: hostile }, { status: 400 });
+    Response.json(
+      { code: hostile, detail: hostile, hint: hostile, outcome: "none" },
+      { status: 400 },
+    );
   const { stderr } = await run(["members", "list", "--endpoints", "n1:1"], {}, { fetch });
   expect(stderr).toBe(`error: ${escaped}: ${escaped}\n  ${escaped}\n`);
 });

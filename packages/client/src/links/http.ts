@@ -147,22 +147,32 @@ function clusterIdIn({ headers }: Response): string | undefined {
 async function errorIn(response: Response, endpoint: string): Promise<QuorateError> {
   const { status, headers, body } = response;
   const isRejection = status >= 400 && status < 500 && status !== 408;
-  if (isRejection && headers.get("content-type") === "application/problem+json") {
-    const { code, reason, detail, hint }: Record<string, unknown> = Object(await response.json());
-    if (typeof code === "string" && code.startsWith("QUORATE_")) {
-      return denied(endpoint, { code, reason, detail, hint });
-    }
-  } else await body?.cancel();
+  const isProblem = headers.get("content-type") === "application/problem+json";
+  if (!isProblem) await body?.cancel();
+  const problem: unknown = isProblem ? await response.json().catch(() => {}) : undefined;
+  const { code, reason, detail, hint }: Record<string, unknown> = Object(problem);
+  const isFromNode = typeof code === "string" && code.startsWith("QUORATE_");
+  if (isFromNode && isRejection) return denied(endpoint, { code, reason, detail, hint });
+  const summary = `${endpoint}${clientPath} responded with status ${status}`;
   return new QuorateError({
     code: "QUORATE_RESPONSE_INVALID",
-    message:
-      `${endpoint}${clientPath} responded with status ${status} ` +
-      "instead of a result from a node",
-    hint: "check that the endpoint is a node's HTTP address, and check any proxies in front of it",
+    ...(isFromNode
+      ? { message: `${summary} (${code}): ${String(detail)}`, hint: "check the node's log" }
+      : notFromNode(summary, status)),
     retryable: status >= 500 || status === 408 || status === 429,
     outcome: isRejection ? "none" : "unknown",
     details: { endpoint, status },
   });
+}
+
+/** Explains a response that no node sent. `summary` gives the URL and the status. */
+export function notFromNode(summary: string, status: number): { message: string; hint: string } {
+  const source = "a proxy or another server rather than a Quorate node";
+  const message = `${summary}, which came from ${source}`;
+  const hint = [502, 503, 504].includes(status)
+    ? "Check that the proxy can reach the nodes and that they pass its health check."
+    : "Check that the endpoint is a node's HTTP address, and check any proxies in front of it.";
+  return { message, hint };
 }
 
 /**
@@ -171,6 +181,14 @@ async function errorIn(response: Response, endpoint: string): Promise<QuorateErr
 function failureOf(error: unknown, endpoint: string): QuorateError {
   const ofCredentials = /^QUORATE_(?:TLS_FAILED|OPTIONS_INVALID)$/;
   if (isQuorateError(error) && ofCredentials.test(error.code)) return error;
+  if (causesOf(error).some((cause) => messageOf(cause) === "unexpected redirect")) {
+    const explanation = notFromNode(`${endpoint}${clientPath} responded with a redirect`, 302);
+    return new QuorateError({
+      code: "QUORATE_RESPONSE_INVALID",
+      ...explanation,
+      outcome: "unknown",
+    });
+  }
   return lost(endpoint, describeFailure(error), wasNotSent(error) ? "none" : "unknown");
 }
 
