@@ -6,7 +6,7 @@ export type { ExpectedRevision, Revisions } from "./state/conditions.ts";
 export type { Deletion, DeletionRequest } from "./state/prefix-deletion.ts";
 export type { Register, Written } from "./state/registers.ts";
 export { type ServiceState, serviceState } from "./state/service-state.ts";
-export type { ServiceAuthorization } from "./authorization.ts";
+export { prefixRule } from "./prefix-rule.ts";
 export { startService } from "./service.ts";
 export type { RunningService, ServiceOptions } from "./service.ts";
 export type { JsonValue, MemberStatus, NodeStatus } from "@quorate/server/http";

@@ -2,7 +2,7 @@
 
 import { connect } from "@quorate/client";
 import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
-import { hashToken } from "@quorate/server";
+import { hashToken, serve } from "@quorate/server";
 import { replyOf } from "@quorate/server/fixtures";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { type ServiceOptions, type ServiceState, startService } from "../src/index.ts";
@@ -252,4 +252,26 @@ test("a prefix deletion can't bypass a callback that only checks individual keys
     }
     expect(await keysOf(kind)).toContain("a/1");
   }
+});
+
+test("a prefix deletion can't bypass a callback that's passed directly to `serve`", async () => {
+  const { node, keysOf } = await start(everything);
+  const served = await serve(node, { authorize: { allow: () => true } });
+  onTestFinished(() => served.stopServing());
+  for (const table of ["counters", "registers"] as const) {
+    const url = `http://n1.test/v1/call/${table}/deletePrefix`;
+    const headers = { "content-type": "application/json" };
+    const request = new Request(url, { method: "POST", headers, body: '{"all":true}' });
+    expect((await served.handle(request)).status).toBe(403);
+    expect(await keysOf(table)).toEqual(everything);
+  }
+});
+
+test.each(["counter", "register"] as const)("a dry run prints each matching %s", async (noun) => {
+  const { quorate, keysOf } = await start(everything);
+  const printed = async (selection: string) =>
+    (await quorate(`${noun} delete-prefix ${selection} --dry-run --page-size 2`)).stdout;
+  expect(await printed("a/")).toBe(`${matching.join("\n")}\n`);
+  expect(await printed("--all")).toBe(`${everything.join("\n")}\n`);
+  expect(await keysOf(`${noun}s`)).toEqual(everything);
 });

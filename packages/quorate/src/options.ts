@@ -25,7 +25,7 @@ import { parseLocation } from "./archive.ts";
  * the address in `QUORATE_ADMIN`, or to 127.0.0.1 and 8101. `access` is required if the host isn't
  * a loopback address.
  */
-export type AdminOptions = Partial<HttpPort> & Omit<ServeOptions, "http">;
+export type AdminOptions = Partial<HttpPort> & Omit<ServeOptions, "http" | "shutdownDelayMs">;
 
 /** Options that `start` either handles itself or passes to `startNode` with different defaults. */
 export type OwnOptions = {

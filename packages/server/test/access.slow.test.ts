@@ -373,3 +373,50 @@ test("the built-in command for migrations needs the role admin, on both ports", 
     code: "QUORATE_FORBIDDEN",
   });
 });
+
+test.each([
+  [{ "x-forwarded-for": "203.0.113.7, 10.0.0.1" }, /^203.0.113.7, 10.0.0.1$/],
+  [{ "x-forwarded-for": "forged", "x-real-ip": "203.0.113.7" }, /^forged; 203.0.113.7$/],
+  [{ forwarded: "for=203.0.113.7" }, /^for=203.0.113.7$/],
+  [{ "x-forwarded-for": `${"1".repeat(5000)}, 10.0.0.1` }, /^…1{1014}, 10.0.0.1$/],
+])("an audit record marks a proxy's claim as unverified (%#)", async (headers, claim) => {
+  const { ask, audit } = await start();
+  await ask("app-token", "/v1/cluster/snapshot", { headers });
+  const unverifiedForwardedFor = expect.stringMatching(claim);
+  const address = expect.stringContaining("127.0.0.1");
+  expect(audit).toMatchObject([{ address, unverifiedForwardedFor, result: "QUORATE_FORBIDDEN" }]);
+});
+
+describe("prefixes", () => {
+  const scoped = { ...app, prefixes: ["shop/"] };
+  const prefixRule = { routes: [], namesOf: ({ input }: { input: unknown }) => [input] };
+
+  test("are rejected unless the service has a rule for them", async () => {
+    await expect(start({ access: { tokens: [scoped] } })).rejects.toThrow("`prefixes`");
+  });
+
+  test("don't hide an attempt to use an admin route from the audit log", async () => {
+    const { ask, audit } = await start({ access: { tokens: [scoped] }, prefixRule });
+    await ask("app-token", "/v1/cluster/snapshot");
+    expect(audit).toMatchObject([{ client: "app", result: "QUORATE_FORBIDDEN" }]);
+  });
+
+  test("also limit a client certificate", async () => {
+    const certificates = [{ name: "shop", role: "write", prefixes: ["shop/"] }] as const;
+    const access = new AccessControl({ access: { certificates }, prefixRule });
+    const caller = access.identify(undefined, { certificate: () => ({ name: "shop" }) }) as Caller;
+    const read = (input: string) =>
+      caller.permissions?.require([{ type: "query", path: "", input }]);
+    await expect(read("shop/a")).resolves.toEqual({ id: "shop" });
+    await expect(read("bank/a")).rejects.toMatchObject({ code: "QUORATE_FORBIDDEN" });
+  });
+
+  test("keep a client away from routes and middleware that the rule doesn't list", async () => {
+    const routes = new Hono().get("/added", (c) => c.text("secret"));
+    routes.use("/middleware", async (c, _next) => c.text("secret"));
+    const { ask } = await start({ access: { tokens: [scoped] }, prefixRule, routes });
+    expect((await ask("app-token", "/added")).status).toBe(403);
+    const unmatched = await ask("app-token", "/middleware");
+    expect(await unmatched.json()).toMatchObject({ hint: expect.stringContaining("proxy") });
+  });
+});

@@ -281,3 +281,16 @@ test.each([
   expect(response.status).toBe(415);
   expect(response.headers.get("accept-encoding")).toBe(accepted);
 });
+
+test("during a shutdown delay, the health check fails but requests still succeed", async () => {
+  const service = await start({ http: 0, shutdownDelayMs: 600_000 });
+  const closing = service.close();
+
+  const statusOf = async (path: string) => (await fetch(service.url + path)).status;
+  expect(await statusOf("/readyz?writes=optional")).toBe(503);
+  expect(await statusOf('/v1/read/counters/get?input="hits"')).toBe(200);
+
+  // There's no reason to keep waiting once the node has stopped.
+  await node.close();
+  await closing;
+});

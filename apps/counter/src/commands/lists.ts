@@ -66,7 +66,7 @@ export function addListCommands<Value extends number | Register>(
     });
 }
 
-async function* allEntries<Value>(
+export async function* allEntries<Value>(
   readPage: (after?: string) => Promise<Page<Value>>,
 ): AsyncIterable<Entry<Value>> {
   let after: string | undefined;

@@ -1,28 +1,34 @@
 // Implements the `delete-prefix` command, which works the same way for counters and registers.
 
-import { UsageError, wholeNumber, type WriteResult } from "@quorate/cli";
+import { quoteName, UsageError, wholeNumber, type WriteResult } from "@quorate/cli";
 import { isQuorateError, QuorateError } from "@quorate/contracts";
-import { maxPageEntries } from "@quorate/state";
+import { maxPageEntries, type Page, type PageRequest } from "@quorate/state";
 import type { Command } from "commander";
 import type { Deletion, DeletionRequest } from "../state/prefix-deletion.ts";
 import type { Context } from "./arguments.ts";
+import { allEntries } from "./lists.ts";
 
 type Noun = "counters" | "registers";
-type Flags = { readonly all?: true; readonly pageSize: number };
+type Flags = { readonly all?: true; readonly dryRun?: true; readonly pageSize: number };
 
 export function addDeletePrefixCommand(cli: Context, parent: Command, noun: Noun): void {
   cli
     .addIdempotencyKey(parent.command("delete-prefix [prefix]"))
     .description(`delete ${noun} that match a prefix, and print how many were deleted`)
     .option("--all", `delete all ${noun} (instead of giving a prefix)`)
+    .option("--dry-run", `print the ${noun} that would be deleted, without deleting them`)
     .option(
       "--page-size <keys>",
       "the maximum number of keys to delete in each request",
       wholeNumber(1, { to: maxPageEntries }),
       maxPageEntries,
     )
-    .action(async (prefix: string | undefined, { all, pageSize }: Flags) => {
+    .action(async (prefix: string | undefined, { all, dryRun, pageSize }: Flags) => {
       checkSelection({ prefix, all }, noun);
+      if (dryRun) {
+        await printMatches(cli, noun, { prefix, limit: pageSize });
+        return;
+      }
       const total = await deletePages(cli, noun, { prefix, all, limit: pageSize });
       cli.print({ prefix, all, ...total }, `${total.deleted}\n`);
     });
@@ -36,6 +42,15 @@ function checkSelection({ prefix, all }: DeletionRequest, noun: Noun): void {
   }
   if (prefix === undefined) throw new UsageError("missing PREFIX", hint);
   if (prefix === "") throw new UsageError("PREFIX is empty", hint);
+}
+
+async function printMatches(cli: Context, noun: Noun, request: PageRequest): Promise<void> {
+  await using client = cli.connect();
+  const readPage = (after?: string): Promise<Page<unknown>> =>
+    client.read[noun].list({ ...request, after });
+  for await (const [key] of allEntries(readPage)) {
+    cli.print(noun === "counters" ? { name: key } : { key }, `${quoteName(key)}\n`);
+  }
 }
 
 /**

@@ -39,7 +39,8 @@ export async function runNode<S extends State>(
   const starting = startServer(definition, checked, log);
   // Install the handlers right away, so that a signal during startup also shuts the node down
   // cleanly.
-  const signalHandlers = closeWithGrace({ delay: SHUTDOWN_MS, logger: false }, async ({ err }) => {
+  const delay = SHUTDOWN_MS + (checked.config.shutdownDelayMs ?? 0);
+  const signalHandlers = closeWithGrace({ delay, logger: false }, async ({ err }) => {
     if (err !== undefined) tell(`error: ${err.stack ?? err.message}\n`);
     // If startup is blocked on another process, don't wait for it, because that would exceed the
     // shutdown timeout.

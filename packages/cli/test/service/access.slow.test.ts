@@ -164,3 +164,19 @@ test("tokens are created, used over HTTPS and replaced without a restart, and ap
   expect(log).toMatch(auditLine);
   expect(log).not.toMatch(/quorate_|sha256:/);
 });
+
+test("a token's prefixes are saved, and have to be repeated when it's rotated", async () => {
+  const file = join(directory, "prefixes.json");
+  writeFileSync(file, "{}");
+  const create = ["token", "create", "shop", "--role", "write", "--config", file];
+
+  await run([...create, "--prefix", "shop/", "--prefix", "a,b/"], {});
+  const rotated = await run(create, {});
+
+  expect(rotated).toMatchObject({
+    exitCode: 2,
+    stderr: expect.stringContaining("same `prefixes`"),
+  });
+  const { access } = JSON.parse(readFileSync(file, "utf8"));
+  expect(access.tokens).toMatchObject([{ prefixes: ["shop/", "a,b/"] }]);
+});

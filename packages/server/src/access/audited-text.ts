@@ -6,6 +6,7 @@
 const SHORT_LENGTH = 1024;
 /** The built-in routes reject larger bodies, so only an application route can exceed this limit. */
 const MAX_BODY_BYTES = 1024 * 1024;
+const ORIGIN_HEADERS = ["x-forwarded-for", "forwarded", "x-real-ip"];
 
 /**
  * How far a request got. This can't be inferred from the error, because an application route can
@@ -21,6 +22,17 @@ export type Stage = "denied" | "permitted" | "written";
 export function auditedText(text: string, stage: Stage): string {
   const isCut = stage === "denied" && text.length > SHORT_LENGTH;
   return isCut ? `${text.slice(0, SHORT_LENGTH)}…` : text;
+}
+
+/**
+ * Returns the addresses that proxies say they forwarded a request for. We keep the end of every
+ * header, so that a client can't hide what its proxy added by sending padding or another header.
+ */
+export function claimedOrigin(headers: Headers): string | undefined {
+  const claims = ORIGIN_HEADERS.flatMap((name) => headers.get(name) ?? []).map((text) =>
+    text.length > SHORT_LENGTH ? `…${text.slice(-SHORT_LENGTH)}` : text,
+  );
+  return claims.length === 0 ? undefined : claims.join("; ");
 }
 
 /** Captures a request body for the audit log as the route reads it. */

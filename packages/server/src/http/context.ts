@@ -7,7 +7,7 @@ import type { Consistency } from "@quorate/raft";
 import type { CallStart } from "@quorate/state/internal";
 import type { Context } from "hono";
 import type { Caller, Remote } from "../access/access-control.ts";
-import type { Action } from "../access/authorization.ts";
+import type { Action } from "../access/action.ts";
 import { RequestWrites, writesOf } from "./request-writes.ts";
 import type { Service } from "./service.ts";
 

@@ -25,6 +25,8 @@ export type Service = {
   describeRejection(code: string, details: unknown): string | undefined;
   /** Returns true once the node has started shutting down. */
   isDraining(): boolean;
+  /** Returns true if each response should close its connection. */
+  closesConnections(): boolean;
   /** Reports an unexpected error, which indicates a bug in the service. */
   onDefect(error: unknown): void;
 };

@@ -32,6 +32,8 @@ export type HttpServiceOptions = Omit<HttpOptions, "nodeRoutes" | "onOriginRejec
 };
 
 export type HttpService = HttpApp & {
+  /** Makes `/readyz` fail and disables keep-alive, without affecting anything else. */
+  readonly announceShutdown: () => void;
   /** See `RunningService.drain`. */
   readonly drain: () => Promise<void>;
   /** Closes the service's streams and cancels its timers, but leaves the node running. */
@@ -57,6 +59,7 @@ export function startHttpService<S extends State>(
   const addressOf = (member: string) => withoutScheme(addresses.of(member)?.http);
   const clients = new RequestHandler(node, addressOf, clock);
 
+  let isShuttingDown = false;
   let draining: Promise<void> | undefined;
   const service: Service = {
     node,
@@ -65,16 +68,11 @@ export function startHttpService<S extends State>(
     changes: new ChangeStreams({ node, watches: events, clock, maxStreams }),
     diagnose: () => membership.diagnose(),
     describeRejection: options.describeRejection ?? (() => undefined),
-    isDraining: () => draining !== undefined,
+    isDraining: () => isShuttingDown || draining !== undefined,
+    closesConnections: () => isShuttingDown,
     onDefect,
   };
-  const metrics: MetricTable = {
-    quorate_events_dropped_total: [
-      "Total number of events missed by /v1/events readers",
-      () => feed.dropped,
-    ],
-    ...options.metrics,
-  };
+  const metrics: MetricTable = { ...metricsOf(feed), ...options.metrics };
   const diagnostics = () => ({ events: feed.recent(), metrics: scrapeMetrics(node, metrics) });
   const reporting = { service, reports: node.memberReports, diagnostics };
   const stopReporting = node.memberReports.serve((topic) => ownReport(reporting, topic));
@@ -101,11 +99,21 @@ export function startHttpService<S extends State>(
   };
   return {
     ...app,
+    announceShutdown: () => void (isShuttingDown = true),
     drain: () => (draining ??= drain()),
     close() {
       stopReporting();
       for (const part of [membership, minute, feed, events, clients.watches]) part.close();
     },
+  };
+}
+
+function metricsOf(feed: EventFeed): MetricTable {
+  return {
+    quorate_events_dropped_total: [
+      "Total number of events missed by /v1/events readers",
+      () => feed.dropped,
+    ],
   };
 }
 

@@ -26,13 +26,8 @@ import type { Context } from "hono";
 import { routePath } from "hono/route";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import type { Stage } from "../access/audited-text.ts";
-import {
-  type Action,
-  callActions,
-  keyOfUser,
-  queryActions,
-  tableActions,
-} from "../access/authorization.ts";
+import type { Action } from "../access/action.ts";
+import { callActions, keyOfUser, queryActions, tableActions } from "../access/authorization.ts";
 import { clusterHeaderOf } from "../node/expected-cluster.ts";
 import { isLeader } from "../node/service-node.ts";
 import { countedQuery } from "../node/waiting-inputs.ts";

@@ -125,6 +125,7 @@ export class FakeService {
       changes: new ChangeStreams({ node, watches: events, clock: this.clock, maxStreams }),
       describeRejection,
       isDraining: () => this.draining,
+      closesConnections: () => this.draining,
       onDefect: (error) => this.defects.push(error),
     };
   }

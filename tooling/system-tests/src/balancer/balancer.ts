@@ -1,7 +1,4 @@
-// Runs HAProxy as a TCP load balancer that sends each new connection to the next node.
-//
-// It deliberately doesn't run health checks, so requests keep reaching nodes that are paused or
-// partitioned. Those are the nodes most likely to serve a stale read or report the wrong outcome.
+// Runs HAProxy with the configuration from the load balancer guide.
 
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
@@ -12,9 +9,18 @@ import type { Cluster } from "@quorate/demo/fixtures";
 import { eventually } from "@quorate/testkit/eventually";
 import { findFreePorts } from "@quorate/testkit/ports";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { step } from "../deploy-files/steps.ts";
 import { startHaproxy } from "../programs.ts";
 
 const PROXIES = ["http", "client"];
+
+export type BalancerOptions = {
+  /**
+   * Without health checks, requests keep reaching nodes that are paused or partitioned. Those are
+   * the nodes most likely to serve a stale read or report the wrong outcome.
+   */
+  readonly omits?: "health checks" | "retries";
+};
 
 export class Balancer {
   /** The base URL of the HTTP API. */
@@ -30,10 +36,10 @@ export class Balancer {
   }
 
   /** Resolves once HAProxy is accepting connections. */
-  static async start({ members }: Cluster): Promise<Balancer> {
+  static async start({ members }: Cluster, options: BalancerOptions): Promise<Balancer> {
     const balancer = new Balancer(await findFreePorts(3));
     const file = join(temporaryDirectory(), "haproxy.cfg");
-    writeFileSync(file, balancer.#configFor(members));
+    writeFileSync(file, balancer.#configFor(members, options));
     await startHaproxy(file);
     await eventually(async () => assert.match(await balancer.#run("show info"), /HAProxy/));
     return balancer;
@@ -45,6 +51,11 @@ export class Balancer {
       assert.equal(await this.#run(`disable server ${proxy}/${id}`), "");
       assert.equal(await this.#run(`shutdown sessions server ${proxy}/${id}`), "");
     }
+  }
+
+  /** Waits until HAProxy considers every node healthy. */
+  async ready(): Promise<void> {
+    await eventually(async () => assert.doesNotMatch(await this.#run("show stat"), /,DOWN/));
   }
 
   async include(id: string): Promise<void> {
@@ -59,26 +70,21 @@ export class Balancer {
     return output.trim();
   }
 
-  #configFor(members: Cluster["members"]): string {
+  #configFor(members: Cluster["members"], { omits }: BalancerOptions): string {
     const hostOf = (url: string) => new URL(url).host;
-    return [
-      "global",
-      `  stats socket 127.0.0.1:${this.#adminPort} level admin`,
-      "defaults",
-      "  mode tcp",
-      "  balance roundrobin",
-      // Try the next node if one refuses the connection.
-      "  option redispatch 1",
-      "  timeout connect 2s",
-      "  timeout client 60s",
-      "  timeout server 60s",
-      "listen http",
-      `  bind ${hostOf(this.url)}`,
-      ...members.map(({ id, url }) => `  server ${id} ${hostOf(url)}`),
-      "listen client",
-      `  bind ${hostOf(this.clientUrl)}`,
-      ...members.map(({ id, clientUrl }) => `  server ${id} ${hostOf(clientUrl)}`),
-      "",
-    ].join("\n");
+    const replacements: Record<string, string> = {
+      "bind :8101": `bind ${hostOf(this.url)}`,
+      "bind :8201": `bind ${hostOf(this.clientUrl)}`,
+    };
+    for (const [position, { id, url, clientUrl }] of members.entries()) {
+      const server = `n${position + 1} 10.0.0.${position + 1}`;
+      replacements[`${server}:8101`] = `${id} ${hostOf(url)}`;
+      replacements[`${server}:8201 port 8101`] =
+        `${id} ${hostOf(clientUrl)} port ${new URL(url).port}`;
+    }
+    if (omits === "health checks") replacements["default-server check"] = "default-server";
+    if (omits === "retries") replacements["retries 3"] = "retries 0";
+    const config = step("docs/deploy/configuration.md", "listen http", replacements);
+    return `global\n  stats socket 127.0.0.1:${this.#adminPort} level admin\n${config}\n`;
   }
 }

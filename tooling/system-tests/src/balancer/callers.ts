@@ -5,7 +5,6 @@ import { setTimeout as delay } from "node:timers/promises";
 import { connect } from "@quorate/client";
 import { isQuorateError } from "@quorate/contracts";
 import type { ServiceState } from "@quorate/counter";
-import { ask } from "@quorate/demo/fixtures";
 import { onTestFinished } from "vitest";
 
 export type Failure = {
@@ -31,15 +30,18 @@ type Protocol = Omit<Caller, "add"> & {
   readonly add: (counter: string, key?: string) => Promise<Result>;
 };
 
+const REQUEST_TIMEOUT_MS = 15_000;
 const RETRY_PAUSE_MS = 200;
 /** Stay within the default `keyWindowMs`, after which a retry may count as a new write. */
 const RETRY_FOR_MS = 50_000;
 
-/** Opens a new connection for every request, so that each one goes to the next node. */
+/** Uses `fetch`, which keeps its connections alive and doesn't retry. */
 export function plainHttp(url: string): Protocol {
-  const send = async (path: string, request?: Parameters<typeof ask>[2]): Promise<Result> => {
+  const send = async (path: string, init: RequestInit = {}): Promise<Result> => {
     try {
-      return resultOf(await ask(url, `/v1/counters/${path}`, request));
+      const signal = AbortSignal.timeout(REQUEST_TIMEOUT_MS);
+      const response = await fetch(`${url}/v1/counters/${path}`, { ...init, signal });
+      return resultOf(response.status, await response.text());
     } catch (error) {
       return { outcome: "unknown", code: "no response", message: String(error), retryable: true };
     }
@@ -48,7 +50,7 @@ export function plainHttp(url: string): Protocol {
     name: "plain HTTP",
     add(counter, key) {
       const headers = key === undefined ? {} : { "idempotency-key": key };
-      return send(`${counter}/increments`, { method: "POST", body: {}, headers });
+      return send(`${counter}/increments`, { method: "POST", headers });
     },
     read: (counter) => send(counter),
   };
@@ -92,7 +94,11 @@ export function withRetries(protocol: Protocol): Caller {
   };
 }
 
-function resultOf({ status, body }: Awaited<ReturnType<typeof ask>>): Result {
+function resultOf(status: number, text: string): Result {
+  if (!text.startsWith("{")) {
+    return { outcome: "unknown", code: `${status} from the proxy`, message: text, retryable: true };
+  }
+  const body: Readonly<Record<string, unknown>> = JSON.parse(text);
   if (status === 200) return { outcome: "ok", value: Number(body["value"]) };
   if (body["code"] === "QUORATE_NOT_FOUND") return { outcome: "ok", value: 0 };
   return {

@@ -7,7 +7,7 @@ import { eventually } from "@quorate/testkit/eventually";
 import { findFreePorts } from "@quorate/testkit/ports";
 import { onTestFailed, onTestFinished } from "vitest";
 import { PeerNetwork } from "../faults/peer-network.ts";
-import { Balancer } from "./balancer.ts";
+import { Balancer, type BalancerOptions } from "./balancer.ts";
 
 /**
  * Each node is unreachable in a different way. The first host refuses connections, the second isn't
@@ -31,7 +31,7 @@ export class HiddenCluster {
   }
 
   /** Resolves once every node is ready. The test fails if a node exits unexpectedly. */
-  static async start(): Promise<HiddenCluster> {
+  static async start(options: BalancerOptions = {}, config: object = {}): Promise<HiddenCluster> {
     const crashes: string[] = [];
     const nodes = await Cluster.create({
       command: testedCommand,
@@ -48,10 +48,11 @@ export class HiddenCluster {
       for (const id of nodes.ids) console.error(nodes.process(id)?.output);
     });
 
-    const cluster = new HiddenCluster(nodes, await Balancer.start(nodes));
-    await cluster.#configureAddresses();
+    const cluster = new HiddenCluster(nodes, await Balancer.start(nodes, options));
+    await cluster.#configure(config);
     await nodes.startAll();
     await cluster.ready();
+    await cluster.balancer.ready();
     return cluster;
   }
 
@@ -81,7 +82,7 @@ export class HiddenCluster {
   }
 
   /** Advertises unreachable addresses to clients, and routes peer traffic through the proxies. */
-  async #configureAddresses(): Promise<void> {
+  async #configure(config: object): Promise<void> {
     const members: Record<string, object> = {};
     for (const [position, { id, peer }] of this.nodes.members.entries()) {
       const [proxyPort = 0, httpPort, clientPort] = await findFreePorts(3);
@@ -95,7 +96,7 @@ export class HiddenCluster {
     }
     for (const { id, peer, url, clientUrl } of this.nodes.members) {
       const listen = { peer, http: new URL(url).host, client: new URL(clientUrl).host };
-      this.nodes.configure(id, { members, listen, access: "open" });
+      this.nodes.configure(id, { ...config, members, listen, access: "open" });
     }
   }
 }

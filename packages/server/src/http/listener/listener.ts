@@ -16,6 +16,7 @@ import type { ServiceEnv } from "../context.ts";
 import { Connections } from "./connections.ts";
 import { earlyProblem, sendProblem } from "../responses/early-problems.ts";
 import { defaultHttpLimits, type HttpLimits } from "./limits.ts";
+import { stopGracefully } from "./graceful-stop.ts";
 
 /** Serves a request, like a Hono app's `fetch`. Must not reject. */
 export type HttpHandler = (
@@ -35,14 +36,9 @@ export type HttpListener = {
   /**
    * Stops accepting connections, waits up to `graceMs` for in-flight requests to finish, and then
    * closes all connections. Safe to call more than once.
-   *
-   * By this point the handler should be responding with `connection: close`, or clients will keep
-   * sending requests on their existing connections.
    */
   close(graceMs: number): Promise<void>;
 };
-
-const IDLE_CHECK_MS = 20;
 
 export type ListenOptions = {
   /** Use port 0 to let the OS pick a free port. */
@@ -116,7 +112,7 @@ export async function listenHttp(options: ListenOptions): Promise<HttpListener> 
     setTls: (next) => tls?.replace(next),
     close(graceMs) {
       tls?.closeHandshakes();
-      return stop(server, graceMs);
+      return stopGracefully(server, graceMs);
     },
   };
 }
@@ -164,16 +160,4 @@ function requestListener(
       return earlyProblem("QUORATE_INTERNAL", describeProblem("QUORATE_INTERNAL").title);
     },
   });
-}
-
-async function stop(server: Server, graceMs: number): Promise<void> {
-  if (!server.listening) return;
-  const timer = setTimeout(() => server.closeAllConnections(), graceMs);
-  const closed = new Promise((resolve) => server.close(resolve));
-  // Keep closing idle connections during shutdown. A stream that ends now leaves one behind, and a
-  // proxy would hold it open for the whole of `graceMs`.
-  const sweeping = setInterval(() => server.closeIdleConnections(), IDLE_CHECK_MS);
-  await closed;
-  clearInterval(sweeping);
-  clearTimeout(timer);
 }

@@ -19,8 +19,7 @@ export function finishResponse(service: Service): MiddlewareHandler {
     settleOutcome(c, service);
     const scope = findScope(c);
     if (scope !== undefined) scope.hasResponded = true;
-    // Disable keep-alive while draining, because open connections would delay shutdown.
-    if (service.isDraining()) c.header("connection", "close");
+    if (service.closesConnections()) c.header("connection", "close");
     // Hono discards the body of a HEAD response without cancelling it, which would leave a watch
     // open.
     if (c.req.method === "HEAD") c.res.body?.cancel().catch(() => {});

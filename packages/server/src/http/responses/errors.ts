@@ -57,10 +57,13 @@ export function settleOutcome(c: Context, service: Service): void {
 }
 
 export function routeProblem(c: Context, service: Service): Response {
-  const error = requestError("QUORATE_REQUEST_INVALID", "No route matches this request.", {
+  return problemResponse(c, service, routeError());
+}
+
+export function routeError(): Error {
+  return requestError("QUORATE_REQUEST_INVALID", "No route matches this request.", {
     reason: "route",
   });
-  return problemResponse(c, service, error);
 }
 
 export function methodProblem(c: Context, service: Service, allowed: readonly string[]): Response {

@@ -129,7 +129,8 @@ const entries: Readonly<Record<string, Entry>> = {
     404,
     "The route was not found",
     "See `GET /openapi.json` for a list of routes. If a name or key contains a slash, encode " +
-      "it as %2F.",
+      "it as %2F. If you already did, a proxy has probably decoded it, so configure the proxy to " +
+      "forward the path unchanged.",
   ),
   "QUORATE_REQUEST_INVALID/method": entry(
     405,

@@ -1,0 +1,292 @@
+// Tries every route, command and query with a token that's limited to a prefix. If you add an
+// operation, this fails until you decide below whether such a token may use it.
+
+import { connect } from "@quorate/client";
+import { codeOf } from "@quorate/contracts";
+import { memoryLogStorage, memoryNetwork } from "@quorate/memory";
+import { type AccessRules, hashToken } from "@quorate/server";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { type RunningService, serviceState, startService } from "../src/index.ts";
+
+type Decision<Request> = "refused" | ((name: string) => Request);
+type HttpRequest = { readonly path: string; readonly body?: unknown };
+
+const INSIDE = "shop/a";
+const OUTSIDE = "bank/secret";
+const claim = { id: "id", owner: "owner", ttlMs: 600_000 };
+const run = { ...claim, dueAt: 1 };
+const byName = (name: string) => name;
+const byPrefix = (prefix: string) => ({ prefix });
+
+const commands: Record<string, Decision<unknown>> = {
+  "counters.add": (name) => ({ name }),
+  "counters.delete": (name) => ({ name }),
+  "counters.deletePrefix": byPrefix,
+  "registers.set": (key) => ({ key, value: 1 }),
+  "registers.compareAndSet": (key) => ({ key, value: 2, expected: 1 }),
+  "registers.check": (key) => ({ key }),
+  "registers.delete": (key) => ({ key }),
+  "registers.deletePrefix": byPrefix,
+  "locks.acquire": (name) => ({ ...claim, name, waits: true }),
+  "locks.renew": (name) => ({ name, id: "id", token: 1 }),
+  "locks.check": (name) => ({ name, token: 1 }),
+  "locks.release": (name) => ({ name, id: "id" }),
+  "locks.startRun": (name) => ({ ...run, name, previousDueAt: 0 }),
+  "locks.retryRun": (name) => ({ ...run, name }),
+  "locks.finishRun": (name) => ({ name, id: "id" }),
+  "locks.revoke": "refused",
+  "locks.raiseTokens": "refused",
+  "locks.endRestoreWait": "refused",
+  "locks.resetJob": "refused",
+};
+
+const queries: Record<string, Decision<unknown>> = {
+  "counters.get": byName,
+  "counters.inspect": byName,
+  "counters.list": byPrefix,
+  "registers.get": byName,
+  "registers.inspect": byName,
+  "registers.list": byPrefix,
+  "registers.inspectPage": byPrefix,
+  "locks.hasClaim": (name) => ({ key: `${JSON.stringify(name)}:0000000000000001` }),
+  "locks.get": byName,
+  "locks.list": byPrefix,
+  "locks.job": byName,
+  "locks.listJobs": byPrefix,
+};
+
+/** Builds a request whose path has the name in place of `NAME`. */
+const at = (path: string, body?: unknown) => (name: string) => ({
+  path: path.replace("NAME", encodeURIComponent(name)),
+  body,
+});
+
+const routes: Record<string, Decision<HttpRequest> | "public" | "checked for each call"> = {
+  "GET /v1/counters": at("/v1/counters?prefix=NAME"),
+  "DELETE /v1/counters": at("/v1/counters?prefix=NAME"),
+  "GET /v1/counters/:name": at("/v1/counters/NAME"),
+  "DELETE /v1/counters/:name": at("/v1/counters/NAME"),
+  "POST /v1/counters/:name/increments": at("/v1/counters/NAME/increments", {}),
+  "GET /v1/registers": at("/v1/registers?prefix=NAME"),
+  "DELETE /v1/registers": at("/v1/registers?prefix=NAME"),
+  "GET /v1/registers/:key": at("/v1/registers/NAME"),
+  "PUT /v1/registers/:key": at("/v1/registers/NAME", { value: 1 }),
+  "DELETE /v1/registers/:key": at("/v1/registers/NAME"),
+  "POST /v1/registers/:key/compare-and-set": at("/v1/registers/NAME/compare-and-set", { value: 1 }),
+  "GET /v1/locks": at("/v1/locks?prefix=NAME"),
+  "GET /v1/jobs": at("/v1/jobs?prefix=NAME"),
+  "GET /v1/watch": at("/v1/watch?registers=NAME"),
+  "POST /v1/batch": (name) => ({
+    path: "/v1/batch",
+    body: { writes: [INSIDE, name].map((each) => ({ type: "increment", name: each })) },
+  }),
+  "POST /v1/call/:definition/:command": "checked for each call",
+  "POST /v1/read/:definition/:query": "checked for each call",
+  "GET /v1/read/:definition/:query": "checked for each call",
+  "GET /v1/watch/:definition/:query": "checked for each call",
+  "POST /v1/client": "checked for each call",
+  "GET /livez": "public",
+  "GET /readyz": "public",
+  "GET /v1/changes/registers": "refused",
+  "GET /v1/changes/:definition/:table": "refused",
+  "GET /v1/cluster/members": "refused",
+  "POST /v1/cluster/members": "refused",
+  "PATCH /v1/cluster/members": "refused",
+  "PATCH /v1/cluster/members/:id": "refused",
+  "DELETE /v1/cluster/members/:id": "refused",
+  "POST /v1/cluster/members/:id/readmission": "refused",
+  "POST /v1/cluster/leader-transfer": "refused",
+  "GET /v1/cluster/snapshot": "refused",
+  "POST /v1/cluster/snapshot": "refused",
+  "GET /v1/status": "refused",
+  "GET /openapi.json": "refused",
+  "GET /v1/data": "refused",
+  "POST /v1/data/sql": "refused",
+  "GET /v1/events": "refused",
+  "GET /v1/status/members/:id": "refused",
+  "GET /v1/status/members/:id/diagnostics": "refused",
+  "GET /metrics": "refused",
+  "POST /v1/cluster/migrations": "refused",
+  "GET /v1/status/usage": "refused",
+  "GET /v1/status/leader": "refused",
+  "GET /v1/status/minute": "refused",
+  "GET /": "refused",
+};
+
+const admin = { name: "admin", role: "admin", hash: hashToken("admin") } as const;
+const shop = { name: "shop", role: "write", hash: hashToken("shop") } as const;
+const access: AccessRules = { tokens: [admin, { ...shop, prefixes: ["other/", "shop/"] }] };
+
+const services: RunningService[] = [];
+const withRole = (role: string): RunningService => {
+  const found = services.find(({ node }) => node.raft.currentStatus().role === role);
+  if (found === undefined) throw new Error(`there's no ${role}`);
+  return found;
+};
+
+beforeAll(async () => {
+  const network = memoryNetwork();
+  // The members don't advertise any addresses, so a follower has to forward the client's calls.
+  const members = { n1: {}, n2: {}, n3: {} };
+  for (const id of Object.keys(members)) {
+    const parts = { storage: memoryLogStorage(), transport: network.transport(id) };
+    const ports = { http: 0, client: 0, access };
+    services.push(await startService({ id, members, ...parts, ...ports, onEvent: () => {} }));
+  }
+  await Promise.all(services.map(({ node }) => node.ready()));
+  for (const path of ["counters.add", "registers.set", "locks.acquire", "locks.startRun"]) {
+    const input = (commands[path] as (name: string) => unknown)(OUTSIDE);
+    const request = { path: `/v1/call/${path.replace(".", "/")}`, body: input };
+    const result = await send(withRole("leader"), "POST", request, "admin");
+    if (!result.startsWith("200")) throw new Error(result);
+  }
+});
+afterAll(() => Promise.all(services.map((service) => service.close())));
+
+/** Returns the status followed by the body, or by its first chunk if it's a stream. */
+async function send(to: RunningService, method: string, request: HttpRequest, token = "shop") {
+  const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
+  const body = JSON.stringify(request.body) ?? null;
+  const response = await fetch(to.url + request.path, { method, headers, body });
+  let text = "";
+  for await (const chunk of response.body ?? []) {
+    text += Buffer.from(chunk).toString();
+    if (text.includes("data:")) break;
+  }
+  return `${response.status} ${text}`;
+}
+
+function clientOf(endpoint = "") {
+  const client = connect<typeof serviceState>({ endpoints: [endpoint], token: "shop" });
+  onTestFinished(() => client.close());
+  return client;
+}
+
+async function outsideData(): Promise<string> {
+  const { read } = withRole("leader").node;
+  const request = { prefix: "bank/" };
+  const lists = [read.counters.list, read.registers.list, read.locks.list, read.locks.listJobs];
+  const pages = await Promise.all(lists.map((list) => list(request)));
+  return JSON.stringify(pages).replaceAll(/"remainingMs":[\d.]+/g, "");
+}
+
+/** `attempt` resolves with a description of the result. */
+async function expectConfined<Request>(
+  subject: string,
+  decision: Decision<Request>,
+  attempt: (request: Request) => Promise<string>,
+): Promise<void> {
+  const before = await outsideData();
+  const requestFor = decision === "refused" ? (name: string) => ({ name }) as Request : decision;
+  for (const name of [OUTSIDE, "shop", "Shop/a", "shop%2Fa"]) {
+    expect(await attempt(requestFor(name)), `${subject} ${name}`).toContain("QUORATE_FORBIDDEN");
+  }
+  const inside = await attempt(requestFor(INSIDE));
+  expect(inside.includes("QUORATE_FORBIDDEN"), `${subject}: ${inside}`).toBe(
+    decision === "refused",
+  );
+  expect(`${subject}: ${inside}`).not.toMatch(/bank|INVALID/);
+  expect(await outsideData(), `after ${subject}`).toBe(before);
+}
+
+test("there's a decision for every route, command and query", () => {
+  const pathsOf = (kind: "commands" | "queries") =>
+    Object.entries(serviceState).flatMap(([part, definition]) =>
+      Object.keys(definition[kind]).map((name) => `${part}.${name}`),
+    );
+  const served = withRole("leader").routes.map(({ method, path }) => `${method} ${path}`);
+  expect(new Set(Object.keys(commands))).toEqual(new Set(pathsOf("commands")));
+  expect(new Set(Object.keys(queries))).toEqual(new Set(pathsOf("queries")));
+  expect(new Set(Object.keys(routes))).toEqual(new Set(served));
+});
+
+describe.each(["leader", "follower"])("at the %s", (role) => {
+  test("every route is refused or stays within the prefixes", async () => {
+    for (const [route, decision] of Object.entries(routes)) {
+      const [method = "", pattern = ""] = route.split(" ");
+      const attempt = (request: HttpRequest) => send(withRole(role), method, request);
+      const path = pattern.replaceAll(/:\w+(\{.*\})?/g, "registers");
+      if (typeof decision === "function") await expectConfined(route, decision, attempt);
+      if (decision !== "public" && decision !== "refused") continue;
+      const anonymous = await send(withRole(role), method, { path }, "unknown");
+      const expected = decision === "public" ? anonymous : /^403 .*QUORATE_FORBIDDEN/;
+      expect(await attempt({ path }), `${method} ${path}`).toMatch(expected);
+    }
+  });
+
+  test.each([
+    ["POST", "call", { ...commands, "quorate.migrate": "refused" }],
+    ["POST", "read", { ...queries, "quorate.rows": "refused", "quorate.changes": "refused" }],
+    ["GET", "read", queries],
+    ["GET", "watch", queries],
+  ] as const)("%s /v1/%s confines every operation", async (method, kind, decisions) => {
+    for (const [name, decision] of Object.entries(decisions)) {
+      const path = `/v1/${kind}/${name.replace(".", "/")}`;
+      await expectConfined(name, decision, (input: unknown) => {
+        const query = `?input=${encodeURIComponent(JSON.stringify(input))}`;
+        const request = method === "GET" ? { path: path + query } : { path, body: input };
+        return send(withRole(role), method, request);
+      });
+    }
+  });
+
+  test.each(["url", "clientUrl"] as const)("the client is confined at its %s", async (port) => {
+    const client = clientOf(withRole(role)[port]);
+    const kinds = { call: commands, read: queries, watch: queries };
+    for (const [kind, decisions] of Object.entries(kinds)) {
+      for (const [path, decision] of Object.entries(decisions)) {
+        const [part = "", name = ""] = path.split(".");
+        const operation = Reflect.get(client, kind)[part][name];
+        await expectConfined(`${kind} ${path}`, decision, (input) => describeEnd(operation(input)));
+      }
+    }
+    expect(await describeEnd(client.status(withRole(role)[port] ?? ""))).toBe("QUORATE_FORBIDDEN");
+    expect(await describeEnd(client.changes.registers.registers())).toBe("QUORATE_FORBIDDEN");
+  });
+});
+
+test("a manual run can't take a lock that belongs to something else", async () => {
+  const job = { ...run, name: "shop/job", manualLock: "bank/free" };
+  const call = (name: string, body: object) =>
+    send(withRole("leader"), "POST", { path: `/v1/call/locks/${name}`, body });
+  expect(await call("startRun", { ...job, previousDueAt: 0 })).toContain("QUORATE_INPUT_INVALID");
+  expect(await call("retryRun", job)).toContain("QUORATE_FORBIDDEN");
+});
+
+test("only the forbidden calls in a bundle fail", async () => {
+  const { call } = clientOf(withRole("leader").clientUrl);
+  const calls = ["shop/b", OUTSIDE, "other/b"].map((name) => call.counters.add({ name }));
+  expect(await Promise.all(calls.map(describeEnd))).toEqual(["1", "QUORATE_FORBIDDEN", "1"]);
+});
+
+test("changing a token's prefixes ends the watches that it no longer allows", async () => {
+  const leader = withRole("leader");
+  const watch = clientOf(leader.clientUrl).watch.counters.get("other/c")[Symbol.asyncIterator]();
+  await watch.next();
+  onTestFinished(() => leader.setAccess(access));
+
+  leader.setAccess({ tokens: [{ ...shop, prefixes: ["shop/"] }] });
+  await leader.node.call.counters.add({ name: "other/c" });
+
+  expect(await describeEnd(watch.next())).toBe("QUORATE_FORBIDDEN");
+});
+
+test.each<[string, AccessRules["tokens"]]>([
+  ["non-empty", [{ ...shop, prefixes: [] }]],
+  ["non-empty", [{ ...shop, prefixes: ["shop/", ""] }]],
+  ["admin", [{ ...admin, prefixes: ["shop/"] }]],
+  ["the same `prefixes`", [shop, { ...shop, hash: admin.hash, prefixes: ["shop/"] }]],
+])("invalid prefixes are rejected with a message about %s", (message, tokens = []) => {
+  expect(() => withRole("leader").setAccess({ tokens })).toThrow(message);
+});
+
+/** Returns the result or first event as JSON, or the error code. */
+async function describeEnd(started: Promise<unknown> | AsyncIterable<unknown>): Promise<string> {
+  try {
+    if (!(Symbol.asyncIterator in started)) return JSON.stringify((await started) ?? null);
+    for await (const event of started) return JSON.stringify(event ?? null);
+    return "ended";
+  } catch (error) {
+    return String(codeOf(error));
+  }
+}

@@ -1,0 +1,67 @@
+// Shuts a service down in an order that lets clients and load balancers move to other nodes.
+
+import type { StateNode } from "@quorate/node";
+import type { State } from "@quorate/state";
+import type { ClientListener } from "./client-port/listener.ts";
+import type { HttpListener } from "./http/listener/listener.ts";
+import type { HttpService } from "./http/start-http-service.ts";
+
+type ShutdownParts = {
+  readonly service: HttpService;
+  readonly httpListener: HttpListener | undefined;
+  readonly clientListener: ClientListener | undefined;
+  readonly delayMs: number | undefined;
+};
+
+type Shutdown = Record<"drain" | "stopServing" | "close", () => Promise<void>>;
+
+/** How long `close` waits for in-flight requests to finish. */
+const GRACE_MS = 3000;
+
+/** Builds the idempotent shutdown methods of `RunningService`. */
+export function shutdownOf<S extends State>(node: StateNode<S>, parts: ShutdownParts): Shutdown {
+  const { service, httpListener, clientListener, delayMs = 0 } = parts;
+  let stopping: Promise<void> | undefined;
+  let closing: Promise<void> | undefined;
+
+  const closePorts = async (): Promise<void> => {
+    // Our own listener only disables keep-alive once its port is closed. Otherwise every request
+    // would need a new connection, and some of those would be reset.
+    if (httpListener === undefined) service.announceShutdown();
+    await service.drain();
+    await Promise.all([httpListener?.close(GRACE_MS), clientListener?.close(GRACE_MS)]);
+    service.close();
+  };
+  const stopServing = (): Promise<void> => (stopping ??= closePorts());
+
+  // The node is stopped last because in-flight requests still need it.
+  const closeAll = async (): Promise<void> => {
+    // Register `stopServing` as a hook so that it shares the node's shutdown deadline. A failed
+    // node doesn't run its hooks, so it's called again afterwards.
+    node.beforeClose(stopServing);
+    try {
+      if (delayMs > 0) {
+        service.announceShutdown();
+        await sleepUnlessAborted(delayMs, node.signal);
+      }
+      await node.close();
+    } finally {
+      await stopServing();
+    }
+  };
+
+  const drain = (): Promise<void> => {
+    service.announceShutdown();
+    return service.drain();
+  };
+  return { drain, stopServing, close: () => (closing ??= closeAll()) };
+}
+
+async function sleepUnlessAborted(ms: number, signal: AbortSignal): Promise<void> {
+  if (signal.aborted) return;
+  const { promise, resolve } = Promise.withResolvers<unknown>();
+  const timer = setTimeout(resolve, ms);
+  signal.addEventListener("abort", resolve);
+  await promise;
+  clearTimeout(timer);
+}
