@@ -17,9 +17,11 @@ spec:
       backoffLimit: 3
       activeDeadlineSeconds: 2700
       template:
+        metadata:
+          labels: { quorate-client: "true" }
         spec:
           restartPolicy: Never
-          automountServiceAccountToken: false
+          serviceAccountName: quorate
           enableServiceLinks: false
           securityContext:
             runAsNonRoot: true

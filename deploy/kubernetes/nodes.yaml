@@ -1,3 +1,9 @@
+# Quorate doesn't use the Kubernetes API, so this account doesn't have any permissions or a token.
+apiVersion: v1
+kind: ServiceAccount
+metadata: { name: quorate }
+automountServiceAccountToken: false
+---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata: { name: quorate }
@@ -11,8 +17,8 @@ kind: StatefulSet
 metadata: { name: quorate }
 spec:
   serviceName: members
-  # If there are more pods than "voters" in cluster.json, the extra ones run as learners. Always
-  # lower "voters" before you scale below that number.
+  # If there are more pods than "voters" in cluster.json, the extra ones run as learners. Follow
+  # the guide's steps before you scale below that number.
   replicas: 3
   # Start the pods in parallel, because none of them is ready until all three have bootstrapped the
   # cluster. Rolling updates still replace one pod at a time.
@@ -24,7 +30,7 @@ spec:
     metadata:
       labels: { app.kubernetes.io/name: quorate }
     spec:
-      automountServiceAccountToken: false
+      serviceAccountName: quorate
       # Otherwise Kubernetes would inject QUORATE_* environment variables for the "quorate" Service,
       # which would clash with Quorate's own settings.
       enableServiceLinks: false
@@ -40,6 +46,13 @@ spec:
             - topologyKey: kubernetes.io/hostname
               labelSelector:
                 matchLabels: { app.kubernetes.io/name: quorate }
+      # Spread the pods across zones. ScheduleAnyway also allows hosts that aren't in a zone.
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels: { app.kubernetes.io/name: quorate }
       containers:
         - name: quorate
           image: quorate

@@ -6,7 +6,7 @@ metadata: { name: restore }
 spec:
   restartPolicy: Never
   terminationGracePeriodSeconds: 1
-  automountServiceAccountToken: false
+  serviceAccountName: quorate
   enableServiceLinks: false
   securityContext:
     runAsNonRoot: true
@@ -19,6 +19,8 @@ spec:
       image: registry.example/quorate:0.1.0
       command: [sleep, infinity]
       envFrom: [{ secretRef: { name: quorate-archive, optional: true } }]
+      resources:
+        requests: { cpu: 500m, memory: 2Gi }
       securityContext:
         allowPrivilegeEscalation: false
         readOnlyRootFilesystem: true

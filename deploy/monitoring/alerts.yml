@@ -248,3 +248,16 @@ groups:
         annotations:
           summary: "The archive for cluster {{ $labels.raft_cluster }} has a new gap"
           description: Run `quorate archive list` to see which time ranges can still be restored.
+
+      # This alert is for the backup CronJob on Kubernetes, and needs kube-state-metrics. Kubernetes
+      # keeps the last failed job, so ignore it once a later backup has succeeded.
+      - alert: QuorateBackupFailed
+        expr: >-
+          max by (namespace) (kube_job_created{job_name=~"quorate-backup-.+"}
+          and on (namespace, job_name) kube_job_failed{condition="true"} == 1)
+          > (max by (namespace) (kube_cronjob_status_last_successful_time{cronjob="quorate-backup"})
+          or 0 * max by (namespace) (kube_job_created))
+        labels: { severity: warning }
+        annotations:
+          summary: "The latest backup job in namespace {{ $labels.namespace }} failed"
+          description: Run `kubectl get jobs` in that namespace, and read the failed job's logs.

@@ -18,6 +18,8 @@ spec:
       image: seats:0.1.0
       command: [sleep, infinity]
       envFrom: [{ secretRef: { name: seats } }]
+      resources:
+        requests: { cpu: 250m, memory: 512Mi }
       securityContext:
         allowPrivilegeEscalation: false
         readOnlyRootFilesystem: true

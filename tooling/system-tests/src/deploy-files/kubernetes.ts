@@ -44,18 +44,32 @@ export function lowerRequests(shell: Shell, manifest: string): void {
 
 /** Starts a pod named `client`, and returns a command that runs Node.js inside it. */
 export async function startClientPod(shell: Shell, image: string): Promise<string> {
+  await startIdlePod(shell, { name: "client", image });
+  return "kubectl exec -i client -- node";
+}
+
+/** `secret` is mounted where the Prometheus Operator would put it. */
+type IdlePod = { readonly name: string; readonly image: string; readonly secret?: string };
+
+export async function startIdlePod(shell: Shell, { name, image, secret }: IdlePod): Promise<void> {
   const securityContext = {
     runAsNonRoot: true,
     allowPrivilegeEscalation: false,
     capabilities: { drop: ["ALL"] },
     seccompProfile: { type: "RuntimeDefault" },
   };
-  const containers = [{ name: "client", image, command: ["sleep", "infinity"], securityContext }];
-  const spec = { containers, terminationGracePeriodSeconds: 1 };
+  const volumes = secret === undefined ? [] : [{ name: secret, secret: { secretName: secret } }];
+  const volumeMounts = volumes.map((volume) => ({
+    name: volume.name,
+    mountPath: `/etc/prometheus/secrets/${volume.name}`,
+  }));
+  const containers = [
+    { name, image, command: ["sleep", "infinity"], securityContext, volumeMounts },
+  ];
+  const spec = { containers, volumes, terminationGracePeriodSeconds: 1 };
   await shell.run(`
-    kubectl run client --image ${image} --overrides '${JSON.stringify({ spec })}'
-    kubectl wait --for condition=Ready pod/client --timeout 5m`);
-  return "kubectl exec -i client -- node";
+    kubectl run ${name} --image ${image} --overrides '${JSON.stringify({ spec })}'
+    kubectl wait --for condition=Ready pod/${name} --timeout 5m`);
 }
 
 /** Runs a `kubectl port-forward` command until the result is disposed. `port` is the local port. */

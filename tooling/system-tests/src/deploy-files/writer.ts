@@ -16,12 +16,15 @@ type Target = {
   readonly token?: string;
   /** The CA certificate, in PEM format. */
   readonly ca?: string;
+  /** Retries each of the service's writes for a while before counting it as failed. */
+  readonly retries?: boolean;
 };
 
 /** `status` is 0 if the request failed without a response. */
 type Reply = { readonly status: number; readonly text: string };
 
 const WRITE_INTERVAL_MS = 100;
+const RETRY_MS = 30_000;
 /** A long test writes thousands of keys, which take minutes to read back one at a time. */
 const CONCURRENT_READS = 16;
 const patience = { timeout: 180_000, interval: 200 };
@@ -110,8 +113,14 @@ export class Writer {
   async #writeUntilPaused(): Promise<void> {
     while (!this.#isPaused) {
       const key = String(this.#requests);
-      const { status, text } = await this.#write(key);
-      if (status === 201) this.acknowledged.push(key);
+      let { status, text } = await this.#write(key);
+      const deadlineMs = performance.now() + (this.#target.retries === true ? RETRY_MS : 0);
+      while ((status === 0 || status >= 500) && performance.now() < deadlineMs) {
+        await delay(WRITE_INTERVAL_MS);
+        ({ status, text } = await this.#write(key));
+      }
+      // A retry gets 200 if an earlier attempt has already created the register.
+      if (status === 201 || status === 200) this.acknowledged.push(key);
       else this.failures.push(`${status} ${text}`);
       await delay(WRITE_INTERVAL_MS);
     }

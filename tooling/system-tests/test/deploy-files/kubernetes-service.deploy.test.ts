@@ -1,4 +1,5 @@
 // Follows the service's guides on a real Kubernetes, in another namespace, while a client writes.
+import { archiveKeys } from "@quorate/testkit/archive-keys";
 import { expect, test } from "vitest";
 import { startBucket } from "../../src/deploy-files/bucket.ts";
 import {
@@ -13,6 +14,7 @@ import {
   volumeOf,
 } from "../../src/deploy-files/kubernetes.ts";
 import { allowFirstStart, copyProject } from "../../src/deploy-files/projects.ts";
+import { startPrometheus } from "../../src/deploy-files/prometheus.ts";
 import { step } from "../../src/deploy-files/steps.ts";
 import { Writer } from "../../src/deploy-files/writer.ts";
 
@@ -30,13 +32,15 @@ test("the service loses no write in a rolling restart, with lost volumes, or in 
   const writer = await startWriter(site);
 
   const bucket = await startBucket(shell);
-  shell.write("archive.env", bucket.envFile);
-  await follow(step(guide, "create secret"));
+  shell.write("archive.env", bucket.envFile.replace(/QUORATE_ARCHIVE_KEY=.*\n/, ""));
+  const keygen = `echo "# public key\n${archiveKeys.right}" >`;
+  await follow(step(guide, "age-keygen -o", { "age-keygen -o": keygen }));
+  await follow(step(guide, "create secret generic quorate-archive"));
   await follow(step(guide, "restart statefulset quorate"));
   for (const pod of ["quorate-0", "quorate-1", "quorate-2"]) {
     await writer.progress();
     const volume = await volumeOf(shell, pod);
-    await follow(step(guide, "delete pvc", { "quorate-1": pod }));
+    await follow(step(guide, "delete pvc/data-quorate-1", { "quorate-1": pod }));
     expect(await volumeOf(shell, pod)).not.toBe(volume);
   }
   expect(await writer.lost()).toEqual([]);
@@ -50,7 +54,7 @@ test("the service loses no write in a rolling restart, with lost volumes, or in 
   expect(await writer.lost()).toEqual([]);
 });
 
-test("the service starts after a correction, shrinks, restores an hourly backup, and grows", async () => {
+test("the service starts after a correction, and restores an hourly backup", async () => {
   const site = await prepare();
   const { shell, follow } = site;
   await shell.run("kubectl apply --warnings-as-errors -k .");
@@ -78,10 +82,46 @@ test("the service starts after a correction, shrinks, restores an hourly backup,
   await startRestored(site);
 
   await writer.progress();
+  await scale(shell, "quorate", 4);
+  expect(await writer.lost()).toEqual([]);
+});
+
+test("the service is scraped, grows, shrinks, and recovers from a lost majority", async () => {
+  const site = await prepare();
+  const { shell, renamed, follow } = site;
+  allowFirstStart(shell, "cluster.json");
+  shell.replace("kustomization.yaml", "backup.yaml]", "backup.yaml, network-policy.yaml]");
+  await follow(step(guide, "create prometheus", { "-n monitoring": "-n quorate" }));
+  await follow(step(guide, "apply -k .\nkubectl -n quorate rollout status"));
+  const writer = await startWriter(site, { retries: true });
+  const scrapeJob = renamed(shell.read("../monitoring/kubernetes-scrape.yml"));
+  const scrapedPods = await startPrometheus(shell, { image, scrapeJob });
+  await expect.poll(scrapedPods).toEqual(["quorate-0", "quorate-1", "quorate-2"]);
+
+  const rollOut = () => follow(step(guide, "apply -k .\nkubectl -n quorate rollout restart"));
   shell.replace("nodes.yaml", "replicas: 3", "replicas: 5");
   shell.replace("cluster.json", '"voters": 3', '"voters": 5');
-  await follow(step(guide, "apply -k .\nkubectl -n quorate rollout restart"));
+  await rollOut();
   expect(await check(site)).toContain("5 voters");
+  await expect.poll(scrapedPods).toHaveLength(5);
+  shell.replace("cluster.json", '"voters": 5', '"voters": 3');
+  await rollOut();
+  expect(await check(site, step(guide, "leader transfer"))).toMatch(/quorate-[012] is the leader/);
+  await follow(step(guide, "for count in"));
+  shell.replace("nodes.yaml", "replicas: 5", "replicas: 3");
+  expect(await check(site)).toMatch(/3 voters(?!.*learner)/);
+  await follow(step(guide, "pvc/data-quorate-3"));
+  await writer.progress();
+  expect(await writer.lost()).toEqual([]);
+  expect(writer.failures).toEqual([]);
+  console.log(`${writer.acknowledged.length} writes were acknowledged while the cluster scaled`);
+
+  await shell.run("kubectl delete pvc/data-quorate-{0,1} pod/quorate-{0,1}");
+  const steps = ["--replicas 0", "survivor=", "quorate recover", "for claim in"];
+  await follow(steps.map((text) => step(guide, text)).join("\n"));
+  await follow(step(guide, "apply -k .\nkubectl -n quorate rollout status"));
+  expect(await check(site)).toContain("3 voters");
+  await writer.progress();
   expect(await writer.lost()).toEqual([]);
 });
 
@@ -90,7 +130,7 @@ async function prepare() {
   const { shell: deploy, namespace } = await isolateKubernetes(await copyProject("service"));
   const shell = deploy.in("kubernetes");
   const renamed = (script: string) =>
-    script.replaceAll(/(?<=-n )quorate|quorate(?=\.svc)/g, namespace);
+    script.replaceAll(/(?<=-n )quorate|(?<=(?:quorate|members)\.)quorate/g, namespace);
   await deploy.run(step(guide, "docker build", { [`docker push ${image}`]: "" }));
   await loadImage(deploy, image);
   await deploy.run(renamed(step(guide, "tls init")));
@@ -99,14 +139,17 @@ async function prepare() {
   await shell.run("kubectl apply --dry-run=server --warnings-as-errors -f nodes.yaml");
   shell.replace("nodes.yaml", /^ {6}affinity:\n(?: {8}.*\n)+/m, "");
   lowerRequests(shell, "nodes.yaml");
+  lowerRequests(shell, "restore.yaml");
   return { shell, namespace, renamed, follow: (script: string) => shell.run(renamed(script)) };
 }
 
-async function startWriter({ shell, namespace }: Site): Promise<Writer> {
+async function startWriter({ shell, namespace }: Site, { retries = false } = {}): Promise<Writer> {
+  const longNames = ["", ".svc", ".svc.cluster.local"].map((end) => `quorate.${namespace}${end}`);
   const writer = new Writer(shell, {
     kind: "service",
     node: await startClientPod(shell, image),
-    urls: [`https://quorate.${namespace}.svc:8101`],
+    urls: ["quorate", ...longNames].map((host) => `https://${host}:8101`),
+    retries,
     token: shell.read("app.token"),
     ca: shell.read("tls/ca.pem"),
   });
@@ -114,11 +157,14 @@ async function startWriter({ shell, namespace }: Site): Promise<Writer> {
   return writer;
 }
 
-/** On a starved machine, the single request of `status` can time out. Other failures count. */
-async function check({ shell, renamed, follow }: Site): Promise<string> {
+/**
+ * Checks the cluster through a port-forward, and then runs `next` in the same shell. The `status`
+ * request can time out on a starved host, so that failure gets a second chance.
+ */
+async function check({ shell, renamed, follow }: Site, next = ""): Promise<string> {
   const command = renamed(step(guide, "port-forward", { " 8101": " :8101" }));
   using forwarded = await forwardPort(shell, command);
-  const script = step(guide, "members wait", { "8101": forwarded.port });
+  const script = step(guide, "members wait", { "8101": forwarded.port }) + `\n${next}`;
   return await follow(script).catch((error: unknown) => {
     if (!String(error).includes("aborted due to timeout")) throw error;
     return follow(script);

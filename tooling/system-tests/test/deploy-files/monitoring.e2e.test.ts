@@ -258,7 +258,30 @@ test.for(scenarios)(
   },
 );
 
+test.for([
+  { when: "has never succeeded", isFailed: 1, succeededAt: undefined, fires: true },
+  { when: "failed after an earlier success", isFailed: 1, succeededAt: 50, fires: true },
+  { when: "succeeded after a failure", isFailed: 1, succeededAt: 150, fires: false },
+  { when: "is still running", isFailed: 0, succeededAt: undefined, fires: false },
+])("the backup alert is right if the job $when", ({ isFailed, succeededAt, fires }, context) => {
+  // These series come from kube-state-metrics.
+  const job = 'namespace="quorate",job_name="quorate-backup-1"';
+  const values = {
+    [`kube_job_created{${job}}`]: 100,
+    [`kube_job_failed{${job},condition="true"}`]: isFailed,
+    [`kube_job_failed{${job},condition="false"}`]: 1 - isFailed,
+    'kube_cronjob_status_last_successful_time{namespace="quorate",cronjob="quorate-backup"}':
+      succeededAt,
+  };
+  const series = Object.entries(values)
+    .filter(([, value]) => value !== undefined)
+    .map(([name, value]) => ({ series: name, values: `${value}+0x20` }));
+  const firing = 'group(ALERTS{alertstate="firing",alertname="QuorateBackupFailed"})';
+  expect(evaluate(context, series, [[firing, fires ? ["{}"] : []]])).toContain("SUCCESS");
+});
+
 test("every alert has a scenario", () => {
   const names = Array.from(read("alerts.yml").matchAll(/alert: Quorate(\w+)/g), ([, name]) => name);
-  expect(new Set(scenarios.flatMap(([, alerts]) => alerts))).toEqual(new Set(names));
+  const tested = [...scenarios.flatMap(([, alerts]) => alerts), "BackupFailed"];
+  expect(new Set(tested)).toEqual(new Set(names));
 });
