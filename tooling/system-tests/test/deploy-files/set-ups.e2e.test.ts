@@ -41,7 +41,7 @@ beforeAll(async () => {
   for (const [, folder = "", lines = ""] of guides
     .join("")
     .matchAll(/```sh\ncd (\w+)\n([^`]+)\n```/g)) {
-    for (const line of lines.split("\n")) await shell(folder, line);
+    for (const line of lines.replaceAll(/\\\n */g, "").split("\n")) await shell(folder, line);
   }
 });
 afterAll(() => rmSync(copy, { recursive: true, force: true }));
@@ -61,8 +61,10 @@ test.each([
 
 test("the certificate for Kubernetes has the names of the Service and of every pod", () => {
   const certificate = new X509Certificate(read("kubernetes/tls/server.pem"));
-  expect(certificate.checkHost("quorate.quorate.svc")).toBeDefined();
-  expect(certificate.checkHost("quorate-7.members.quorate.svc")).toBeDefined();
+  const longNames = ["quorate.quorate.svc", "quorate-7.members.quorate.svc"];
+  const fullNames = longNames.map((name) => `${name}.cluster.local`);
+  const names = ["quorate", "quorate.quorate", ...longNames, ...fullNames];
+  expect(names.filter((name) => certificate.checkHost(name) === undefined)).toEqual([]);
 });
 
 test("the version of each package in the image follows from the version of the service", () => {
