@@ -207,10 +207,16 @@ describe.each(["leader", "follower"])("at the %s", (role) => {
       const attempt = (request: HttpRequest) => send(withRole(role), method, request);
       const path = pattern.replaceAll(/:\w+(\{.*\})?/g, "registers");
       if (typeof decision === "function") await expectConfined(route, decision, attempt);
-      if (decision !== "public" && decision !== "refused") continue;
+      if (decision !== "refused") continue;
+      expect(await attempt({ path }), `${method} ${path}`).toMatch(/^403 .*QUORATE_FORBIDDEN/);
+    }
+  });
+
+  test("a public route reveals no more than it does without a token", async () => {
+    for (const route of Object.keys(routes).filter((each) => routes[each] === "public")) {
+      const [method = "", path = ""] = route.split(" ");
       const anonymous = await send(withRole(role), method, { path }, "unknown");
-      const expected = decision === "public" ? anonymous : /^403 .*QUORATE_FORBIDDEN/;
-      expect(await attempt({ path }), `${method} ${path}`).toMatch(expected);
+      expect(await send(withRole(role), method, { path }), `${method} ${path}`).toBe(anonymous);
     }
   });
 
