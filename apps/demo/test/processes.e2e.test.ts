@@ -2,10 +2,11 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { connect, createServer } from "node:net";
+import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { isListening } from "@quorate/testkit/ports";
 import { expect, onTestFinished, test } from "vitest";
 import { isReadyLine, NodeProcess } from "../src/node-process.ts";
 import { findFreePorts } from "../src/ports.ts";
@@ -90,19 +91,6 @@ test.each(["running", "paused"])(
     });
   },
 );
-
-/** Whether a process listens on the port. A paused process counts too. */
-async function isListening(port: number): Promise<boolean> {
-  const socket = connect({ host: "127.0.0.1", port });
-  try {
-    await once(socket, "connect");
-    return true;
-  } catch {
-    return false;
-  } finally {
-    socket.destroy();
-  }
-}
 
 test("only a log entry whose message is `ready` is the ready line", () => {
   expect(isReadyLine('{"level":30,"msg":"ready"}')).toBe(true);

@@ -1,5 +1,7 @@
 // Shuts a service down in an order that lets clients and load balancers move to other nodes.
 
+import { systemClock } from "@quorate/contracts";
+import { sleep } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
 import type { ClientListener } from "./client-port/listener.ts";
@@ -42,7 +44,7 @@ export function shutdownOf<S extends State>(node: StateNode<S>, parts: ShutdownP
     try {
       if (delayMs > 0) {
         service.announceShutdown();
-        await sleepUnlessAborted(delayMs, node.signal);
+        await sleep(systemClock, delayMs, node.signal);
       }
       await node.close();
     } finally {
@@ -55,13 +57,4 @@ export function shutdownOf<S extends State>(node: StateNode<S>, parts: ShutdownP
     return service.drain();
   };
   return { drain, stopServing, close: () => (closing ??= closeAll()) };
-}
-
-async function sleepUnlessAborted(ms: number, signal: AbortSignal): Promise<void> {
-  if (signal.aborted) return;
-  const { promise, resolve } = Promise.withResolvers<unknown>();
-  const timer = setTimeout(resolve, ms);
-  signal.addEventListener("abort", resolve);
-  await promise;
-  clearTimeout(timer);
 }

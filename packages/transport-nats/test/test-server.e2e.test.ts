@@ -2,9 +2,9 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { connect } from "node:net";
 import { createInterface } from "node:readline";
 import { eventually } from "@quorate/testkit/eventually";
+import { isListening } from "@quorate/testkit/ports";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { NatsServer } from "../src/test-server.ts";
@@ -12,19 +12,6 @@ import { NatsServer } from "../src/test-server.ts";
 beforeEach(skipWithoutNatsServer);
 
 afterEach(() => vi.unstubAllEnvs());
-
-/** Returns true if a process listens on the port, even if that process is paused. */
-async function isListening(port: number): Promise<boolean> {
-  const socket = connect({ host: "127.0.0.1", port });
-  try {
-    await once(socket, "connect");
-    return true;
-  } catch {
-    return false;
-  } finally {
-    socket.destroy();
-  }
-}
 
 test.each(["running", "paused"])(
   "a broker that is %s is gone when its parent was killed",

@@ -1,7 +1,7 @@
 // Finds free loopback ports for tests. The demo has its own implementation, because it's published
 // and can't depend on this package.
 import { once } from "node:events";
-import { createServer, type Server } from "node:net";
+import { connect, createServer, type Server } from "node:net";
 
 /**
  * Stay below the ephemeral port range. Otherwise an outgoing connection could take a node's port
@@ -41,4 +41,17 @@ async function tryListen(port: number): Promise<Server | undefined> {
   const server = createServer().listen({ port, host: "127.0.0.1", exclusive: true });
   const isFree = await once(server, "listening").catch(() => false);
   return isFree ? server : undefined;
+}
+
+/** Returns true if a process listens on the port, even if that process is paused. */
+export async function isListening(port: number): Promise<boolean> {
+  const socket = connect({ host: "127.0.0.1", port });
+  try {
+    await once(socket, "connect");
+    return true;
+  } catch {
+    return false;
+  } finally {
+    socket.destroy();
+  }
 }

@@ -3,6 +3,7 @@
 import { once } from "node:events";
 import { connect } from "node:net";
 import { text } from "node:stream/consumers";
+import { isListening } from "@quorate/testkit/ports";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { listenHttp } from "../../src/http/listener/listener.ts";
 
@@ -18,7 +19,7 @@ test("an idle connection serves one more request after the port has closed", asy
   onTestFinished(() => void vi.useRealTimers());
 
   const closing = listener.close(3000);
-  while (await isListening(listener.address));
+  while (await isListening(listener.address.port));
   socket.write(REQUEST);
 
   expect((await text(socket)).match(/connection: [\w-]+/gi)).toEqual([
@@ -27,15 +28,3 @@ test("an idle connection serves one more request after the port has closed", asy
   ]);
   await closing;
 });
-
-async function isListening(address: { host: string; port: number }): Promise<boolean> {
-  const probe = connect(address);
-  try {
-    await once(probe, "connect");
-    return true;
-  } catch {
-    return false;
-  } finally {
-    probe.destroy();
-  }
-}
