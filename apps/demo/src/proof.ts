@@ -57,7 +57,7 @@ export function prove(details: LedgerDetails, replicas: readonly ReplicaContents
   );
   const { open, rejections } = details;
   const problems: string[] = [];
-  if (acknowledged === 0) problems.push("no writes were acknowledged, so there's nothing to prove");
+  if (acknowledged === 0) problems.push("no writes were acknowledged, so there's nothing to check");
   if (replicas.length === 0) problems.push("no replicas were read");
   if (lost.size > 0) problems.push(describeWrites("lost", lost));
   if (duplicated.size > 0) problems.push(describeWrites("applied more than once", duplicated));
@@ -78,11 +78,11 @@ export function prove(details: LedgerDetails, replicas: readonly ReplicaContents
 
 /** Formats the verdict as lines of terminal output. */
 export function describeVerdict(verdict: Verdict, nodes: number): readonly string[] {
-  if (!verdict.holds) return ["PROOF FAILED", ...verdict.problems.map((problem) => `  ${problem}`)];
+  if (!verdict.holds) return ["FAILED", ...verdict.problems.map((problem) => `  ${problem}`)];
   return [
-    `PROOF HELD  ${verdict.acknowledged} acknowledged writes, each applied exactly once on all ` +
+    `PASSED  ${verdict.acknowledged} acknowledged writes, each applied exactly once on all ` +
       `${nodes} replicas`,
-    `            0 lost, 0 duplicated, state hashes match (${verdict.stateHash?.slice(0, 16)})`,
+    `        0 lost, 0 duplicated, state hashes match (${verdict.stateHash?.slice(0, 16)})`,
   ];
 }
 

@@ -176,7 +176,9 @@ function latestTermWithLeader({ elections, lanes }: Picture): number | undefined
 }
 
 /** Returns a step covering any leaderless terms between the previous leader and the winner. */
-export function lostTermsOf({ previousTerm, term }: Election): Step | undefined {
+export function lostTermsOf({ previousTerm, term, isFirst }: Election): Step | undefined {
+  // It's normal for the first election to take a few terms, because the nodes are still starting.
+  if (isFirst) return undefined;
   return lostTermsSteps({ after: previousTerm, upTo: term - 1 })[0];
 }
 

@@ -19,8 +19,8 @@ const more = (hasTrouble: boolean): string => (hasTrouble ? "more " : "");
 
 const texts = translated(
   {
-    proofFailed: "Proof failed",
-    proofHeld: "Proof held",
+    proofFailed: "Check failed",
+    proofHeld: "Check passed",
     proof: (nodes: number) =>
       `Every acknowledged write was applied exactly once on ${formatCount(nodes, "node")}.`,
     proving: "Verifying …",

@@ -142,6 +142,11 @@ test("terms without a winner are named, after an election and during one", () =>
   expect(reasonsIn(seenBy({ ...electing, term: 6 }))).toContain("Term 6 has no known winner");
 });
 
+test("a first election that took several terms isn't shown as a problem", () => {
+  const steps = stepsOf({ ...election, isFirst: true, reason: "start", previousTerm: 0 });
+  expect(steps.filter(({ text }) => text.includes("winner"))).toEqual([]);
+});
+
 test("without a leader, log lines are details, and unobserved peers get no role", () => {
   const conditions = [
     { code: "QUORATE_NO_LEADER", detail: "no leader for 4000 ms" },

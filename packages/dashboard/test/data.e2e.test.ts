@@ -19,7 +19,7 @@ async function open(tab: string, role: string, status: NodeStatus = calm) {
   };
   const contents = {
     role,
-    tables: ["shop.stock"],
+    tables: ["shop.stock", "counters.counters"],
     hiddenTables: 0,
     locks: "locks",
     hasDatabase: true,
@@ -60,6 +60,19 @@ browserTest("the page names the role that SQL needs, and the days of certificate
   await page.getByText(/SQL requires the admin role.* the write role/).waitFor();
   await page.getByRole("link", { name: "Node" }).click();
   await page.getByText(/peer12 days left.*httpexpired/).waitFor();
+});
+
+browserTest("a table that's named after its definition doesn't repeat the name", async () => {
+  const page = await open("tables", "read");
+  const buttons = page.getByRole("group", { name: "Tables" }).getByRole("button");
+  await buttons.first().waitFor();
+  expect(await buttons.allInnerTexts()).toEqual(["shop.stock", "counters"]);
+
+  const request = page.waitForRequest((each) => {
+    return `${each.url()} ${each.postData()}`.includes("counters.counters");
+  });
+  await buttons.last().click();
+  await request;
 });
 
 const restarted: NodeStatus = { ...alone, commitIndex: 0, lastApplied: 0 };

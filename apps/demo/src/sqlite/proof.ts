@@ -35,7 +35,7 @@ export function proveShop(sent: readonly SentOrder[], files: readonly ShopFile[]
   const acknowledged = countOf(sent, "acknowledged");
   const hashes = new Set(files.map(({ sha256 }) => sha256));
   const problems: string[] = [];
-  if (acknowledged === 0) problems.push("no orders were acknowledged, so there's nothing to prove");
+  if (acknowledged === 0) problems.push("no orders were acknowledged, so there's nothing to check");
   if (files.length === 0) problems.push("no files were read");
   if (lost.size > 0) problems.push(describeWrites("lost", lost));
   if (duplicated.size > 0) problems.push(describeWrites("applied more than once", duplicated));

@@ -154,5 +154,5 @@ function describeShopVerdict(verdict: Verdict, sent: readonly SentOrder[]): read
     "stock and orders add up",
     `3 identical files pass integrity_check (SHA-256 ${verdict.stateHash?.slice(0, 16)})`,
   ];
-  return ["PROOF HELD", ...details.map((fact) => `  ✓ ${fact}`)];
+  return ["PASSED", ...details.map((fact) => `  ✓ ${fact}`)];
 }

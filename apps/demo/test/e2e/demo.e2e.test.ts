@@ -65,7 +65,7 @@ describe("the demo", () => {
     });
     expect(said.stderr).toMatch(/n\d killed \(SIGKILL\)[^]*n\d LEADER term \d+/);
     expect(said.stderr).toMatch(/killed[^]*why: .+; n\d asked n\d and n\d; .+ voted for n\d/);
-    expect(said.stderr).toContain("PROOF HELD");
+    expect(said.stderr).toContain("PASSED");
   });
 
   test("proves the same over tcp+tls, with certificates of its own", async () => {
@@ -78,7 +78,7 @@ describe("the demo", () => {
       lost: 0,
       duplicated: 0,
     });
-    expect(said.stderr).toContain("PROOF HELD");
+    expect(said.stderr).toContain("PASSED");
   });
 
   test.each(["tcp", "nats"] as const)(
@@ -139,7 +139,7 @@ describe("the demo", () => {
   test("with --app sqlite proves that neither a killed leader nor a deletion loses an order", async () => {
     const { said, ended } = startDemo("--app", "sqlite", "--once", "--seconds", "1");
     const code = await ended;
-    expect(said.stderr).toContain("PROOF HELD");
+    expect(said.stderr).toContain("PASSED");
     expect(code).toBe(0);
     expect(JSON.parse(said.stdout)).toMatchObject({
       ok: true,
@@ -148,7 +148,7 @@ describe("the demo", () => {
       failover_ms: expect.any(Number),
       state_hash: expect.stringMatching(/^[0-9a-f]{64}$/),
     });
-    expect(said.stderr).toMatch(/\(SIGKILL\)[^]*writes paused for \d+ ms[^]*is back[^]*PROOF HELD/);
+    expect(said.stderr).toMatch(/\(SIGKILL\)[^]*writes paused for \d+ ms[^]*is back[^]*PASSED/);
     expect(said.stderr).toMatch(
       /removed ([1-9]\d*) orders[^]*quorate restore[^]*restored \1 orders/,
     );

@@ -119,7 +119,7 @@ browserTest(
     await page.keyboard.press("q");
     await expectText(page, /Verifying/);
     expect((await session.prove()).problems).toEqual([]);
-    await page.getByRole("heading", { level: 1, name: "Proof held" }).waitFor();
+    await page.getByRole("heading", { level: 1, name: "Check passed" }).waitFor();
     expect(offered()).toEqual([]);
   },
 );

@@ -49,7 +49,7 @@ export function Tables({ tables, hiddenTables, isCurrent }: Contents & Freshness
           <div class="row choices" role="group" aria-label={tabTexts().tables}>
             {tables.map((name) => (
               <button key={name} aria-pressed={name === table} onClick={() => choose(name)}>
-                {name}
+                {labelOf(name)}
               </button>
             ))}
           </div>
@@ -57,7 +57,7 @@ export function Tables({ tables, hiddenTables, isCurrent }: Contents & Freshness
             key={table}
             query="quorate/rows"
             input={{ table }}
-            label={table}
+            label={labelOf(table)}
             columns={texts().columns}
             rowsOf={({ rows }) => rows.map(cellsOf)}
             summaryOf={({ keys }) => texts().keys(keys)}
@@ -68,6 +68,11 @@ export function Tables({ tables, hiddenTables, isCurrent }: Contents & Freshness
       )}
     </>
   );
+}
+
+/** Shortens a path such as `counters.counters`, where a table is named after its definition. */
+function labelOf(path: string): string {
+  return path.replace(/^(.+)\.\1$/, "$1");
 }
 
 function cellsOf({ key, preview, sizeBytes, remainingMs }: Row) {
