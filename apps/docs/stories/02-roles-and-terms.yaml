@@ -63,7 +63,7 @@ scenes:
         en: >-
           s2 wins term 2. Because terms only ever increase, nodes don't need a clock to tell which
           leader is newer.
-        zh: s2 赢得任期 2。任期只增不减，所以节点不靠时钟也能判断哪个领导者更新。
+        zh: s2 赢得任期 2。任期只增不减，所以节点不靠时钟也能分辨新旧领导者。
       - do: fire s1
         until: s2 has committed 3
         expect: [s1 is leader, s1 is in term 3]

@@ -44,7 +44,7 @@ function blocksOf(chapter: Chapter, locale: Locale): readonly string[] {
     wrap(question),
     ...scenes.flatMap((scene) => [`### ${scene.title}`, listOf(scene, locale)]),
     wrap(`**${rule}**`),
-    `${learnTexts[locale].source}: [\`${source.name}\`](../${source.path})`,
+    `${learnTexts[locale].source}[\`${source.name}\`](../${source.path})`,
   ];
 }
 

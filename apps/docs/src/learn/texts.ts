@@ -15,7 +15,7 @@ const en = {
     "Each chapter answers one question using a live cluster that runs Quorate's Raft core in " +
     "your browser. You can take control of the cluster at any time.",
   rule: "The rule",
-  source: "See the code",
+  source: "See the code: ",
   exercise: "Try it yourself",
   transcript: "Transcript",
   further:
@@ -35,7 +35,7 @@ const zh: typeof en = {
   howTo:
     "每一章都用一个真实运行的集群来回答一个问题。集群就在你的浏览器里运行 Quorate 的 Raft 核心，你可以随时接手操作。",
   rule: "规则",
-  source: "查看源码",
+  source: "查看源码：",
   exercise: "动手试试",
   transcript: "文字版",
   further:

@@ -149,9 +149,10 @@ browserTest("a message and a node open with the fields of the paper", async () =
   expect(await violationsIn(page)).toEqual([]);
 });
 
-browserTest("the playground opens on a running story", async () => {
+browserTest("the playground opens on three nodes, and plays their election", async () => {
   const page = await openPage("/playground/");
-  const caption = page.getByText("The leader, s1, commits x = 4.");
+  await page.getByText("Three nodes start without a leader.").waitFor();
+  const caption = page.getByText("The three nodes elect s2 as their leader.");
   await expect(caption.waitFor()).resolves.toBeUndefined();
 });
 
