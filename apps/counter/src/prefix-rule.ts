@@ -1,5 +1,6 @@
-// Lists what a token with `prefixes` may do. A route, command, query or input field that isn't
-// listed here is refused, so adding one to the service can't expose another client's data.
+// Defines what a token with `prefixes` is allowed to do. Anything that isn't listed here is
+// refused, so adding a new route, command or query to the service can't accidentally expose another
+// client's data.
 
 import type { PrefixRule } from "@quorate/server";
 
@@ -73,8 +74,9 @@ export const prefixRule: PrefixRule = {
 };
 
 /**
- * Takes the name from one field, provided that all other fields are known. The leader may be
- * running a newer release, in which a field that we don't know names another key.
+ * Reads the key from the input's `name` field. Inputs with unrecognized fields are refused, because
+ * the leader might be running a newer release that uses one of those fields to access a different
+ * key.
  */
 function field(name: string, others: readonly string[]): NamesOf {
   return (input) => {
@@ -87,7 +89,7 @@ function field(name: string, others: readonly string[]): NamesOf {
   };
 }
 
-/** A claim's key is the lock name as a JSON string, followed by a colon and a queue position. */
+/** Extracts the lock name from a claim's key, which has the form `"name":position`. */
 function lockOfClaimKey(key: unknown): unknown {
   if (typeof key !== "string" || !key.startsWith('"')) return undefined;
   try {

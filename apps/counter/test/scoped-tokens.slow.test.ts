@@ -55,7 +55,7 @@ const queries: Record<string, Decision<unknown>> = {
   "locks.listJobs": byPrefix,
 };
 
-/** Builds a request whose path has the name in place of `NAME`. */
+/** Returns a function that builds a request, replacing `NAME` in the path. */
 const at = (path: string, body?: unknown) => (name: string) => ({
   path: path.replace("NAME", encodeURIComponent(name)),
   body,
@@ -143,7 +143,7 @@ beforeAll(async () => {
 });
 afterAll(() => Promise.all(services.map((service) => service.close())));
 
-/** Returns the status followed by the body, or by its first chunk if it's a stream. */
+/** Sends a request and returns its status and body. For a stream, only the first chunk is read. */
 async function send(to: RunningService, method: string, request: HttpRequest, token = "shop") {
   const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
   const body = JSON.stringify(request.body) ?? null;

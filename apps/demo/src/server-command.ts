@@ -6,7 +6,10 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { ServerCommand } from "./node-process.ts";
 
-/** End-to-end tests load this file from source, but their nodes start from the built packages. */
+/**
+ * End-to-end tests import this file from source, but they should still start their nodes from the
+ * built packages.
+ */
 const isBuilt = import.meta.url.endsWith(".js") || process.env["QUORATE_BUILT"] === "true";
 
 /** Returns the command that runs the installed counter service. */

@@ -1,4 +1,5 @@
-// Kills the leader of three real service processes. The tests in e2e/ cover other faults.
+// Tests a failover by killing the leader of a real three-process cluster. See the e2e directory for
+// other kinds of fault.
 import { expect, test } from "vitest";
 import { killLeader } from "./kill-leader.ts";
 

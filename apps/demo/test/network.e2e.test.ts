@@ -57,7 +57,8 @@ describe("the keys", () => {
 
   test("a node that is killed while it is cut off is still cut off when it is back", async () => {
     const { session, lines, press } = await startSession("--network", "bad");
-    // A session must wait until every node has the first entry, so that any node can fail at once.
+    // Starting a session should wait until every node has the first log entry. Otherwise, it
+    // wouldn't be safe to kill a node straight away.
     const atStart = [...(await session.observer.statuses()).values()];
     expect(atStart.map(({ lastApplied }) => lastApplied > 0)).toEqual([true, true, true]);
     session.startLoad();

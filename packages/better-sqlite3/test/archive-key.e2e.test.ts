@@ -1,4 +1,5 @@
-// The preload encrypts its archive with the key in the environment, and won't start without one.
+// Tests that the preload reads its archive key from the environment, and refuses to start without
+// one.
 
 import { copyFileSync, readdirSync } from "node:fs";
 import {

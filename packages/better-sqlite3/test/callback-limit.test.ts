@@ -32,7 +32,8 @@ test("a function fails after 10 seconds, not counting a pause of the host", asyn
   send(node, { type: "callback" });
   await once(socket, "written");
 
-  // After a pause, every timeout has expired, but an interval only fires once.
+  // Simulate a pause. When a real process resumes, all of its timeouts have expired, but each
+  // interval only fires once.
   vi.advanceTimersByTime(60_000);
 
   expect([repliesAfter(10), repliesAfter(1), repliesAfter(20)]).toEqual([0, 1, 1]);

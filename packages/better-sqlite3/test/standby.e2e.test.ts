@@ -19,7 +19,7 @@ function retryForEver({ db }: Scope): never {
   }
 }
 
-/** Listens from inside a statement, which is the one time when the driver can't tell the node. */
+/** Starts a server from inside a SQL function, when the driver is unable to notify the node. */
 function listen({ db }: Scope): void {
   db.function("listen", () => void process.getBuiltinModule("node:net").createServer().listen(0));
   db.exec("select listen()");
@@ -75,7 +75,8 @@ describe("with a background worker running the node", () => {
 
   test("the role is given up when the last server exits, and no sooner", async () => {
     const { worker, start, launch } = await setUp();
-    // This command doesn't listen itself, but its thread and its cluster worker both do.
+    // The command's main thread doesn't start a server, but its worker thread and cluster worker
+    // both do.
     const command = launch(`
       require("better-sqlite3");
       const cluster = require("node:cluster");

@@ -1,24 +1,25 @@
-// Groups the errors in error-catalogue.ts by how a caller should react to them.
+// Classifies the errors in error-catalogue.ts by how a caller should react to them.
 //
-// An `unknown` outcome is never a reason to retry. It's also the default for permanent errors such
-// as `QUORATE_LOG_CORRUPT`, and only says that the call may have taken effect.
+// Don't decide whether to retry based on an `unknown` outcome. It only means that the call may have
+// taken effect, and permanent errors such as `QUORATE_LOG_CORRUPT` have it too.
 
 import { isQuorateError } from "./errors.ts";
 
 /**
- * The cluster no longer knows the call's result. These errors aren't `retryable`, because a new
- * call could take effect a second time, but nothing stops that call from succeeding.
+ * These errors mean that the cluster has forgotten a call's result. They aren't marked as
+ * `retryable`, because a retry could apply the call twice. However, an idempotent call can safely
+ * be made again.
  */
 const LOST_RESULT_CODES = ["QUORATE_SESSION_UNKNOWN", "QUORATE_RESULT_DISCARDED"];
 const LEADER_CHANGE_CODES = ["QUORATE_NO_LEADER", "QUORATE_NOT_LEADER", "QUORATE_PROPOSAL_DROPPED"];
 const OVERLOAD_CODES = ["QUORATE_BUSY", "QUORATE_RATE_LIMITED", "QUORATE_STORAGE_FULL"];
 
 /**
- * Returns true if making the call again could succeed. The failed call may have taken effect, so
- * only use this for idempotent calls.
+ * Returns true if retrying the call could succeed. Only use this for idempotent calls, because the
+ * failed attempt may have taken effect.
  *
- * A node that's shutting down marks `QUORATE_CLOSED` as retryable, because another node can take
- * the call. A retry loop must therefore also end when its own node or client has stopped.
+ * `QUORATE_CLOSED` can be temporary, since another node may be able to take the call. If you retry
+ * in a loop, make sure that the loop also ends when your own node or client is closed.
  */
 export function isTemporary(error: unknown): boolean {
   return isQuorateError(error) && (error.retryable || LOST_RESULT_CODES.includes(error.code));

@@ -1,5 +1,5 @@
-// Which errors callers retry. If you add an error to the catalogue, these lists show what callers
-// will do with it.
+// Tests which errors are retried. If you add an error to the catalogue, the lists below will show
+// you how callers are going to handle it.
 
 import { expect, test } from "vitest";
 import { errorCatalogue, fullCodeOf, QuorateError } from "../src/index.ts";

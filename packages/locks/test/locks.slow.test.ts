@@ -342,7 +342,7 @@ test.each(["QUORATE_LOG_CORRUPT", "QUORATE_CLOSED"])(
 test("a waiter gets its lock even if its request finds that the leader lost its files", async () => {
   const { a, b } = await startCluster();
   await settle(b.locks.acquire("other", { ttlMs: HOUR_MS }));
-  // A write only checks the files if the previous check was more than a second ago.
+  // A write only checks for lost files if the previous check was more than a second ago.
   const findLostFile = vi.fn<() => string | undefined>();
   a.storage.findLostFile = findLostFile;
   while (findLostFile.mock.calls.length === 0) await pass(100);

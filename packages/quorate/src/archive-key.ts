@@ -14,9 +14,9 @@ export type ArchiveKeyOptions = {
 };
 
 /**
- * Returns the keys for a node's archive, or undefined if it doesn't have one. Throws
- * `QUORATE_OPTIONS_INVALID` if they aren't set. Raft checks that too, but it doesn't know about key
- * files or environment variables.
+ * Returns the keys for a node's archive, or undefined if the node doesn't have an archive. Throws
+ * `QUORATE_OPTIONS_INVALID` if the keys are missing. `RaftNode` checks this too, but its error
+ * message can't mention key files or environment variables.
  */
 export function requireArchiveKey(options: ArchiveKeyOptions): ArchiveKey | undefined {
   if (options.archive === undefined) return undefined;

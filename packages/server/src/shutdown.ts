@@ -27,8 +27,9 @@ export function shutdownOf<S extends State>(node: StateNode<S>, parts: ShutdownP
   let closing: Promise<void> | undefined;
 
   const closePorts = async (): Promise<void> => {
-    // Our own listener only disables keep-alive once its port is closed. Otherwise every request
-    // would need a new connection, and some of those would be reset.
+    // When we run the HTTP listener ourselves, we leave keep-alive on until the port is closed.
+    // Turning it off earlier would make clients open a new connection for every request, and some
+    // of those connections would be reset when the port closes.
     if (httpListener === undefined) service.announceShutdown();
     await service.drain();
     await Promise.all([httpListener?.close(GRACE_MS), clientListener?.close(GRACE_MS)]);
@@ -38,8 +39,8 @@ export function shutdownOf<S extends State>(node: StateNode<S>, parts: ShutdownP
 
   // The node is stopped last because in-flight requests still need it.
   const closeAll = async (): Promise<void> => {
-    // Register `stopServing` as a hook so that it shares the node's shutdown deadline. A failed
-    // node doesn't run its hooks, so it's called again afterwards.
+    // Run `stopServing` as a hook so that it counts towards the node's shutdown deadline. We also
+    // call it again afterwards, because a node that has failed doesn't run its hooks.
     node.beforeClose(stopServing);
     try {
       if (delayMs > 0) {

@@ -1,4 +1,4 @@
-// The cases of `lost-clients.slow.test.ts`, over the real sockets of Node's HTTP server.
+// Repeats the tests in `lost-clients.slow.test.ts` using a real HTTP server and sockets.
 
 import { once } from "node:events";
 import { connect } from "node:net";

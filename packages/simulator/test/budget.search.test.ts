@@ -1,5 +1,5 @@
-// The large set of seeds that every change must pass. Together, the runs include every kind of
-// fault and every rare situation. Deep searches run many more seeds.
+// Runs the large set of seeds that every change has to pass. Between them, these seeds cover every
+// kind of fault and every rare situation that we track. Deep runs use many more seeds.
 import { byDepth } from "@quorate/repo/depth";
 import { moveSeed } from "@quorate/repo/seeds";
 import { afterAll, expect, test } from "vitest";
@@ -33,8 +33,8 @@ async function run(...args: readonly string[]): Promise<CliTotals> {
 }
 
 /**
- * Returns the faults and situations that never occur. A night's seeds can miss a rare one by
- * chance, so this continues with the default seeds until nothing is missing.
+ * Returns the faults and situations that never occurred. The nightly seeds can miss a rare one by
+ * chance, so we also try the default seeds before reporting it.
  */
 async function unreachableGoals(soFar: CliTotals): Promise<readonly string[]> {
   let totals = soFar;

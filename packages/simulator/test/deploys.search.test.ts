@@ -13,7 +13,8 @@ const SEEDS = byDepth({ normal: 20, deep: 40 });
 
 test("deploys keep one cluster and all writes, and end with the wanted voters", async () => {
   const withBroker: DeployResult[] = [];
-  // Only every third seed has a broker, so the seeds below may not draw its steps.
+  // Test the broker faults explicitly, because only every third seed has a broker and the seeds
+  // below might miss them.
   for (const step of ["splitBroker", "brokerOutage"] as const) {
     withBroker.push(await simulateDeploys({ seed: 2, broker: true, steps: [step] }));
   }

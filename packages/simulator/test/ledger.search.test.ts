@@ -9,8 +9,9 @@ import { sumOf } from "./support/sums.ts";
 
 const MIN_SEEDS = 40;
 /**
- * The rarest situation occurs in one of twenty seeds, and any change of timing moves it to other
- * seeds. So the test continues with pinned seeds until all situations have occurred.
+ * The maximum number of seeds to try. The rarest situation only occurs in about one seed in twenty,
+ * and any timing change affects which seeds those are, so the test keeps going until it has seen
+ * every situation.
  */
 const MAX_SEEDS = 200;
 

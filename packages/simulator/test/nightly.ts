@@ -1,5 +1,5 @@
-// The program behind `pnpm nightly`, which runs `quorate-simulate` on a different set of seeds each
-// day. Its own arguments come last, so `--first` and `--seeds` override the defaults.
+// Implements `pnpm nightly`, which runs `quorate-simulate` with different seeds each day. Any
+// arguments are passed through, so you can override the seeds with `--first` and `--seeds`.
 import { chooseNightlySeed, moveSeed } from "@quorate/repo/seeds";
 
 console.log(`QUORATE_SEED=${chooseNightlySeed()}`);

@@ -1,5 +1,5 @@
-// State machines and disks that hang or stay slow while clients are writing. The checks are in
-// `src/faults/stall.ts`.
+// Tests state machines and disks that hang or slow down while clients are writing. See
+// `src/faults/stall.ts` for the assertions.
 import { byDepth } from "@quorate/repo/depth";
 import { seedsOf } from "@quorate/repo/seeds";
 import { expect, test } from "vitest";

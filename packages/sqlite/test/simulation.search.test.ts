@@ -43,7 +43,8 @@ it("reaches every fault, every operation and every hard situation", async () => 
     "QUORATE_PROPOSAL_TIMEOUT (unknown)",
   ];
   const missing = new Set(required);
-  // A rare fault may need more seeds. Those are pinned, so that this test can't fail by chance.
+  // Try extra seeds if a rare fault hasn't occurred yet. The extra seeds are fixed, so this test
+  // can't fail just because of bad luck.
   for (const seed of [...seeds, ...pinnedSeeds(2 * SEEDS)]) {
     if (missing.size === 0) break;
     reportSeed(seed);

@@ -1,6 +1,6 @@
-// Random histories on a slow disk that fills and empties, in virtual time: writes of all sizes,
-// truncations, compactions, metadata, snapshots, failed operations, closes and crashes overlap with
-// the work that the stores do in the background. Set SEEDS to run more histories.
+// Tests the stores on a slow disk that keeps filling up, in virtual time. Each run is a random mix
+// of writes, truncations, compactions, snapshots, failures and crashes, all of which overlap with
+// the stores' background work. Set SEEDS to run more of them.
 
 import { syncBuiltinESMExports } from "node:module";
 import { basename } from "node:path";

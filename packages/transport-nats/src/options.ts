@@ -109,8 +109,9 @@ export type NatsOwnConnection = {
    */
   readonly servers: string | readonly string[];
   /**
-   * Set this to true to also reconnect to the addresses that a NATS cluster advertises. Defaults to
-   * false, because each unreachable address delays a reconnection by `timeouts.connectMs`.
+   * If true, the transport also reconnects to other servers that the NATS cluster advertises.
+   * Defaults to false, because each unreachable address would delay reconnecting by
+   * `timeouts.connectMs`.
    */
   readonly discoversServers?: boolean;
   /** The path to a `.creds` file containing a user JWT and seed. */

@@ -1,6 +1,6 @@
-// Builds a package's JavaScript as one file per entry point, plus the chunks that they share.
-// Node.js takes about a millisecond to load an ES module, however small it is, so publishing one
-// file per source file would make startup several times slower.
+// Bundles a package's JavaScript into one file per entry point, plus shared chunks. Node.js takes
+// about a millisecond to load even a tiny ES module, so publishing each source file separately
+// would make startup several times slower.
 import { globSync, readFileSync, rmSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { build, type Plugin } from "rolldown";
@@ -30,7 +30,8 @@ export async function bundlePackage(
     input: Object.fromEntries(
       [...entries, ...fixedInPlace].map((file) => [outputName(file), file]),
     ),
-    // Dependencies stay separate, but the helpers that `using` compiles to have to be included.
+    // Don't bundle dependencies, except for the runtime helpers that `using` declarations compile
+    // to.
     external: /^(?!@oxc-project\/runtime)[\w@][^\\]*$/,
     plugins: [keepSeparate(fixedInPlace)],
     platform: "neutral",
@@ -38,10 +39,12 @@ export async function bundlePackage(
     transform: { target: "node22" },
     output: {
       dir: "dist",
-      // By default, a chunk is named after one of its modules, which misleads in a stack trace.
+      // By default, a chunk is named after just one of its modules, which would be misleading in
+      // stack traces.
       chunkFileNames: "chunk-[hash].js",
       minifyInternalExports: false,
-      // Annotations tell an application's bundler which calls to drop and which imports to skip.
+      // Keep annotation comments, because an application's bundler needs them for tree shaking and
+      // to skip optional imports.
       comments: { annotation: true, jsdoc: false, legal: false },
       sourcemap: true,
       // The maps point to the `src` directory, which is published too.
@@ -60,8 +63,9 @@ function publishedSources({ exports = {}, bin = {} }: Manifest): readonly string
 }
 
 /**
- * A module that uses `import.meta` depends on its own path, either to find a worker's file or so
- * that a worker can import it again (see `portable`).
+ * Returns true if a module uses `import.meta`. These modules have to stay in their own files,
+ * because they rely on their path to locate a worker's script or to be imported by a worker (see
+ * `portable`).
  */
 function usesImportMeta(file: string): boolean {
   const text = readFileSync(file, "utf8");

@@ -157,7 +157,10 @@ export function countReport(
   };
 }
 
-/** Totals a CI step that runs tests. Its summary and its exit code both have to be good. */
+/**
+ * Returns the test counts for a CI step. The step only passes if its summary has no failures and it
+ * exited with code 0.
+ */
 export function countSuite({ name, exitCode, summary = "" }: CiStep): Result {
   const fields = fieldsOf(summary);
   const { passed, failed } = fields;

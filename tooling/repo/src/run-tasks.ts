@@ -13,8 +13,8 @@ const turboSummaries = () => globSync(".turbo/runs/*.json", { cwd: root });
 // Without the compile cache, Node.js would recompile Vitest for every package.
 shareCompileCache();
 
-// Deep runs explore new seeds every day. Reading the seed here also rejects a bad value once,
-// instead of once per package.
+// Deep runs use new seeds every day. Reading the seed here also means that an invalid value is
+// reported once, rather than by every package.
 const seed = byDepth({ normal: seedOfRun, deep: chooseNightlySeed })();
 const showsReplay = Boolean(process.env["QUORATE_SEED"]);
 if (showsReplay) console.log(`Running with QUORATE_SEED=${seed}`);

@@ -1,9 +1,8 @@
-// Chooses the seeds for every randomized test.
-//
-// Each search is written in terms of its default seeds, which every change has to pass. Setting
-// QUORATE_SEED to N moves them all by N - 1 million, so different values explore different cases.
+// Chooses the seeds for all randomized tests. Each test has a set of default seeds, which every
+// change has to pass. Setting QUORATE_SEED to N adds (N - 1) × 1,000,000 to each of them, so every
+// value explores a different set of cases.
 
-/** No search uses more seeds than this, so two values of QUORATE_SEED never share any. */
+/** No test uses more seeds than this, so different values of QUORATE_SEED never overlap. */
 const SEEDS_PER_RUN = 1_000_000;
 
 interface Search<Result> {
@@ -11,14 +10,18 @@ interface Search<Result> {
   readonly seeds: readonly number[];
   /** Runs one seed. Assertions that must hold for every possible seed belong here. */
   readonly run: (seed: number) => Result | Promise<Result>;
-  /** Assertions that unlucky seeds could fail, such as that a rare fault occurred. */
+  /**
+   * Checks coverage goals, such as whether a rare fault occurred. Unlike the assertions in `run`,
+   * these can fail by chance.
+   */
   readonly expectGoals: (results: readonly Result[]) => void;
 }
 
 /** Returns QUORATE_SEED, or 1 if it isn't set. Throws if it's invalid. */
 export function seedOfRun(): number {
   const text = process.env["QUORATE_SEED"] || "1";
-  // Eight digits are enough for a date, and keep the moved seeds within the safe integers.
+  // Allow up to eight digits, which is enough for a date and keeps every seed below
+  // `Number.MAX_SAFE_INTEGER`.
   if (/^[1-9]\d{0,7}$/.test(text)) return Number(text);
   throw new Error(`QUORATE_SEED is "${text}". Set it to a whole number from 1 to 99999999.`);
 }
@@ -42,14 +45,18 @@ export function seedsOf(count: number, first = 1): readonly number[] {
   return pinnedSeeds(count, moveSeed(first));
 }
 
-/** Returns consecutive seeds that ignore QUORATE_SEED, for tests that have to find something. */
+/**
+ * Returns consecutive seeds that aren't affected by QUORATE_SEED. Use these if a test depends on
+ * hitting a particular case.
+ */
 export function pinnedSeeds(count: number, first = 1): readonly number[] {
   return Array.from({ length: count }, (_, offset) => first + offset);
 }
 
 /**
- * Runs the seeds and checks that they reach their goals. New seeds can miss a goal by chance, so in
- * that case the default seeds have to reach the goals instead. Errors from `run` are never retried.
+ * Runs the test with each seed, and then checks its coverage goals. Because the nightly seeds are
+ * different every day, they can miss a goal by chance. When they do, we run the default seeds and
+ * check the goals against those instead. Errors from `run` always fail the test.
  */
 export async function search<Result>({ seeds, run, expectGoals }: Search<Result>): Promise<void> {
   const runAll = async (chosen: readonly number[]) => {

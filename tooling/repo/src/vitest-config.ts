@@ -66,8 +66,8 @@ export const exactGarbageCollection: TestUserConfig = {
 export const onlyComputing: TestUserConfig = { testTimeout: 0, hookTimeout: 0 };
 
 /**
- * These tiers build the packages first, and resolve package names to the result. That way their
- * threads and child processes run the files that users get, which also start much faster.
+ * These tiers test the built packages instead of the source. This means that their threads and
+ * child processes run the same files that users install, and start much faster.
  */
 const builtTiers: readonly Tier["name"][] = ["e2e", "deep", "deploy"];
 

@@ -1,4 +1,4 @@
-// A CI step only passes if both its summary and its exit code say so.
+// Tests that a CI step only passes if its summary has no failures and its exit code is 0.
 import { expect, test } from "vitest";
 import { countCheck, countSuite } from "../src/report.ts";
 

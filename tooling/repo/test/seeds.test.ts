@@ -1,4 +1,4 @@
-// QUORATE_SEED moves every search to new seeds, without making its goals depend on luck.
+// Tests that QUORATE_SEED changes every test's seeds without making the coverage goals flaky.
 import { afterEach, expect, test, vi } from "vitest";
 import { chooseNightlySeed, pinnedSeeds, search, seedOfRun, seedsOf } from "../src/seeds.ts";
 
@@ -7,7 +7,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-/** Starts a search of two seeds whose goal is to run the `wanted` seed. */
+/** Starts a search with two seeds, which only reaches its goal if it runs the `wanted` seed. */
 function searchFor(wanted: number) {
   vi.spyOn(console, "log").mockReturnValue();
   const run = vi.fn<(seed: number) => number>((seed) => seed);

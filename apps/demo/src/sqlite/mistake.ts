@@ -52,7 +52,8 @@ export async function undoMistake(shop: Shop, { before, index }: Mistake): Promi
   const args = [...start, "restore", archiveBeside(data), "--at", time, "--to", file];
   log(`quorate restore archive --at ${time} --to before.db`);
   rmSync(file, { force: true });
-  // The user may have set a key for a real archive, but the demo's isn't encrypted.
+  // The demo's archive is unencrypted, so override any archive key that's set in the user's
+  // environment.
   const env = { ...process.env, QUORATE_ARCHIVE_KEY: "none", QUORATE_ARCHIVE_KEY_FILE: undefined };
   await promisify(execFile)(program, args, { env, signal });
 

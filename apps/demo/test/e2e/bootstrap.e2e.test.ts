@@ -1,5 +1,5 @@
-// A cluster of real processes bootstraps, accepts requests at every node, and exits as a supervisor
-// expects. The tests run in order on one cluster, and the last one stops it.
+// Tests a cluster of real processes from bootstrap to shutdown, including its exit codes. The tests
+// share one cluster and must run in order, because the last one stops it.
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { ask, others, startCluster, type TestCluster, transports } from "./harness.ts";
 

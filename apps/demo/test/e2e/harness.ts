@@ -21,7 +21,9 @@ export type TestCluster = {
 
 export type TransportName = "tcp" | "tcp+tls" | "nats";
 
-/** The bundle that users run, except in the fast tier, which runs the source. */
+/**
+ * The command that starts a node. The fast tests run the source, and the rest run the built bundle.
+ */
 export const testedCommand = serverCommand();
 
 export const allTransports: readonly TransportName[] = ["tcp", "tcp+tls", "nats"];

@@ -1,9 +1,12 @@
-// Holds on to a lock even if its lease runs out, which happens whenever a long statement blocks the
-// leader and keeps it from processing renewals.
+// Keeps hold of a lock while the leader is blocked by a long SQL statement.
 //
-// The cluster's clock stops while the leader is blocked, so the old claim is still valid when the
-// statement ends. A new claim that's queued behind it therefore gets the lock next, provided that
-// everyone else uses `tryAcquire`. That doesn't help if this process was paused instead.
+// A blocked leader can't process renewals, so our lease appears to expire locally. However, the
+// cluster's clock stops too, which means that we still own the lock when the statement ends. We
+// therefore queue a new request for the lock right away. Other processes only use `tryAcquire` and
+// never join the queue, so we're guaranteed to be next.
+//
+// This doesn't help if it's our own process that was paused, because the lock then really does
+// expire.
 
 import type { Lock, Locks } from "@quorate/locks";
 
@@ -18,9 +21,12 @@ export class KeptLock {
     this.#keep(lock);
   }
 
-  /** Resolves with true if a claim expired in the cluster, so that others could take the lock. */
+  /**
+   * Resolves with true if the lock really expired, which means another process may have held it.
+   */
   wasLost(): Promise<boolean> {
-    // Reading `aborted` ends an expired lease, even if its timer hasn't fired yet.
+    // Reading `aborted` forces the lock to check whether its lease has expired, in case its timer
+    // hasn't fired yet.
     void this.#claims.at(-1)?.signal.aborted;
     return this.#wasLost;
   }

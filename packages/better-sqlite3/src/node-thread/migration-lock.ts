@@ -56,7 +56,10 @@ export class MigrationLock {
   readonly #parts: Parts;
   #schemaVersion: unknown;
   #lock: KeptLock | undefined;
-  /** Counts timer ticks rather than elapsed time, so that a pause doesn't look like inactivity. */
+  /**
+   * The time in milliseconds, measured by counting timer ticks. A real clock would keep running
+   * while the process is paused, which would make the migration look idle.
+   */
   #nowMs = 0;
   #changedAtMs = 0;
   #lastStatementAtMs = 0;
@@ -83,13 +86,16 @@ export class MigrationLock {
     this.#releaseWhenQuiet();
   }
 
-  /** Rejects, only once, if another node may have migrated since this link inspected the schema. */
+  /**
+   * Rejects if another node may have run a migration since this connection read the schema. The
+   * error is only reported once.
+   */
   async checkTurn(): Promise<void> {
     if ((await this.#lock?.wasLost()) !== true) return;
     await this.release();
     const hint =
-      "this process was paused during its turn to change the schema, so another node may have " +
-      "changed it. Restart the process, so that it checks for pending migrations again";
+      "this process was paused in the middle of a migration, so another node may have changed " +
+      "the schema. Restart the process to check for pending migrations again";
     throw rejection("SQLITE_BUSY", "database is locked", hint);
   }
 

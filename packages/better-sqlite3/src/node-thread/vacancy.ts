@@ -12,8 +12,8 @@ import { hasRestarted, type NodeProcess } from "@quorate/sqlite/internal";
  */
 const SILENCE_MS = 8000;
 /**
- * The most silence that one check can add. A bigger jump means that the leader or this node was
- * paused, and the active node may have been paused along with it.
+ * The maximum amount of silence to count between two checks. A larger jump means that this node or
+ * the leader was paused, so we can't conclude that the active node has failed.
  */
 const MAX_STEP_MS = 1000;
 const RESTART_CHECK_MS = 2000;

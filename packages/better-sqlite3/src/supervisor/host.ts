@@ -29,8 +29,9 @@ import {
 import { StatementWatch, type Watched } from "./statement-watch.ts";
 
 /**
- * Without a timeout, a guest that's suspended inside a user-defined function would block the node
- * forever. We measure it in heartbeats, so that pausing both processes doesn't fail the statement.
+ * How long to wait for a user-defined function that's running in another process. Without a limit,
+ * suspending that process would block the node forever. The time is measured in heartbeats, so the
+ * statement won't fail if both processes are paused together.
  */
 const CALLBACK_LIMIT_MS = 10_000;
 

@@ -67,7 +67,8 @@ export function problemOf(body: Body, endpoint: string, status: number): ErrorFi
   const isRejected = status >= 400 && status < 500 && status !== 408;
   const { outcome: reported = isRejected ? "none" : "unknown" } = body;
   const outcome = reported === "none" ? "none" : "unknown";
-  // A proxy's errors can have a `code` too. An application's own codes come with an `outcome`.
+  // Proxies sometimes include a `code` in their errors too. Only trust the code if it's one of
+  // ours, or if it comes with an `outcome`, as an application's errors do.
   if (text("code").startsWith("QUORATE_") || (text("code") !== "" && text("outcome") !== "")) {
     return {
       code: text("code"),

@@ -149,7 +149,10 @@ function wrongNode({ endpoint, status }: Answered, expectedId: string): QuorateE
   });
 }
 
-/** Requests a status from an advertised address, whose name may only resolve inside the cluster. */
+/**
+ * Requests a node's status from its advertised address, which may not be resolvable from outside
+ * the cluster.
+ */
 function directRequest(survey: Survey, address: string): Attempt<NodeReport> {
   const request = statusRequest(survey, address);
   return async (signal) => {

@@ -1,5 +1,6 @@
-// Keeps a slow DNS server from blocking the CLI. Node.js only runs two system lookups at a time and
-// can't cancel them, so lookups of advertised names could hold up the endpoints' own lookups.
+// Prevents a slow DNS server from blocking the CLI. Node.js only runs two system lookups at a time
+// and can't cancel them, so slow lookups of the nodes' advertised names could delay our requests to
+// the endpoints that the user gave us.
 
 import { Resolver } from "node:dns/promises";
 import { isIP } from "node:net";
@@ -7,8 +8,8 @@ import { isIP } from "node:net";
 const TIMEOUT_MS = 2000;
 
 /**
- * Waits until the DNS server has responded to a query for the URL's host, so that a system lookup
- * probably won't block. Also resolves after a timeout, or once `signal` is aborted.
+ * Waits for the DNS server to answer a query for the URL's host, which suggests that a system
+ * lookup won't block. Gives up after a timeout, or when `signal` is aborted.
  */
 export async function untilDnsResponds(url: string, signal: AbortSignal): Promise<void> {
   const host = URL.parse(url)?.hostname ?? "localhost";

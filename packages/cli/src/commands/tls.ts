@@ -121,7 +121,7 @@ function addRotateCommand(cli: Cli, tls: Command): void {
     });
 }
 
-/** Adds to the earlier values, so that repeating a flag doesn't drop any names. */
+/** Parses a comma-separated list. If the flag is repeated, the lists are combined. */
 function parseList(text: string, earlier: readonly string[] = []): readonly string[] {
   return [...earlier, ...text.split(",")];
 }

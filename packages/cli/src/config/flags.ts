@@ -22,7 +22,10 @@ const specialParsers: Readonly<Record<string, Parser>> = {
   access: parseAccess,
 };
 
-/** An empty variable is an error for these keys, so it can't fall back to a `none` in the file. */
+/**
+ * Empty environment variables are normally ignored, but for these keys they're an error. Otherwise,
+ * a missing key could fall back to `none` in the config file and turn encryption off.
+ */
 const KEYS_THAT_KEEP_EMPTY = ["archiveKey", "archiveKeyFile"];
 
 /** Maps nested config keys to the top-level names that `start` uses for the same options. */

@@ -108,8 +108,9 @@ function needsIssuing(files: Pair, { renew }: InitOptions): boolean {
 }
 
 /**
- * Returns the names for a node's certificate, including any that its current one has. Nodes reload
- * their certificates, so dropping a name would immediately lock out the clients that use it.
+ * Returns the host names to put in a node's certificate, including all the names in its current
+ * one. Nodes reload their certificates automatically, so dropping a name would immediately lock out
+ * any clients that use it.
  */
 function namesOfNode(id: string, options: InitOptions): CertificateNames {
   const { directory, cluster, hostsOf } = options;
@@ -136,7 +137,7 @@ function namesOfNode(id: string, options: InitOptions): CertificateNames {
   return { ...names, hosts: [...hostsIn(current), ...added] };
 }
 
-/** Returns the names that were added to all the existing certificates, such as a balancer's. */
+/** Returns the extra host names that every existing certificate has, such as a load balancer's. */
 function sharedHosts({ directory, nodes, hostsOf }: InitOptions): readonly string[] {
   const certificates = nodes.flatMap((id) => currentCertificate(filesOf(directory, id)) ?? []);
   const configured = nodes.flatMap((id) => hostsOf?.(id) ?? []);
@@ -154,7 +155,7 @@ function currentCertificate(files: Pair): X509Certificate | undefined {
   try {
     return certificateOfKey({ cert, key }) ?? new X509Certificate(cert);
   } catch {
-    const message = `"${files.cert}" isn't a valid certificate, so its host names can't be kept.`;
+    const message = `"${files.cert}" isn't a valid certificate, so it can't be renewed.`;
     throw invalidName(message, "Delete the file, and pass all of its names in `--hosts`.");
   }
 }

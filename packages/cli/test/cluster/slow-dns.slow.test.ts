@@ -1,4 +1,5 @@
-// Tests `status` through a forwarded port, while the DNS server ignores the nodes' own names.
+// Tests that `status` works through a forwarded port when DNS lookups of the nodes' advertised
+// names hang.
 
 import { Resolver } from "node:dns/promises";
 import { MemoryCluster } from "@quorate/server/fixtures";

@@ -165,7 +165,10 @@ async function errorIn(response: Response, endpoint: string): Promise<QuorateErr
   });
 }
 
-/** Explains a response that no node sent. `summary` gives the URL and the status. */
+/**
+ * Builds the error message for a response that came from something other than a node, such as a
+ * proxy. `summary` contains the URL and the status code.
+ */
 export function notFromNode(summary: string, status: number): { message: string; hint: string } {
   const source = "a proxy or another server rather than a Quorate node";
   const message = `${summary}, which came from ${source}`;

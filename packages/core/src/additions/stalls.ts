@@ -1,17 +1,22 @@
 // Detects a server that has stopped applying or storing entries. This extension isn't part of the
 // Raft thesis.
 //
-// Heartbeats don't depend on the disk or the state machine, so a stalled server looks healthy to
-// its peers. We time the entries rather than the calls that they wait for, so that one measurement
-// covers a stuck `apply`, a growing backlog, a slow snapshot or restore, and a stuck log read.
+// Heartbeats don't depend on the disk or the state machine, so a stalled server still looks healthy
+// to its peers. To detect a stall, we measure how long each entry has been waiting. This single
+// measurement catches a stuck `apply`, a growing backlog, a slow snapshot and a stuck log read.
 
 import type { ServerView } from "./server-view.ts";
 
 /** A follower tells its leader about any lag of at least this many milliseconds. */
 const REPORTED_LAG_MS = 1000;
-/** The wait at which a server counts as stalled. By then, calls with the default timeout fail. */
+/**
+ * How long entries must wait before a server counts as stalled, in milliseconds. This matches the
+ * default call timeout, which is when clients start to see errors.
+ */
 export const STALL_MS = 5000;
-/** A longer gap between turns probably means that the whole process was paused. */
+/**
+ * If the main loop doesn't run for longer than this, we assume that the whole process was paused.
+ */
 const MAX_STEP_MS = 500;
 
 /** What a stalled server is waiting for, and how long it has waited in milliseconds. */
@@ -19,15 +24,22 @@ export type Stall = { readonly cause: "disk" | "stateMachine"; readonly ms: numb
 
 /** Measures how long this server's entries wait, leaving out any pauses of the whole process. */
 export class StallTimer {
-  /** The committed entry that's being timed, if the server hasn't caught up. */
+  /**
+   * The index of the committed entry that we're timing, or undefined if everything has been
+   * applied.
+   */
   #index: number | undefined;
   #entryMs = 0;
-  /** How long the previous timed entry waited, if the server hasn't caught up since. */
+  /**
+   * How long the last entry that we timed had to wait. This is reset when the server catches up.
+   */
   #previousEntryMs = 0;
   #writeMs = 0;
   #updatedAt = 0;
 
-  /** How long committed entries wait to be applied, or undefined if it's too short to matter. */
+  /**
+   * How long committed entries are waiting to be applied, or undefined if the delay is negligible.
+   */
   get applyLagMs(): number | undefined {
     const ms = Math.max(this.#previousEntryMs, this.#entryMs);
     return ms < REPORTED_LAG_MS ? undefined : Math.round(ms);
@@ -41,7 +53,8 @@ export class StallTimer {
   get stall(): Stall | undefined {
     const ms = Math.round(Math.max(this.#writeMs, this.applyLagMs ?? 0));
     if (ms < STALL_MS) return undefined;
-    // A stuck write also holds up the state machine, and may have started slightly later.
+    // A stuck write also blocks the state machine, so blame the disk if the write accounts for most
+    // of the wait.
     return { cause: 2 * this.#writeMs > ms ? "disk" : "stateMachine", ms };
   }
 

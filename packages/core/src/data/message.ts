@@ -162,7 +162,9 @@ export type HeartbeatResponse = Header & {
    * How long the sender's recent writes took, in milliseconds. Only present if its disk is slow.
    */
   readonly slowWriteMs?: number;
-  /** How long committed entries are waiting to be applied. Only present if that's slow. */
+  /**
+   * How long committed entries are waiting to be applied. Omitted unless the delay is significant.
+   */
   readonly applyLagMs?: number;
   /** How long the sender's current write has taken so far. Only present if the write is slow. */
   readonly pendingWriteMs?: number;

@@ -82,8 +82,8 @@ export function offerLeadership(server: Server, leader: Leader): void {
 }
 
 /**
- * Returns the voter with the highest matchIndex, breaking ties by the most recent response. One
- * that's slow to apply entries is only chosen if no other voter is responding.
+ * Returns the voter with the most up-to-date log, breaking ties by the most recent response. Voters
+ * that are slow to apply entries are only chosen as a last resort.
  */
 export function bestSuccessor(server: Server, leader: Leader): NodeId | undefined {
   const voters = [...leader.peers].filter(([peer]) => server.configuration.voters.includes(peer));

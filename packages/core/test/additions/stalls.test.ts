@@ -1,4 +1,4 @@
-// Tests how a server times its own stalls, and what a leader concludes from its peers' reports.
+// Tests how a server detects its own stalls, and how a leader reacts when its peers report theirs.
 import { describe, expect, test } from "vitest";
 import { LeadershipOffers } from "../../src/additions/preferred-leader.ts";
 import { PeerSpeed } from "../../src/additions/slow-hardware.ts";

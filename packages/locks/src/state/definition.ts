@@ -100,7 +100,8 @@ const runStart = exactInput<jobs.StartInput>(
     awaitsPrevious: schema.optional(schema.flag),
     manualLock: schema.optional(text),
   },
-  // Otherwise, permission to run one job would be enough to take any lock.
+  // Only allow the job's own lock. Otherwise, a client with permission to run one job could take
+  // any lock.
   ({ name, manualLock }) => {
     const isOfJob = (lock: unknown) => String(lock).replace(/@\w+$/, "@") === `${name}@`;
     const ofJob = schema.is(`"${name}@" followed by letters and digits`, isOfJob);

@@ -53,8 +53,9 @@ export const listOptions = {
 };
 
 /**
- * Returns a schema for an object with exactly the given fields. An unknown field may be misspelled,
- * or may be a decoy for an `authorize` callback that checks `key` instead of `name`.
+ * Returns a schema for an object with exactly the given fields. Unknown fields are rejected because
+ * they're usually typos, and because an attacker could use one to fool an `authorize` callback that
+ * checks the wrong field.
  */
 export function exactInput<T>(
   fields: Parameters<typeof schema.object<T>>[0],

@@ -1,8 +1,9 @@
-// The long simulations: 500 hours of locks and a week of a job. `--hours` and `--job-hours` change
-// these durations, and `--first` sets the first seed, which otherwise changes every day.
+// Runs the long simulations, which cover 500 hours of locking and a week of scheduled jobs. Use
+// `--hours` and `--job-hours` to change these durations. The seeds change every day unless you pass
+// `--first`.
 //
-// Every fifth seed has the default timeouts of Raft and lasts a minute. The other seeds multiply
-// the timeouts and the duration by `--stretch`, which costs the same CPU time.
+// Every fifth seed uses Raft's default timeouts and lasts a minute. The others multiply both the
+// timeouts and the duration by `--stretch`, so they cover more time for the same amount of CPU.
 
 import { parseArgs } from "node:util";
 import { chooseNightlySeed, moveSeed } from "@quorate/repo/seeds";

@@ -124,7 +124,10 @@ async function runSlice(migrator: Migrator, step: Step, options: CallOptions): P
   return (result as { isDone: boolean }).isDone; // as returned by `migratePath`
 }
 
-/** A leader that doesn't define the step will be replaced by one that does during the rollout. */
+/**
+ * Returns true if the error should go away by itself. For example, during a rollout, a leader that
+ * doesn't have the migration will eventually be replaced by one that does.
+ */
 function isWorthWaiting(error: unknown): error is QuorateError {
   return isTemporary(error) || fullCodeOf(error) === "QUORATE_NOT_DEFINED/command";
 }

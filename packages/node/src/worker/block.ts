@@ -13,8 +13,9 @@ import type { RunningWork } from "./long-work.ts";
 
 export const READ_LIMIT_MS = 1500;
 /**
- * A liveness probe or an operator may kill a blocked leader before its write reaches the time
- * limit. Once a write has run for this long, the next leader delays it if that happens.
+ * How long a write must run before it counts as suspect. A liveness probe or an operator may kill a
+ * blocked leader before the write reaches its time limit. If the write had run for at least this
+ * long, the next leader delays it instead of running it straight away.
  */
 const SUSPECT_AFTER_MS = 20_000;
 

@@ -16,7 +16,9 @@ import { aboutOf, callTypes, jsonCall } from "../peer-calls.ts";
 
 /** Identifies a write that's blocking a node, so that other leaders can refuse to run it. */
 export type Culprit = Write & {
-  /** False if the write has only been running for a long time, and may well be healthy. */
+  /**
+   * True if the write has exceeded its time limit. If false, it's just slow and may still succeed.
+   */
   readonly isOverdue: boolean;
 };
 
@@ -84,11 +86,11 @@ export class HangNotices {
   }
 
   /**
-   * Returns an error if this write must be rejected because it's already blocking another node.
+   * Returns an error if an earlier attempt at this write is still blocking another node.
    *
-   * It's only rejected as poison if the original has exceeded its time limit, and this call's limit
-   * is no higher. Otherwise the error is `QUORATE_BUSY`, which the calling node retries, so the call
-   * runs once the original has finished or its node has gone.
+   * Normally the error is `QUORATE_BUSY`, so the caller retries until that attempt finishes or its
+   * node goes away. If the attempt has already exceeded its time limit, the error is
+   * `QUORATE_POISON_COMMAND`, unless the caller has since raised the limit.
    */
   rejectionOf(write: Write): QuorateError | undefined {
     if (this.#latest.size === 0) return undefined;

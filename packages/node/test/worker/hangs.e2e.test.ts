@@ -23,7 +23,8 @@ test.each([0, 1] as const)("a pause of the whole process isn't a hang: node %i",
   const cluster = await ThreadedCluster.start();
   const id = cluster.roles[at];
   const { application, worker } = cluster.thread(id);
-  // Leave a ping unanswered, so that the watchdog is measuring a block when the pause begins.
+  // Block the application first, so that the watchdog is already timing a hang when the process is
+  // paused.
   application.block();
   await cluster.clock.run(500);
   worker.block();

@@ -1,6 +1,7 @@
-// Owns a node's pending calls: proposals, reads, membership changes, leadership transfers and calls
-// to `ready`. Each kind has its own file in this directory. This class connects them to each other,
-// and gives the main loop in raft-node.ts one method to call at each stage of a turn.
+// Manages a node's pending calls, which are proposals, reads, membership changes, leadership
+// transfers and calls to `ready`. Each kind of call is implemented in its own file in this
+// directory. This class ties them together, and provides one method for each stage of the main loop
+// in raft-node.ts.
 
 import type { CommittedCommand, Outcome, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
@@ -111,7 +112,7 @@ export class Calls<Query, QueryResult, Result> {
     this.#forwardedProposals.flush();
   }
 
-  /** Hands retried and queued calls to the core, so that this turn's `Ready` includes them. */
+  /** Passes queued and retried calls to the core, in time for this iteration's `Ready`. */
   beforeReady(now: number): void {
     this.#retriedProposals.tick(now);
     this.reads.retry(now);
@@ -126,7 +127,7 @@ export class Calls<Query, QueryResult, Result> {
     this.#changes.perform(ready);
   }
 
-  /** Updates reads and `ready` calls, which keep waiting if their index isn't applied yet. */
+  /** Resolves any reads and `ready` calls that were waiting for the entries we've just applied. */
   afterApply(ready: Ready): void {
     this.reads.perform(ready);
     this.readyCalls.perform(ready);
@@ -194,7 +195,8 @@ export class Calls<Query, QueryResult, Result> {
     const { isLeader, options } = this.#loop.raft;
     const { lostFiles, log, input } = this.#host;
     if (isLeader && lostFiles.error !== undefined) {
-      // This node is about to step down, so a retry can succeed if another voter can take over.
+      // This node is about to step down, so a retry can succeed as long as there's another voter to
+      // take over.
       const retryable = this.#loop.raft.status().configuration.voters.length > 1;
       proposal.caller.reject(copyError(lostFiles.error, { retryable }));
     } else if (isLeader && log.isDiskLow) {

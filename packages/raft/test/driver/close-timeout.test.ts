@@ -1,5 +1,5 @@
-// Tests that `close()` gives up on a hung disk. The limit only applies to the system clock, so
-// these tests use real timers, although nothing depends on how long they take.
+// Tests that `close()` gives up on a hung disk. The limit only applies with the system clock, so
+// these tests have to use real timers, but they don't make any assertions about timing.
 import { memoryLogStorage } from "@quorate/memory";
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { expect, test, vi } from "vitest";

@@ -1,4 +1,5 @@
-// Tests that the work a node does after a restart doesn't depend on how old its cluster is.
+// Tests that restarting a node takes the same amount of work, however long the cluster's history
+// is.
 import { memorySnapshotStore } from "@quorate/memory";
 import { expect, onTestFinished, test } from "vitest";
 import { TestCluster, word } from "../support/cluster.ts";

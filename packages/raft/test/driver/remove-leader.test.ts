@@ -1,5 +1,5 @@
-// Tests the production guide's way to remove a leader: `transferLeadership()`, immediately followed
-// by `changeMembership()`.
+// Tests the production guide's procedure for removing a leader, which is to call
+// `transferLeadership()` and then immediately call `changeMembership()`.
 import { faultyNetwork } from "@quorate/memory";
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, expect, test } from "vitest";
@@ -26,7 +26,8 @@ test.each(["old", "next", "third"] as const)(
   "it works when called on the %s node",
   async (name) => {
     const { network, ...ids } = await started();
-    // The third node hears about the transfer from the old leader before it hears from the new one.
+    // Delay the new leader's messages, so that the third node hears about the transfer from the old
+    // leader first.
     network.set({ from: ids.next, to: ids.third }, { delayMs: [40, 40] });
     const node = cluster.node(ids[name]);
     const remove = async () => {

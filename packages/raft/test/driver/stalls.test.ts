@@ -1,4 +1,4 @@
-// Tests that a node whose state machine or disk is stuck says so, and doesn't stay the leader.
+// Tests that a node reports a stuck state machine or disk, and gives up leadership.
 import type { CommittedCommand } from "@quorate/contracts";
 import { seededRandom } from "@quorate/testkit/random";
 import { rejectionOf } from "@quorate/testkit/rejection";

@@ -25,8 +25,9 @@ export function auditedText(text: string, stage: Stage): string {
 }
 
 /**
- * Returns the addresses that proxies say they forwarded a request for. We keep the end of every
- * header, so that a client can't hide what its proxy added by sending padding or another header.
+ * Returns the client addresses from the request's forwarding headers, for the audit log. Proxies
+ * append to these headers, so we keep the end of each one. This stops a client from hiding its real
+ * address by padding a header.
  */
 export function claimedOrigin(headers: Headers): string | undefined {
   const claims = ORIGIN_HEADERS.flatMap((name) => headers.get(name) ?? []).map((text) =>

@@ -1,4 +1,5 @@
-// Tests that a stopping HTTP server doesn't hang up on a proxy that's about to reuse a connection.
+// Tests that shutting down the HTTP server doesn't drop a connection that a proxy is about to
+// reuse.
 
 import { once } from "node:events";
 import { connect } from "node:net";

@@ -11,15 +11,19 @@ import { isReadyForOutage } from "./outage.ts";
 
 /** A node has to report a wait of this many milliseconds. */
 const STALL_MS = 5000;
-/** How long to watch the cluster before checking it, which leaves time for several handovers. */
+/**
+ * How long to let the cluster run before we check it. This is long enough for several leadership
+ * transfers.
+ */
 const WATCH_MS = 15_000;
 /** How much longer the cluster then has to make progress. */
 const PROGRESS_MS = 60_000;
 const RENEW_MS = 500;
 
 /**
- * Injects the run's `stall`, if it has one. Checks that hung nodes say so, that leadership settles
- * if every node is equally slow, and that writes resume if a healthy majority exists.
+ * Injects the run's stall, if it has one, and checks how the cluster responds. Stalled nodes must
+ * report the problem, and writes must resume as long as a majority is healthy. If every node is
+ * equally slow, leadership must not keep moving between them.
  */
 export async function serveDuringStall(
   cluster: Cluster,
@@ -38,7 +42,7 @@ export async function serveDuringStall(
   world.reached[stall.of === "apply" ? "stalledApplies" : "stalledDisks"] += 1;
   world.trace.note("fault", "stall", stall.delayMs, stall);
 
-  // Each leader is identified by its term, and a period without one counts as `undefined`.
+  // The terms of all the leaders we've seen, plus `undefined` if there was ever no leader.
   const terms = new Set<number | undefined>();
   const watch = (forMs: number): Promise<void> => {
     const endMs = world.nowMs + forMs;
@@ -55,7 +59,8 @@ export async function serveDuringStall(
     if (status?.stall !== undefined) continue;
     cluster.report("reported stalls", `node "${id}" is hung, but doesn't report a stall`);
   }
-  // A voter with a higher priority may have been waiting its turn, which explains one transfer.
+  // Allow one extra transfer if the voters have priorities, because leadership may legitimately
+  // move to a preferred voter.
   const hasPriorities = victims[0]?.configuration.records?.some(({ priority = 0 }) => priority > 0);
   if (stall.members === "all" && terms.size > (hasPriorities === true ? 3 : 1)) {
     const finding = `leadership moved although every node's ${stall.of} was equally slow`;
@@ -115,8 +120,9 @@ type Situation = {
 };
 
 /**
- * Waits until a leader has applied every entry that exists now, unless a majority has hung. If the
- * stall is bad enough to move leadership, the clients' new writes have to succeed too.
+ * Waits until a leader has applied all the current entries, unless a majority of the nodes are
+ * stalled. If the stall is severe enough to cause a leader change, this also waits for new writes
+ * to succeed.
  */
 async function awaitProgress(cluster: Cluster, until: RunUntil, situation: Situation) {
   const { stall, victims, clients } = situation;

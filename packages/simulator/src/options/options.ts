@@ -84,8 +84,9 @@ export type SimulationOptions<Query, QueryResult, Result> = {
    */
   readonly lastingDelay?: LastingDelay | false;
   /**
-   * A state machine or disk to stall after the cluster has recovered, or `false` for none. By
-   * default, `simulate` chooses this from the seed if `faults` is `swarm`. Otherwise it's false.
+   * Stalls a state machine or disk once the cluster has recovered from the other faults. Defaults
+   * to `false` (no stall), except that `simulate` picks one based on the seed if `faults` is
+   * `swarm`.
    */
   readonly stall?: Stall | false;
   /**

@@ -7,7 +7,10 @@ import type { SeededRandom } from "../world/random.ts";
 export type Stall = {
   /** Whether to hold up every `apply` call or every fsync. */
   readonly of: "apply" | "disk";
-  /** Which nodes to stall. `minority` is the leader and as many voters as a majority can spare. */
+  /**
+   * Which nodes to stall. `minority` means the leader plus as many other voters as possible while
+   * still leaving a healthy majority.
+   */
   readonly members: "leader" | "follower" | "minority" | "all";
   /** How long each call takes in milliseconds, up to 10,000. If omitted, the calls hang. */
   readonly delayMs?: number;

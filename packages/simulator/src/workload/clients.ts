@@ -100,7 +100,7 @@ export class Clients {
   /** The highest index returned to any client, keyed by cluster ID. */
   #knownIndexes: Readonly<Record<string, number>> = {};
   #latestSuccessBegunMs = -1;
-  /** When the latest write began, and when the latest successful one did. */
+  /** The start times of the most recent write and the most recent successful write. */
   readonly #latestWrite = { begunMs: -1, servedBegunMs: -1 };
   /** The target node and arrival time for the next batch of forwarded writes. */
   #gathering: { readonly target: Machine; readonly atMs: number } | undefined;

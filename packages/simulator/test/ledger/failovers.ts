@@ -1,5 +1,5 @@
-// Faults that often lose a leader between starting a retry and committing its result. No command
-// ever hits its time limit, so none may be rejected as poison.
+// Defines faults that tend to kill the leader while it's running a retried call. These faults never
+// make a command hit its time limit, so no call should be rejected as poison.
 export const failovers = {
   crashMidTurn: 20,
   isolate: 60,

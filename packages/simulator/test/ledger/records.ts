@@ -36,7 +36,10 @@ export class Records {
   readonly reads: ReadRecord[] = [];
   /** How often each situation or error code occurred. */
   readonly counts: Record<string, number> = {};
-  /** A write's ID for each poison error. A batch is one call, so its writes share an error. */
+  /**
+   * Maps each poison error to the ID of one write. Writes in the same batch share an error, so a
+   * batch only counts once.
+   */
   readonly poisoned = new Map<QuorateError, number>();
   #steps = 0;
 

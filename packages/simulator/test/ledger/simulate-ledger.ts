@@ -72,7 +72,8 @@ export async function simulateLedger(seed: number, variant: Variant = {}) {
       },
     },
   });
-  // Every command in the ledger is healthy, so only two injected timeouts can excuse a rejection.
+  // The ledger's commands never hang, so a call should only be rejected as poison if we injected
+  // two timeouts into it.
   const poisoned = new Set(records.poisoned.values());
   if (2 * poisoned.size > result.faults.timedOutCommand) {
     const finding = `writes ${[...poisoned].join(", ")} were rejected as poison`;

@@ -1,4 +1,4 @@
-// Mistakes in the timing of elections (thesis 3.9, 4.2.3), and in the handling of stalls.
+// Deliberate bugs in election timing (thesis 3.9 and 4.2.3) and stall handling.
 import type { Mutant } from "./mutant.ts";
 
 export const timingMutants: readonly Mutant[] = [

@@ -8,8 +8,9 @@ type Options = {
 };
 
 /**
- * Returns the first failure in the seeds from `first` on. One mistake may violate several
- * properties, and the seed decides which is reported, so `passedOver` lists the properties to skip.
+ * Runs seeds starting from `first`, and returns the first failure. A single bug can violate
+ * different properties depending on the seed, so use `passedOver` to skip the ones that you aren't
+ * looking for.
  */
 export async function firstFailure(
   builds: readonly Build[],

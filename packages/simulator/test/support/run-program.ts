@@ -1,5 +1,5 @@
-// Runs this package's programs as processes. It caches their compiled modules, because many
-// tests start them.
+// Runs this package's programs in child processes. Many tests start them, so we enable the compile
+// cache to speed up startup.
 import { execFile } from "node:child_process";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -37,7 +37,8 @@ export function runProgramWith(
   const { promise, resolve } = Promise.withResolvers<Ended>();
   const program = fileURLToPath(new URL(`../../${path}`, import.meta.url));
   const options = { env: { ...env, ...variables }, maxBuffer: 2 ** 26 };
-  // A built program has to import the other packages' builds too, as it does once it's installed.
+  // Only use the other packages' sources if we're running from source. A built program should
+  // import their builds, just as it would when installed.
   const conditions = path.endsWith(".ts") ? ["--conditions=quorate-source"] : [];
   execFile(
     process.execPath,

@@ -331,7 +331,7 @@ describe.each([1000, 21_000])("A healthy write that has run for %i ms", (ranMs) 
     expect(await finishOnSuccessor(writing)).toMatchObject({ changes: 1 });
     await cluster.clock.run(40_000);
 
-    // The former leader is still running the write, and sends hang notices about it.
+    // The former leader is still stuck on the write, so let it tell the other nodes about the hang.
     cluster.threads.get(id)?.worker.resume();
     await cluster.clock.run(6000);
     const repeating = write();

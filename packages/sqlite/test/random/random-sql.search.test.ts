@@ -1,5 +1,5 @@
-// Runs the same random SQL on a cluster and on plain `node:sqlite`, and compares every outcome.
-// QUORATE_SEED selects other seeds.
+// Runs the same random SQL on a cluster and on plain `node:sqlite`, and checks that the results
+// match. Set QUORATE_SEED to try different seeds.
 
 import { createHash } from "node:crypto";
 import { DatabaseSync } from "node:sqlite";

@@ -1,5 +1,5 @@
-// The long simulation, which runs different seeds each day. To replay seed 17 and see its events,
-// run `nightly --first 17 --seeds 1 --trace`.
+// Runs the long simulation, using different seeds each day. To replay a seed and see its events,
+// run a command such as `nightly --first 17 --seeds 1 --trace`.
 
 import { parseArgs } from "node:util";
 import { chooseNightlySeed, moveSeed } from "@quorate/repo/seeds";

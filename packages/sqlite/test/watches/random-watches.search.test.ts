@@ -1,5 +1,5 @@
-// Runs random SQL under faults. After every step, each watch must have the rows of a fresh read.
-// QUORATE_SEED selects other seeds.
+// Runs random SQL while injecting faults, and checks after every step that each watch has the same
+// rows as a fresh read. Set QUORATE_SEED to try different seeds.
 
 import { DatabaseSync } from "node:sqlite";
 import { isDeepStrictEqual } from "node:util";

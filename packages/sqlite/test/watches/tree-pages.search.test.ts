@@ -1,5 +1,6 @@
-// Compares the list of a b-tree's pages with SQLite's own list, `dbstat`, under random writes. The
-// b-trees have several levels, and exchange their pages. QUORATE_SEED selects other seeds.
+// Checks that we find the same pages for each b-tree as SQLite's `dbstat` table does. The random
+// writes build trees with several levels, and cause pages freed by one tree to be reused by
+// another. Set QUORATE_SEED to try different seeds.
 
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

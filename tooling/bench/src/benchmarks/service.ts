@@ -203,7 +203,8 @@ function otherLoads(ours: Service): readonly Benchmark[] {
       needs: ["h2load"],
       open: on(ours, loadedBy(httpReads, { ...manyConnections, onlyReads: true })),
     },
-    // HTTP/1.1 needs a connection for each request in flight, so also measure etcd with that many.
+    // HTTP/1.1 needs a separate connection for each concurrent request, so for a fair comparison,
+    // also measure etcd with the same number of connections.
     {
       group: "read",
       name: "service-read-http-etcd",

@@ -7,7 +7,7 @@ import { join } from "node:path";
 /** The member and the files that it imports at run time, relative to `src`. */
 const modules = ["library/member", "library/adapters", "control-port"];
 const sources = join(import.meta.dirname, "..");
-/** This has to be inside the package, or the member couldn't import its dependencies. */
+/** Write the output inside this package, so that the compiled program can find its dependencies. */
 const output = join(sources, "../dist");
 
 let isCompiled = false;

@@ -18,7 +18,10 @@ export interface ServiceStore extends Store {
   readonly putAll: (caller: number, keys: readonly string[], value: string) => Promise<void>;
 }
 
-/** Tests have already built the packages, and mustn't rewrite `dist` while others are using it. */
+/**
+ * Skip the build during tests. The packages have already been built, and rewriting `dist` could
+ * break other tests that are using it.
+ */
 let isBuilt = process.env["QUORATE_BUILT"] === "true";
 
 /**

@@ -92,7 +92,8 @@ export class Deduplicator {
     // Reject new calls when the cache is full. Evicting a result instead could let its call run
     // twice.
     const { maxResultBytes } = this.#limits;
-    // A plain write's result is only kept briefly, if at all, so it's allowed some extra room.
+    // Writes without a session or idempotency key are only cached briefly, if at all, so we let
+    // them exceed the cache's normal limit.
     const isPlain = key === undefined && (requestId === undefined || request.isPlainWrite === true);
     const limitBytes = isPlain ? 2 * maxResultBytes : maxResultBytes;
     if (this.#sizeBytes >= limitBytes && !this.#unblocksAcknowledgement(requestId)) {

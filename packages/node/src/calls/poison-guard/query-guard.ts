@@ -61,8 +61,8 @@ export class QueryGuard {
     throw new QuorateError({
       code: "QUORATE_POISON_COMMAND",
       message:
-        `query "${call.path}" was retried after a node failed to respond, and exceeded the time ` +
-        `limit of ${TIME_LIMIT_MS} ms twice`,
+        `query "${call.path}" was rejected because it exceeded the ${TIME_LIMIT_MS} ms time ` +
+        "limit on two retries in a row",
       hint: "check the query for an infinite loop, or make it read fewer records",
     });
   }

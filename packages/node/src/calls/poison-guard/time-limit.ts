@@ -12,8 +12,8 @@ export type TimeLimit = <T extends object>(run: () => T, kind?: "query") => T | 
 
 export const TIME_LIMIT_MS = 1000;
 /**
- * How many times a retry has to hit the limit before it's rejected. Once isn't enough, because the
- * limit is in wall-clock time and the whole process may have been paused.
+ * How many times a retry must hit the time limit before we reject it. Once isn't enough, because
+ * the limit uses wall-clock time, so a healthy command can hit it if the process is paused.
  */
 export const MAX_TIMEOUTS = 2;
 

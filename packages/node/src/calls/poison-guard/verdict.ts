@@ -41,21 +41,22 @@ export function verdictOn(request: CallRequest, evidence: Evidence): Verdict {
   // The start record exists but hasn't committed yet.
   if (started.index === 0) return "needsStart";
   if (started.term === term) return timeouts < MAX_TIMEOUTS ? "runLimited" : "poison";
-  // An earlier leader started the call and was then lost. An ordinary failover looks exactly like a
-  // crash, so this can only justify delaying the call, never rejecting it.
+  // An earlier leader was lost after starting this call. We can't tell whether the call crashed it
+  // or it was an ordinary failover, so we may delay the call, but must never reject it.
   return (started.lostStarts ?? 0) > 0 && ledMs < HOLD_MS ? "heldBack" : "needsStart";
 }
 
 export function heldBackRejection(): Completion {
   const message =
-    "two leaders were lost while retrying this call, so it's on hold until the current leader " +
-    `has led for ${HOLD_MS} ms; if they crashed, check the call for a very large allocation`;
+    "this call is on hold because two leaders were lost while running it. It can run again " +
+    `${HOLD_MS} ms after the last election. If those nodes crashed, check whether the ` +
+    "call uses too much memory";
   return rejectedWith("QUORATE_BUSY", message, { reason: "earlierLeader" });
 }
 
 export function poisonRejection(): Completion {
   const message =
-    "the call was retried after its leader failed, and exceeded the time limit of " +
-    `${TIME_LIMIT_MS} ms twice`;
+    `the call was rejected because it exceeded the ${TIME_LIMIT_MS} ms time limit on two retries ` +
+    "in a row. Check the command for an infinite loop";
   return rejectedWith("QUORATE_POISON_COMMAND", message);
 }

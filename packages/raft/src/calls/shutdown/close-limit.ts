@@ -1,6 +1,8 @@
-// Stops `close()` from waiting forever for a hung disk or state machine. Only the caller gives up.
-// The cleanup continues, because if we unlocked the directory now, a pending write could land in
-// the files of the next node to use it.
+// Prevents `close()` from waiting forever if the disk or state machine hangs.
+//
+// When the limit is reached, the caller gets an error but the cleanup continues in the background.
+// We can't unlock the data directory any earlier, because a pending write could then corrupt the
+// files of the next node that opens it.
 
 import { afterRealTime } from "./frozen-clock.ts";
 
@@ -8,7 +10,10 @@ const MAX_TIMER_MS = 2 ** 31 - 1;
 
 type Limit = {
   readonly timeoutMs: number;
-  /** Even a healthy disk needs some time, and the archive may have used up all of `timeoutMs`. */
+  /**
+   * Extra time allowed after `timeoutMs`. The archive upload may have used up the whole timeout,
+   * and even a healthy disk needs a moment to close.
+   */
   readonly graceMs: number;
   /** Returns the error to reject with. */
   readonly onTimeout: () => Error;
@@ -19,8 +24,9 @@ export function withCloseLimit(closing: Promise<void>, limit: Limit): Promise<vo
   const { timeoutMs, graceMs, onTimeout } = limit;
   if (timeoutMs + graceMs > MAX_TIMER_MS) return closing;
   const { promise, resolve, reject } = Promise.withResolvers<void>();
-  // Use two timers, so that a process that was paused until after the timeout still gets its grace
-  // period. Use real time, because fake timers can advance faster than real files can be closed.
+  // Start the grace period's timer only after the first one fires, so that a paused process still
+  // gets the full grace period when it resumes. Both use real time, because a test's fake timers
+  // could expire before real files have had a chance to close.
   let cancel = afterRealTime(Math.ceil(timeoutMs), () => {
     cancel = afterRealTime(Math.ceil(graceMs), () => reject(onTimeout()));
   });

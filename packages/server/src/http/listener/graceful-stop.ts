@@ -1,26 +1,32 @@
 // Stops an HTTP server without dropping requests that are already on their way.
 //
-// A proxy can safely retry a refused connection on another node. But if we hang up on a request
-// that it has already sent, it can't tell whether the request ran, so its client gets an error.
+// If we refuse a connection, a proxy can safely retry the request on another node. However, if we
+// close a connection after the request has been sent, the proxy can't tell whether it ran, and has
+// to return an error to its client.
 
 import type { Server } from "node:http";
 import { Server as NetServer } from "node:net";
 import { setImmediate as afterPoll } from "node:timers/promises";
 
-/** How long a connection can still be reused before we close it for being idle. */
+/** How often to close idle connections during a shutdown, in milliseconds. */
 const IDLE_CHECK_MS = 100;
-/** Node.js's default backlog. It accepts one of those connections per event loop iteration. */
+/**
+ * The default size of Node.js's queue of pending connections. Node.js accepts one of them per event
+ * loop iteration.
+ */
 const MAX_BACKLOG = 511;
 
 /** Waits up to `graceMs` for in-flight requests, and then closes all connections. */
 export async function stopGracefully(server: Server, graceMs: number): Promise<void> {
   if (server.listening && graceMs > 0) await acceptBacklog(server);
   if (!server.listening) return;
-  // Only stop listening for now, because `server.close` would close idle connections immediately.
+  // Stop listening without calling the HTTP server's `close`, which would also drop idle
+  // connections that a proxy may be about to reuse.
   const closed = new Promise((resolve) => NetServer.prototype.close.call(server, resolve));
   server.prependListener("request", (_incoming, outgoing) => (outgoing.shouldKeepAlive = false));
   const timer = setTimeout(() => server.closeAllConnections(), graceMs);
-  // Timers run before sockets are polled, when a connection with an unread request looks idle.
+  // Wait until after the event loop has polled the sockets. Before that, a connection with an
+  // unread request still looks idle.
   const sweep = () => setImmediate(() => server.closeIdleConnections());
   const sweeping = setInterval(sweep, IDLE_CHECK_MS);
   await closed;
@@ -29,7 +35,10 @@ export async function stopGracefully(server: Server, graceMs: number): Promise<v
   clearTimeout(timer);
 }
 
-/** Accepts any waiting connections, which the kernel would reset when we stop listening. */
+/**
+ * Accepts the connections that are still queued, because the kernel would reset them when we stop
+ * listening.
+ */
 async function acceptBacklog(server: Server): Promise<void> {
   let hasAccepted = true;
   server.on("connection", () => (hasAccepted = true));

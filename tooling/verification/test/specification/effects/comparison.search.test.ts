@@ -13,7 +13,8 @@ import { importWithMistake } from "../../../src/specification/planted.ts";
 import { simulate } from "../../../src/specification/quint.ts";
 import { mistakesInCode } from "./mistakes.ts";
 
-// Only the default seed is known to reach every goal and expose every mistake.
+// Use the default seed here, because it's the only one that we know reaches every goal and catches
+// every injected bug.
 const pinned = simulate<State>(effects.simulation);
 const seed = moveSeed(effects.simulation.seed);
 const moved =

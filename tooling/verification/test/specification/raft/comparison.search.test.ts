@@ -16,7 +16,7 @@ import type { State } from "../../../src/specification/raft/trace.ts";
 import { codeMistakes } from "./code-mistakes.ts";
 
 const stories = runStories();
-// Only the default seed is known to reach every goal, so it runs even when there's a new one.
+// Always include the default seed, because it's the only one that we know reaches every goal.
 const seeds = new Set([raft.simulation.seed, moveSeed(raft.simulation.seed)]);
 const runs = [stories, ...[...seeds].map((seed) => simulate<State>({ ...raft.simulation, seed }))];
 const traces = runs.flatMap((run) => run.traces);
