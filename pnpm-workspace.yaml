@@ -24,6 +24,7 @@ catalog:
   "@opentelemetry/sdk-trace": 3.1.2
   "@stryker-mutator/api": 10.1.1
   "@stryker-mutator/core": 10.1.1
+  "@types/express": 5.0.6
   "@types/node": ^26.0.0
   "@types/node-oldest": npm:@types/node@22.13.0
   "@types/pg": 8.23.1
@@ -41,7 +42,10 @@ catalog:
   cron: 4.4.0
   croner: 11.2.0
   drizzle-orm: 0.45.4
+  express: 5.3.0
+  express-rate-limit: 8.7.6
   fast-check: ^4.10.2
+  fastify: 5.12.10
   hono: ^4.13.19
   ioredis: 6.2.0
   knip: 6.56.0

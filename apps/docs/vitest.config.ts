@@ -2,7 +2,7 @@
 import { loadedByVite, packageTests } from "@quorate/repo/vitest-config";
 import { chromiumSetup } from "@quorate/testkit/setups";
 
-// Vite takes several seconds to transform the site, so the fast tests do without it.
+// Transforming the site with Vite takes several seconds, so only the slower tiers use it.
 export default packageTests({
   slow: loadedByVite,
   lint: loadedByVite,

@@ -1,4 +1,4 @@
-# Takes a backup every hour. See Quorate's docs/operate/backup.md for details.
+# Takes a backup every hour. See Quorate's docs/operate/backup-files.md for details.
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: { name: quorate-backups }

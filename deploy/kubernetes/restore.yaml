@@ -1,4 +1,4 @@
-# A temporary pod for restoring a backup (see Quorate's docs/operate/backup.md). It isn't listed in
+# A temporary pod for restoring a backup (see Quorate's docs/operate/restore.md). It isn't listed in
 # kustomization.yaml because it needs exclusive access to the first node's volume.
 apiVersion: v1
 kind: Pod

@@ -101,6 +101,6 @@ test("every example has a test", () => {
     "sqlite-machine.ts",
   ];
   // The test of the repository's README runs these programs.
-  const inReadme = ["embed.ts", "one-lock.ts", "own-state.ts", "sqlite.ts"];
+  const inReadme = ["embed.ts", "one-lock.ts", "own-state.ts", "poll.ts", "sqlite.ts"];
   expect(programs.toSorted()).toEqual([...Object.keys(examples), ...parts, ...inReadme].toSorted());
 });

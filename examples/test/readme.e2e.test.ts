@@ -26,13 +26,14 @@ const commands = readme.match(/npx [^`\n]+/g) ?? [];
 
 const programs = [
   { file: "examples/embed.ts", prints: ["2\n4\n6", "2\n4\n6"] },
+  { file: "examples/poll.ts", prints: ["1\n2\n3", "4\n5\n6"] },
   {
     file: "examples/sqlite.ts",
     prints: ["[ { id: 1, item: 'tea' } ]", "[ { id: 2, item: 'tea' } ]"],
   },
 ];
 
-const ofHomePage = [
+const otherPrograms = [
   { file: "examples/own-state.ts", prints: ["1\n1", "2\n2"] },
   { file: "examples/one-lock.ts", prints: ["undefined", "undefined"] },
 ];
@@ -56,13 +57,18 @@ test("the README's programs are the files that it names, without their opening c
   expect(programs.filter(({ file }) => !readme.includes(file))).toEqual([]);
 });
 
+test("the Raft library's README starts with the same program", () => {
+  expect(blocksOf(read("packages/raft/README.md"), "ts")[0]).toBe(blocksOf(readme, "ts")[0]);
+});
+
 test("every command calls a script of the workspace with its version of pnpm", () => {
   const known = Object.keys(scripts).map((name) => `${pnpm} ${name} `);
   expect(commands.filter((line) => !known.some((each) => `${line} `.startsWith(each)))).toEqual([]);
 });
 
 test("the programs run in one clone, and keep their data over a restart", async () => {
-  for (const { file, prints } of [...programs, ...ofHomePage]) {
+  for (const { file, prints } of [...programs, ...otherPrograms]) {
+    writeFileSync(join(clone, file), await withFreePorts(read(file)));
     const first = await run(`${pnpm} example ${file}`);
     const second = await run(`${pnpm} example ${file}`);
     expect({ file, prints: [first, second] }).toEqual({ file, prints });
@@ -71,10 +77,9 @@ test("the programs run in one clone, and keep their data over a restart", async 
 
 test("with the README's changes, its first program runs over TCP, and then over NATS", async () => {
   await using broker = await NatsServer.start();
-  const ports = [...(await findFreePorts(3))];
   const file = "examples/embed.ts";
   const [toTcp = "", toNats = ""] = blocksOf(readme, "diff");
-  const overTcp = applyDiff(read(file), toTcp).replaceAll(/:710\d/g, () => `:${ports.pop()}`);
+  const overTcp = await withFreePorts(applyDiff(read(file), toTcp));
   const overNats = applyDiff(overTcp, toNats).replace("nats://127.0.0.1:4222", broker.url);
   expect(overTcp).toContain("transport = tcp(");
   expect(overNats).toContain("transport = nats(");
@@ -83,6 +88,11 @@ test("with the README's changes, its first program runs over TCP, and then over 
     expect(await run(`${pnpm} example ${file}`)).toBe("2\n4\n6");
   }
 });
+
+async function withFreePorts(program: string): Promise<string> {
+  const ports = [...(await findFreePorts(3))];
+  return program.replaceAll(/:710\d/g, () => `:${ports.pop()}`);
+}
 
 function blocksOf(markdown: string, language: string): readonly string[] {
   return markdown.match(new RegExp(`(?<=^\`\`\`${language}\n).*?(?=^\`\`\`$)`, "gms")) ?? [];

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { joinChineseLines } from "../src/documents/chinese-lines.ts";
 import { parseDocument } from "../src/documents/document.ts";
 import { addressOf, linksIn, replaceLinks } from "../src/documents/links.ts";
+import { withLabelledCells } from "../src/documents/tables.ts";
 import type { Locale } from "../src/site/addresses.ts";
 import { declarationsIn } from "../src/source/declarations.ts";
 
@@ -14,6 +15,7 @@ function onSite(markdown: string, locale: Locale = "en"): string {
 test.each([
   ["tables/recipes.md#tables", "en", "/guides/tables/recipes/#tables"],
   ["tables/recipes.md#tables", "zh-cn", "/zh-cn/guides/tables/recipes/#tables"],
+  ["reference/limits.md", "en", "/reference/limits/"],
   ["../packages", "en", "/packages/"],
   ["../packages/core", "en", "/packages/core/"],
   ["../README.zh-CN.md", "en", "/zh-cn/overview/"],
@@ -43,6 +45,15 @@ test.each([
   ["one\nword", "one\nword"],
 ])("the end of a line leaves no gap in Chinese: %j", (html, joined) => {
   expect(joinChineseLines(html)).toBe(joined);
+});
+
+test("each cell is labelled with its column's heading, in every table on the page", () => {
+  const tableOf = (...headings: string[]) =>
+    `<table><thead><tr>${headings.map((text) => `<th>${text}</th>`).join("")}</tr></thead>` +
+    `${`<tr>${"<td>x</td>".repeat(headings.length)}</tr>`.repeat(2)}</table>`;
+  const html = withLabelledCells(tableOf("Key", '<code>"a"</code>') + tableOf("Port"));
+  const labels = html.match(/(?<=data-label=")[^"]*/g);
+  expect(labels).toEqual(["Key", "&quot;a&quot;", "Key", "&quot;a&quot;", "Port", "Port"]);
 });
 
 test("a link to a missing file stops the build, and names both files", () => {

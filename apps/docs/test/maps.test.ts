@@ -3,19 +3,17 @@ import { expect, test } from "vitest";
 import { layers } from "../src/home/layers.ts";
 import { readText } from "../src/site/repository.ts";
 
-test.each([
-  ["README.md", "en"],
-  ["README.zh-CN.md", "zh-cn"],
-  ["ARCHITECTURE.md", "en"],
-  ["packages/README.md", "en"],
-] as const)("%s links each package in the row of its part", (file, locale) => {
-  const lines = readText(file).split("\n");
-  for (const layer of layers) {
-    const [title] = layer[locale];
-    const row = lines.find((line) => line.startsWith(`| ${title} |`));
-    expect(row?.match(/(?<=\[`)[^`]+/g)).toEqual(layer.names);
-  }
-});
+test.each(["ARCHITECTURE.md", "packages/README.md"])(
+  "%s links each package in its group's row",
+  (file) => {
+    const lines = readText(file).split("\n");
+    for (const layer of layers) {
+      const [title] = layer.en;
+      const row = lines.find((line) => line.startsWith(`| ${title} |`));
+      expect(row?.match(/(?<=\[`)[^`]+/g)).toEqual(layer.names);
+    }
+  },
+);
 
 test("the picture shows each package", () => {
   const picture = readText("docs/packages.svg");

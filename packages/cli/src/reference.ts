@@ -1,6 +1,6 @@
 // Exports the tables that the website uses to generate its reference pages. This entry point isn't
 // published.
 
-export { flagOf, variablesOf } from "./config/flags.ts";
+export { flagOf } from "./config/flags.ts";
 export { type ConfigKey, configKeys } from "./config/keys.ts";
 export { catalogueCodes, describeCode, exitCodes } from "./program/exit-codes.ts";

@@ -123,7 +123,7 @@ function writeDocuments(runs: readonly Run[]): void {
   const figures = tablesOf(runs).flatMap((each) => each.figures);
   writeFileSync(publishedFile, `${JSON.stringify(runs, undefined, 2)}\n`);
   writeFileSync(join(root, "docs/benchmarks.svg"), pictureOf(figures));
-  replaceFigures(join(root, "docs/explanation/scaling.md"), describeRuns(runs));
+  replaceFigures(join(root, "docs/explanation/benchmarks.md"), describeRuns(runs));
 }
 
 /** Replaces the text between a document's `bench:start` and `bench:end` markers. */

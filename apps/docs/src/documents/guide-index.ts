@@ -7,10 +7,17 @@ import { readText } from "../site/repository.ts";
 import { isRelative, targetOf } from "./links.ts";
 import { fileFor, isDocument, originalOf } from "./pages.ts";
 
-/** A section of the index. `documents` maps each document's path to its link text. */
+/** A document's link in the index. */
+export interface Listing {
+  readonly title: string;
+  /** Extra search terms, taken from the link's title attribute so that readers don't see them. */
+  readonly keywords: string;
+}
+
+/** A section of the index. `documents` is keyed by each document's path. */
 export interface Section {
   readonly heading: string;
-  readonly documents: Map<string, string>;
+  readonly documents: Map<string, Listing>;
 }
 
 export const guideIndex = "docs/README.md";
@@ -28,8 +35,13 @@ export function sectionsOf(locale: Locale): Section[] {
     visit(block, "link", (link) => {
       if (!isRelative(link.url)) return;
       const path = originalOf(targetOf(link.url, file).path);
-      if (isDocument(path)) sections.at(-1)?.documents.set(path, toString(link));
+      const listing = { title: toString(link), keywords: link.title ?? "" };
+      if (isDocument(path)) sections.at(-1)?.documents.set(path, listing);
     });
   }
   return sections.filter(({ documents }) => documents.size > 0);
+}
+
+export function listingsOf(locale: Locale): Map<string, Listing> {
+  return new Map(sectionsOf(locale).flatMap(({ documents }) => [...documents]));
 }

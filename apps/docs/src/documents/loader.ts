@@ -9,12 +9,20 @@ import type { Locale } from "../site/addresses.ts";
 import { repositoryRoot } from "../site/repository.ts";
 import { joinChineseLines } from "./chinese-lines.ts";
 import { type Document, readDocument } from "./document.ts";
-import { sectionsOf } from "./guide-index.ts";
+import { type Listing, listingsOf } from "./guide-index.ts";
 import { addressOf, replaceLinks } from "./links.ts";
-import { allDocuments, fileFor, isDocument, originalOf, pageOf } from "./pages.ts";
+import {
+  allDocuments,
+  fileFor,
+  hasGeneratedList,
+  isDocument,
+  originalOf,
+  pageOf,
+} from "./pages.ts";
+import { withLabelledCells } from "./tables.ts";
 
-/** Maps each guide's path to its link text in the Chinese index. */
-type Topics = ReadonlyMap<string, string>;
+/** Maps each guide's path to its link in the Chinese index. */
+type Topics = ReadonlyMap<string, Listing>;
 
 interface Page {
   /** The path of the English original. */
@@ -29,7 +37,7 @@ export const documentLoader: Loader = {
   name: "documents",
   async load(context) {
     const documents = allDocuments();
-    const topics = new Map(sectionsOf("zh-cn").flatMap((section) => [...section.documents]));
+    const topics = listingsOf("zh-cn");
     context.store.clear();
     for (const path of documents) await loadPages(context, path, topics);
 
@@ -51,16 +59,19 @@ async function loadPages(context: LoaderContext, path: string, topics: Topics): 
   await loadPage(context, { path, locale: "en", document: original, preface: "" });
 
   const translation = fileFor(path, "zh-cn");
-  if (translation !== path) {
-    const document = readDocument(translation);
-    return loadPage(context, { path, locale: "zh-cn", document, preface: "" });
-  }
-  // Prepend the guide's Chinese link text so that a search in Chinese finds the untranslated guide
-  // itself, rather than just the index.
-  const topic = topics.get(path);
-  const tag = '<p lang="zh-CN" data-pagefind-weight="10" data-pagefind-meta="title">';
-  const preface = topic === undefined ? "" : `${tag}<strong>${topic}</strong></p>\n\n`;
-  return loadPage(context, { path, locale: "zh-cn", document: original, preface });
+  const preface = searchTermsOf(topics.get(path), translation !== path);
+  await loadPage(context, { path, locale: "zh-cn", document: readDocument(translation), preface });
+}
+
+/**
+ * Returns a guide's Chinese keywords as hidden text for the search index. Untranslated guides also
+ * get a Chinese title, so that they show up when someone searches in Chinese.
+ */
+function searchTermsOf(topic: Listing | undefined, isTranslated: boolean): string {
+  if (topic === undefined) return "";
+  const attributes = 'lang="zh-CN" data-pagefind-weight="10"';
+  const title = `<p ${attributes} data-pagefind-meta="title"><strong>${topic.title}</strong></p>`;
+  return `${isTranslated ? "" : title}<p ${attributes} hidden>${topic.keywords}</p>\n\n`;
 }
 
 async function loadPage(context: LoaderContext, page: Page): Promise<void> {
@@ -69,9 +80,11 @@ async function loadPage(context: LoaderContext, page: Page): Promise<void> {
   const { title, description, links } = document;
   const isUntranslated = locale !== "en" && fileFor(path, locale) === path;
   const linked = links.map((link) => ({ kind: link.kind, path: link.path }));
+  // Marking an entry as a draft stops Starlight from creating a route for it.
+  const draft = hasGeneratedList(path);
   const data = await context.parseData({
     id,
-    data: { title, description, isUntranslated, linked },
+    data: { title, description, isUntranslated, linked, draft },
   });
 
   const body = replaceLinks(document.body, links, (target) => addressOf(target, locale));
@@ -80,8 +93,6 @@ async function loadPage(context: LoaderContext, page: Page): Promise<void> {
   const filePath = `src/content/docs/${id}.md`;
   const fileURL = pathToFileURL(join(repositoryRoot, "apps/docs", filePath));
   const rendered = await context.renderMarkdown(preface + body, { fileURL });
-  // Make tables focusable so that keyboard users can scroll wide ones horizontally.
-  const focusable = rendered.html.replaceAll("<table>", '<table tabindex="0">');
-  const html = joinChineseLines(focusable);
+  const html = joinChineseLines(withLabelledCells(rendered.html));
   context.store.set({ id, data, body, filePath, rendered: { ...rendered, html } });
 }

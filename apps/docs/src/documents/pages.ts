@@ -28,7 +28,19 @@ export function pageOf(document: string): string {
   if (document === chaptersDocument) return "learn";
   if (document === "README.md") return "overview";
   const name = document.replace(/(\/README)?\.md$/, "").toLowerCase();
-  return name.replace(/^docs\b/, "guides");
+  return isReference(document) ? name.replace("docs/", "") : name.replace(/^docs\b/, "guides");
+}
+
+export function isReference(document: string): boolean {
+  return document.startsWith("docs/reference/");
+}
+
+/**
+ * Returns true if a document's page ends with a generated list. These pages have their own routes
+ * in `src/pages`, which render the document first.
+ */
+export function hasGeneratedList(document: string): boolean {
+  return ["docs/reference/cli.md", "docs/reference/metrics.md"].includes(document);
 }
 
 /** Maps a translation's path to the English original. English paths are returned unchanged. */

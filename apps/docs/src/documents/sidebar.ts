@@ -2,7 +2,7 @@
 // adding a guide to that index also adds it to the sidebar.
 import { readDocument } from "./document.ts";
 import { guideIndex, sectionsOf } from "./guide-index.ts";
-import { allDocuments, pageOf } from "./pages.ts";
+import { allDocuments, isReference, pageOf } from "./pages.ts";
 
 interface Label {
   label: string;
@@ -13,15 +13,18 @@ type Group = Label & { collapsed: boolean; items: (Item | Group)[] };
 
 export function guidesSidebar(): Group {
   const chinese = sectionsOf("zh-cn");
-  const groups = sectionsOf("en").map(({ heading, documents }) => {
+  // The reference has its own group in the sidebar.
+  const guides = sectionsOf("en").filter(
+    ({ documents }) => ![...documents.keys()].every(isReference),
+  );
+  const groups = guides.map(({ heading, documents }) => {
     // Match sections by their links rather than by position, in case the translation is out of
     // date.
     const paths = [...documents.keys()];
     const twin = chinese.find((section) => paths.some((path) => section.documents.has(path)));
-    const items = [...documents].map(([path, text]) => {
-      // The Chinese index lists search keywords after a colon. Strip them to keep the label short.
-      return item(path, label(text, twin?.documents.get(path)?.split("：")[0]));
-    });
+    const items = [...documents].map(([path, { title }]) =>
+      item(path, label(title, twin?.documents.get(path)?.title)),
+    );
     return group(label(heading, twin?.heading), items);
   });
   const overview = item("README.md", label("About Quorate", "Quorate 简介"));

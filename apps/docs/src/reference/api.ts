@@ -38,10 +38,6 @@ export function apiPath({ folder }: Package): string {
   return `reference/api/${basename(folder)}`;
 }
 
-export function placeOf(declaration: Declaration): Place | undefined {
-  return places.get(declaration);
-}
-
 /** Returns the declarations that are documented on a package's page, sorted by name. */
 export function placesIn({ name }: Package): Place[] {
   const own = [...places.values()].filter(({ owner }) => owner.name === name);

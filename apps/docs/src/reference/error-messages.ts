@@ -50,8 +50,8 @@ function factsAt(node: Node): Facts[] {
 }
 
 /**
- * Matches calls to a helper that takes the message as an argument, and either hard-codes the error
- * code or passes the message on to a helper that does.
+ * Finds errors that are created through a helper function. The helper takes the message as an
+ * argument, and either supplies the error code itself or calls another helper that does.
  */
 function factsThroughHelper(call: Node, source: Source, depth = 2): Facts[] {
   if (depth === 0 || call.type !== "CallExpression" || call.callee.type !== "Identifier") return [];

@@ -1,20 +1,12 @@
-// Generates the options reference. Option types are often composed from several other types, so
-// this module flattens each one into a single list of fields.
+// Lists the fields of an options type for the API reference. These types are often composed from
+// several others, so this module flattens each one into a single list.
 import type { Node } from "oxc-parser";
-import { apiPackages, partOf, type Place, placeOf, placesIn } from "./api.ts";
+import { partOf, type Place } from "./api.ts";
 import { docOf, isInternal } from "./doc-comments.ts";
 import { type Declaration, resolve } from "./modules.ts";
-import type { Package } from "./packages.ts";
-import { sections } from "./sections.ts";
 import { signatureOf } from "./signatures.ts";
 import { nameOf, type Source, stringOf } from "./syntax.ts";
 import { factsOf, type Part, type Term, unitOf } from "./terms.ts";
-
-export interface OptionType {
-  readonly place: Place;
-  readonly anchor: string;
-  readonly options: readonly Term[];
-}
 
 interface Field {
   readonly name: string;
@@ -24,39 +16,18 @@ interface Field {
   readonly source: Source;
 }
 
-const { path } = sections.options;
-
-export function optionTypes(): [Package, OptionType[]][] {
-  const groups = apiPackages.map((owner): [Package, OptionType[]] => [
-    owner,
-    placesIn(owner).filter(isListed).map(optionTypeAt),
-  ]);
-  return groups.filter(([, types]) => types.length > 0);
-}
-
-/** Returns a link to a type's entry in the options reference, or undefined if it isn't listed. */
-export function optionsLinkOf(place: Place): string | undefined {
-  return isListed(place) ? `${path}#${anchorOf(place)}` : undefined;
+/**
+ * Returns the fields of an exported options type, or an empty list for any other declaration.
+ * Unexported types are skipped, because their fields are listed under the types that use them.
+ */
+export function optionsAt({ name, entryPoint, declaration, anchor }: Place): Term[] {
+  const isListed = entryPoint !== undefined && /(Options|Limits|Tuning)$/.test(name);
+  return isListed ? optionsOf(declaration, anchor) : [];
 }
 
 /** Returns the fields of an options type, merging any that share a name. */
 export function optionsOf(declaration: Declaration, anchor: string): Term[] {
   return termsOf(fieldsOfDeclaration(declaration), anchor);
-}
-
-/** Unexported types aren't listed, because their fields appear under the types that use them. */
-function isListed({ name, entryPoint, declaration }: Place): boolean {
-  if (entryPoint === undefined || !/(Options|Limits|Tuning)$/.test(name)) return false;
-  return fieldsOfDeclaration(declaration).length > 0;
-}
-
-function anchorOf({ owner, anchor }: Place): string {
-  return `${owner.name.replace("@quorate/", "")}-${anchor}`;
-}
-
-function optionTypeAt(place: Place): OptionType {
-  const anchor = anchorOf(place);
-  return { place, anchor, options: optionsOf(place.declaration, anchor) };
 }
 
 /** If several variants of a union declare the same option, merges their types and doc comments. */
@@ -101,10 +72,7 @@ function typeOf({ node, source }: Field): Part[] {
     // Strip the leading `|` from multi-line unions. Also strip `| undefined`, since the `?` after
     // the option's name already implies it.
     const start = index === 0 ? text.replace(/^\|\s*/, "") : text;
-    const part = partOf({ text: start.replace(/\s*\| undefined$/, ""), target });
-    const place = target && placeOf(target);
-    const link = place && optionsLinkOf(place);
-    return link === undefined ? part : { ...part, link };
+    return partOf({ text: start.replace(/\s*\| undefined$/, ""), target });
   });
 }
 

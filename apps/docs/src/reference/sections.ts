@@ -1,4 +1,4 @@
-// Defines the reference pages. The reference index, sidebar and page titles are built from this.
+// Defines the reference pages that are generated entirely from the source code.
 import type { Locale } from "../site/addresses.ts";
 
 export type Translated = Readonly<Record<Locale, string>>;
@@ -12,44 +12,12 @@ export interface Section {
 export const referenceTitle: Translated = { en: "Reference", "zh-cn": "参考" };
 
 export const sections = {
-  options: {
-    path: "reference/options",
-    title: { en: "Options", "zh-cn": "选项" },
-    summary: {
-      en: "Options for start(), connect() and other functions, with their types and defaults.",
-      "zh-cn": "start()、connect() 等函数的选项及其类型和默认值。",
-    },
-  },
-  configuration: {
-    path: "reference/configuration",
-    title: { en: "Configuration", "zh-cn": "配置项" },
-    summary: {
-      en: "Every node configuration key, with its flag and environment variable.",
-      "zh-cn": "节点的全部配置项，以及对应的命令行参数和环境变量。",
-    },
-  },
-  commands: {
-    path: "reference/commands",
-    title: { en: "Commands", "zh-cn": "命令" },
-    summary: {
-      en: "Every CLI command, with its arguments and flags.",
-      "zh-cn": "全部 CLI 命令及其参数和选项。",
-    },
-  },
   http: {
     path: "reference/http",
     title: { en: "HTTP routes", "zh-cn": "HTTP 接口" },
     summary: {
       en: "Every HTTP route, with its required role, parameters and responses.",
       "zh-cn": "全部 HTTP 路由，以及所需角色、参数和响应。",
-    },
-  },
-  metrics: {
-    path: "reference/metrics",
-    title: { en: "Metrics", "zh-cn": "监控指标" },
-    summary: {
-      en: "Every Prometheus metric, with its type and labels.",
-      "zh-cn": "全部 Prometheus 指标，以及类型和标签。",
     },
   },
   errors: {
@@ -64,8 +32,8 @@ export const sections = {
     path: "reference/api",
     title: { en: "API", "zh-cn": "API" },
     summary: {
-      en: "Each package's public exports, with their type signatures.",
-      "zh-cn": "每个软件包的全部公开导出及其签名。",
+      en: "Each package's public exports, with their type signatures and options.",
+      "zh-cn": "每个软件包的全部公开导出，以及它们的签名和选项。",
     },
   },
 } satisfies Record<string, Section>;

@@ -1,10 +1,11 @@
 // The guides and READMEs name options, routes and metrics by hand. Each such name must be in the
 // reference, which is generated from the sources.
 import { globSync } from "node:fs";
+import { configKeys } from "@quorate/cli/reference";
 import { expect, test } from "vitest";
-import { keysBySection } from "../../src/reference/configuration.ts";
+import { apiPackages, placesIn } from "../../src/reference/api.ts";
 import { allMetrics } from "../../src/reference/metrics.ts";
-import { optionTypes } from "../../src/reference/options.ts";
+import { optionsAt } from "../../src/reference/options.ts";
 import { routesOf } from "../../src/reference/routes.ts";
 import { describeService } from "../../src/reference/service.ts";
 import { readText, repositoryRoot } from "../../src/site/repository.ts";
@@ -33,11 +34,7 @@ function namesInColumn(text: string, heading: RegExp): string[] {
 }
 
 test("each row of a table of options names an option or a key of the configuration", () => {
-  const types = optionTypes().flatMap(([, ofPackage]) => ofPackage);
-  const terms = [
-    ...types.flatMap(({ options }) => options),
-    ...keysBySection().flatMap(([, keys]) => keys),
-  ];
+  const terms = [...apiPackages.flatMap(placesIn).flatMap(optionsAt), ...configKeys];
   const known = new Set(terms.map(({ name }) => name.replace("?", "")));
   // The reference does not list the fields of every nested option.
   const isKnown = (name: string) => known.has(name) || known.has(name.replace(/\..+/, ""));

@@ -1,7 +1,8 @@
-// The page of options has the fields of composed types.
+// Tests that the API reference lists every field of an options type, including inherited ones.
 import { expect, test } from "vitest";
+import { apiPackages, placesIn } from "../../src/reference/api.ts";
 import { resolve } from "../../src/reference/modules.ts";
-import { optionsOf, optionTypes } from "../../src/reference/options.ts";
+import { optionsAt, optionsOf } from "../../src/reference/options.ts";
 import { parse } from "../../src/reference/syntax.ts";
 
 const parts = "type B = { b: 1; c?: 2 }; interface C extends B { d: 3 }; type Key = keyof B;";
@@ -29,9 +30,8 @@ test.each([
 });
 
 test("an option of start has the default and the unit of the package that declares it", () => {
-  const types = optionTypes().flatMap(([, ofPackage]) => ofPackage);
-  const options = types.flatMap((type) => type.options);
-  expect(options.find(({ id }) => id === "quorate-StartOptions.closeTimeoutMs")).toMatchObject({
+  const options = apiPackages.flatMap(placesIn).flatMap(optionsAt);
+  expect(options.find(({ id }) => id === "StartOptions.closeTimeoutMs")).toMatchObject({
     description: expect.stringContaining("**Defaults to**"),
     facts: ["Unit: milliseconds"],
   });

@@ -2,7 +2,7 @@
 import { startService } from "@quorate/counter";
 import { memoryLogStorage } from "@quorate/memory";
 import { afterAll, expect, test } from "vitest";
-import { keyFlags, keysBySection } from "../../src/reference/configuration.ts";
+import { keyFlags } from "../../src/reference/configuration.ts";
 import { allMetrics } from "../../src/reference/metrics.ts";
 import { routesOf } from "../../src/reference/routes.ts";
 import { describeService } from "../../src/reference/service.ts";
@@ -49,15 +49,4 @@ test("commands of the command line and of the service are listed, but no hidden 
 test("every flag of start is a key of the configuration, except --config", () => {
   const others = parametersOf("start")?.filter((flag) => !keyFlags.has(flag));
   expect(others).toEqual(["--config <file>"]);
-  expect(keysBySection().flatMap(([, keys]) => keys)).toHaveLength(keyFlags.size);
-});
-
-test("a key has its flag and its variable", () => {
-  const keys = keysBySection().flatMap(([, ofSection]) => ofSection);
-  expect(keys.find(({ id }) => id === "raft.heartbeatMs")?.facts).toEqual(
-    expect.arrayContaining([
-      "Unit: milliseconds",
-      "Environment variable: `QUORATE_RAFT_HEARTBEAT_MS`",
-    ]),
-  );
 });

@@ -1,5 +1,6 @@
 // One page of each kind is accessible and fits its screen: wide and narrow, light and dark.
 import { expect } from "vitest";
+import { allDocuments, fileFor, pageOf } from "../../src/documents/pages.ts";
 import { browserTest, openPage, violationsIn } from "./browser.ts";
 
 const looks = [
@@ -29,10 +30,42 @@ for (const paths of kinds) {
 }
 
 browserTest("a guide without translation says so, and its links stay in Chinese", async () => {
-  const page = await openPage("/zh-cn/guides/operate/disks/");
+  const page = await openPage("/zh-cn/guides/deploy/pair/");
   const main = page.getByRole("main");
   expect(await main.getAttribute("lang")).toBe("en");
   expect(await main.innerText()).toContain("本页暂无中文版");
-  const link = main.getByRole("link", { name: "recover" }).first();
+  const link = main.getByRole("link", { name: "quorate recover" }).first();
   expect(await link.getAttribute("href")).toMatch(/^\/zh-cn\/guides\/operate\/recover\//);
+});
+
+const translated = allDocuments().filter((path) => fileFor(path, "zh-cn") !== path);
+const groupsOfPages = Map.groupBy(
+  [...allDocuments().map(pageOf), ...translated.map((path) => `zh-cn/${pageOf(path)}`)],
+  (path) => /^(guides|reference|packages|zh-cn)\b/.exec(path)?.[0] ?? "other",
+);
+
+for (const [group, paths] of groupsOfPages) {
+  browserTest(`no table has to be scrolled sideways on a phone or desktop: ${group}`, async () => {
+    const page = await openPage("/guides/");
+    const clipped: string[] = [];
+    for (const path of paths) {
+      await page.goto(`/${path}/`);
+      for (const width of [360, 1360]) {
+        await page.setViewportSize({ width, height: 900 });
+        const excess = await page
+          .locator("html, main table")
+          .evaluateAll((all) => all.map((each) => each.scrollWidth - each.clientWidth));
+        if (Math.max(...excess) > 0) clipped.push(`${path} at ${width} px: ${excess.join()}`);
+      }
+    }
+    expect(clipped).toEqual([]);
+  });
+}
+
+browserTest("Chinese pages don't use italics or show their search keywords", async () => {
+  const page = await openPage("/zh-cn/guides/operate/backup/");
+  const emphasis = page.locator("main em").first();
+  expect(await emphasis.evaluate((each) => getComputedStyle(each).fontStyle)).toBe("normal");
+  await page.goto("/zh-cn/guides/");
+  expect(await page.getByRole("main").innerText()).not.toContain("K8s");
 });

@@ -28,3 +28,10 @@ for (const [path, width, colorScheme] of visits) {
     }
   });
 }
+
+browserTest("the home page says that Quorate is unreleased, and links to the FAQ", async () => {
+  const page = await openPage("/", { reducedMotion: "reduce" });
+  expect(await page.getByRole("main").innerText()).toContain("isn't on npm yet");
+  await page.getByRole("link", { name: "FAQ" }).click();
+  await page.waitForURL("/guides/faq/");
+});

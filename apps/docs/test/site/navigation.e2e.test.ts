@@ -14,7 +14,7 @@ const readers = [
   {
     home: "/zh-cn/",
     guides: "指南",
-    links: ["恢复备份", "轮换密钥", "在 Kubernetes 上部署"],
+    links: ["备份与恢复集群", "轮换密钥", "在 Kubernetes 上部署"],
     titles: ["备份与恢复集群", rotation, "在 Kubernetes 上部署"],
   },
 ];

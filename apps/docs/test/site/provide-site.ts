@@ -1,5 +1,5 @@
-// The global setup for tests of the built site. It serves the site on a free port, and puts the
-// address in SITE_ADDRESS.
+// Serves the built site on a free port for the browser tests, which read its URL from the
+// SITE_ADDRESS environment variable.
 import { join } from "node:path";
 import { preview } from "astro";
 

@@ -4,9 +4,9 @@ import { browserTest, openPage, violationsIn } from "./browser.ts";
 
 const pages = [
   "/zh-cn/reference/",
-  "/reference/options/",
-  "/reference/configuration/",
-  "/reference/commands/",
+  "/reference/api/quorate/",
+  "/reference/configuration-keys/",
+  "/reference/cli/",
   "/reference/http/",
   "/zh-cn/reference/metrics/",
   "/reference/api/client/",
@@ -24,3 +24,12 @@ for (const [index, path] of pages.entries()) {
     expect(await violationsIn(page)).toEqual([]);
   });
 }
+
+browserTest("the sidebar lists every reference page in one group", async () => {
+  const page = await openPage("/reference/");
+  const groups = page.locator(".sidebar-content details", { hasText: "Log file format" });
+  expect(await groups.locator("> summary").allInnerTexts()).toEqual(["Reference"]);
+  const links = await groups.getByRole("link").allInnerTexts();
+  expect(links).toEqual(expect.arrayContaining(["API", "Errors", "Metrics and alerts"]));
+  expect(links.filter((text) => /metrics|configuration|options/i.test(text))).toHaveLength(3);
+});

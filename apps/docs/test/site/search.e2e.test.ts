@@ -22,12 +22,13 @@ browserTest("it finds guides by their topic, by a flag, and by an error", async 
   const page = await openSearch("/guides/", 1440);
   for (const [words, path] of [
     ["restore a backup", "/guides/operate/backup/"],
+    ["leader dies", "/guides/faq/"],
     ["rotate secret", "/guides/operate/rotate/"],
     ["kubernetes", "/guides/deploy/kubernetes/"],
     ["k8s", "/guides/deploy/kubernetes/"],
     ["split brain", "/learn/an-old-leader/"],
     ["NOT_BOOTSTRAPPED", "/errors/QUORATE_NOT_BOOTSTRAPPED/"],
-    ["--data", "/reference/commands/"],
+    ["--data", "/reference/cli/"],
     ["memorySnapshotStore", "/reference/api/memory/"],
     ["quorate_peer_lag_entries", "/reference/metrics/"],
     ["EADDRINUSE", "/guides/operate/troubleshoot/"],
@@ -45,6 +46,7 @@ browserTest("it finds Chinese words inside sentences, and guides without transla
     ["密钥", "/zh-cn/guides/operate/rotate/"],
     ["脑裂", "/zh-cn/learn/an-old-leader/"],
     ["分布式锁", "/zh-cn/guides/locks/locks/"],
+    ["主备", "/zh-cn/guides/sqlite/standby/"],
     ["定时任务", "/zh-cn/guides/locks/jobs/"],
     ["线性一致", "/zh-cn/guides/tables/reads/"],
     ["kubernetes", "/zh-cn/guides/deploy/kubernetes/"],

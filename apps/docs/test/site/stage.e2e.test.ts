@@ -23,13 +23,16 @@ function rolesOn(page: Page): Promise<readonly (string | undefined)[]> {
   return page.locator(".node").evaluateAll((nodes) => nodes.map((node) => node.dataset["role"]));
 }
 
-browserTest("the first screen has the sentence, the cluster and the program", async () => {
-  const page = await openPage("/");
-  for (const selector of ["h1", ".picture", "text=Kill the leader", ".program pre"]) {
-    const box = await page.locator(selector).first().boundingBox();
-    expect((box?.y ?? Infinity) + (box?.height ?? 0), `the end of ${selector}`).toBeLessThan(900);
-  }
-});
+browserTest(
+  "the first screen has the sentence, the cluster and the start of the program",
+  async () => {
+    const page = await openPage("/");
+    for (const selector of ["h1", ".picture", "text=Kill the leader", "text=class Total"]) {
+      const box = await page.locator(selector).first().boundingBox();
+      expect((box?.y ?? Infinity) + (box?.height ?? 0), `the end of ${selector}`).toBeLessThan(900);
+    }
+  },
+);
 
 browserTest("a visitor kills the leader, and another node takes over", async () => {
   const page = await openPage("/");
@@ -152,8 +155,7 @@ browserTest("a message and a node open with the fields of the paper", async () =
 browserTest("the playground opens on three nodes, and plays their election", async () => {
   const page = await openPage("/playground/");
   await page.getByText("Three nodes start without a leader.").waitFor();
-  const caption = page.getByText("The three nodes elect s2 as their leader.");
-  await expect(caption.waitFor()).resolves.toBeUndefined();
+  await expect.poll(() => rolesOn(page)).toEqual(["follower", "leader", "follower"]);
 });
 
 browserTest("with reduced motion, the cluster waits for the reader", async () => {

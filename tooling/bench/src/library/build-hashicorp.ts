@@ -10,7 +10,7 @@ const remedy =
   "This comparison requires Go 1.23+ and hashicorp/raft 1.5+. On Debian 13, run:\n" +
   "  apt install golang-go golang-github-hashicorp-raft-dev " +
   "golang-github-hashicorp-raft-boltdb-dev\n" +
-  "For other systems, see docs/explanation/scaling.md#run-the-benchmarks";
+  "For other systems, see docs/explanation/benchmarks.md#run-the-benchmarks";
 
 /**
  * Builds `member.go`. If Go or hashicorp/raft is missing or too old, rejects with installation

@@ -16,8 +16,9 @@ const PROXIES = ["http", "client"];
 
 export type BalancerOptions = {
   /**
-   * Without health checks, requests keep reaching nodes that are paused or partitioned. Those are
-   * the nodes most likely to serve a stale read or report the wrong outcome.
+   * A feature to leave out of the balancer's config. Without health checks, requests keep reaching
+   * paused and partitioned nodes, which are the ones most likely to serve a stale read or report
+   * the wrong outcome.
    */
   readonly omits?: "health checks" | "retries";
 };

@@ -8,7 +8,9 @@ type Setup = { readonly image: string; readonly scrapeJob: string };
 const PROMETHEUS = { path: "usr/bin/prometheus", packages: ["prometheus"] };
 const QUERY = 'up{job="quorate"} and on (instance) quorate_has_leader == 1';
 
-/** Returns a function that lists the pods that the alerts would see as up and having a leader. */
+/**
+ * Starts Prometheus. The returned function queries it for the pods that are up and have a leader.
+ */
 export async function startPrometheus(shell: Shell, { image, scrapeJob }: Setup) {
   // The package also contains promtool, so reuse that download.
   const PROGRAM = await provideFile(PROMETHEUS, cacheFolder("promtool"));

@@ -39,7 +39,7 @@ export async function setUpTutorial(path: string) {
 }
 
 async function withFreePorts(blocks: readonly Snippet[]): Promise<readonly Snippet[]> {
-  const port = /\b[78]10\d\b/g;
+  const port = /\b(?:[78]10\d|300[1-3])\b/g;
   const written = [...new Set(blocks.flatMap(({ code }) => code.match(port) ?? []))];
   const free = await findFreePorts(written.length);
   return blocks.map((block) => ({
@@ -68,7 +68,7 @@ export function launch(project: string, script: string) {
     await expect.poll(() => output).toMatch(pattern);
     return pattern.exec(output)?.[1] ?? "";
   };
-  return { script, output: () => output, waitFor, interrupt };
+  return { script, child, closed, output: () => output, waitFor, interrupt };
 }
 
 /** Runs a script and checks that each command prints the output shown in its comment. */

@@ -15,7 +15,6 @@ import type { Shell } from "../../src/deploy-files/shell.ts";
 import { step } from "../../src/deploy-files/steps.ts";
 import { Writer } from "../../src/deploy-files/writer.ts";
 
-const backupGuide = "docs/operate/backup.md";
 const inTurn = (nodes: string[]) => nodes.flatMap((node) => [`${node} stop`, `${node} healthy`]);
 const allArchived = /index \d+ +lag 0 ms/;
 
@@ -54,8 +53,10 @@ test("the service can be backed up, recovered and given new certificates with th
   await writer.pause();
   await expect.poll(() => service.follow("quorate status")).toMatch(allArchived);
 
-  await service.follow(step(backupGuide, "snapshot save", { FILE: "saved.snapshot" }));
-  await service.follow(step(backupGuide, "archive verify"));
+  await service.follow(
+    step("docs/operate/backup-files.md", "snapshot save", { FILE: "saved.snapshot" }),
+  );
+  await service.follow(step("docs/operate/archive.md", "archive verify"));
   expect(await shell.run("ls -d drill saved.snapshot")).toBe("drill\nsaved.snapshot\n");
 
   await service.loseDisk("n1");

@@ -21,7 +21,7 @@ import { Writer } from "../../src/deploy-files/writer.ts";
 type Site = Awaited<ReturnType<typeof prepare>>;
 
 const guide = "docs/deploy/kubernetes.md";
-const backupGuide = "docs/operate/backup.md";
+const restoreGuide = "docs/operate/restore.md";
 const [image = ""] = /registry\.example\S+/.exec(step(guide, "docker build")) ?? [];
 
 test("the service loses no write in a rolling restart, with lost volumes, or in a restore", async () => {
@@ -47,8 +47,8 @@ test("the service loses no write in a rolling restart, with lost volumes, or in 
   await expectAdvertisedAddressesToWork(site, writer);
 
   await expect.poll(() => check(site)).toMatch(/index \d+ +lag 0 ms/);
-  await follow(step(backupGuide, "apply -f restore.yaml"));
-  await follow(step(backupGuide, "exec restore"));
+  await follow(step(restoreGuide, "apply -f restore.yaml"));
+  await follow(step(restoreGuide, "exec restore"));
   await startRestored(site);
   await writer.progress();
   expect(await writer.lost()).toEqual([]);
@@ -72,13 +72,15 @@ test("the service starts after a correction, and restores an hourly backup", asy
   await shell.run(`
     kubectl create job backup --from cronjob/quorate-backup
     kubectl wait --for condition=Complete job/backup --timeout 5m`);
-  await follow(step(backupGuide, "apply -f restore.yaml", { apply: "apply --warnings-as-errors" }));
+  await follow(
+    step(restoreGuide, "apply -f restore.yaml", { apply: "apply --warnings-as-errors" }),
+  );
   const latest = await shell.run("kubectl exec restore -- ls /backups | grep snapshot$ | tail -1");
   const fromFile = {
     "quorate archive list s3://shop/production": "ls /backups",
     "s3://shop/production": `/backups/${latest.trim()}`,
   };
-  await follow(step(backupGuide, "exec restore", fromFile));
+  await follow(step(restoreGuide, "exec restore", fromFile));
   await startRestored(site);
 
   await writer.progress();
@@ -158,8 +160,8 @@ async function startWriter({ shell, namespace }: Site, { retries = false } = {})
 }
 
 /**
- * Checks the cluster through a port-forward, and then runs `next` in the same shell. The `status`
- * request can time out on a starved host, so that failure gets a second chance.
+ * Checks the cluster through a port-forward, and then runs `next` in the same shell. We retry once
+ * if the `status` request times out, which can happen on an overloaded host.
  */
 async function check({ shell, renamed, follow }: Site, next = ""): Promise<string> {
   const command = renamed(step(guide, "port-forward", { " 8101": " :8101" }));
@@ -172,8 +174,8 @@ async function check({ shell, renamed, follow }: Site, next = ""): Promise<strin
 }
 
 async function startRestored(site: Site): Promise<void> {
-  await site.follow(step(backupGuide, "for claim in"));
-  await site.follow(step(backupGuide, "--replicas 1"));
+  await site.follow(step(restoreGuide, "for claim in"));
+  await site.follow(step(restoreGuide, "--replicas 1"));
   expect(await check(site)).toContain("3 voters");
 }
 

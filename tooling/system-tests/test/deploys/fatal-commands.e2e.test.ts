@@ -1,5 +1,5 @@
-// A command that stops its process must not go on to stop each following leader. The caller is a
-// client with the default timeout, so it keeps retrying whichever nodes go down.
+// Tests that a command that hangs or crashes one leader doesn't take down every node in turn. The
+// client uses its default timeout, so it keeps retrying the command on each new leader.
 
 import { connect } from "@quorate/client";
 import { findFreePorts } from "@quorate/testkit/ports";
@@ -53,7 +53,7 @@ test("a command that exhausts the heap crashes at most three processes", async (
   await expect.poll(supervise).toBe(true);
   await Promise.allSettled(restarts);
 
-  // On a busy host, the time limit can stop the retry before it runs out of memory.
+  // On a busy host, the retry may hit its time limit before it runs out of memory.
   const timedOut = expect.objectContaining({ outcome: "unknown" });
   const poison = expect.objectContaining({ code: "QUORATE_POISON_COMMAND" });
   expect(await end).toBeOneOf([timedOut, poison]);

@@ -1,4 +1,5 @@
-// Every way of starting a node refuses to use an archive unless it's given a key or `none`.
+// Tests that every way of starting a node requires an archive key, or `none`, if an archive is
+// configured.
 
 import { readdirSync } from "node:fs";
 import { join } from "node:path";

@@ -14,7 +14,7 @@ import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from "v
 import { step } from "../../src/deploy-files/steps.ts";
 import { install, PRELOAD } from "../../src/sqlite-tools/install.ts";
 
-const GUIDE = "docs/operate/backup.md";
+const GUIDE = "docs/operate/restore.md";
 const START = "npm run migrate && npm start";
 const WAITING = "QUORATE_NOT_BOOTSTRAPPED/onlyInArchive";
 

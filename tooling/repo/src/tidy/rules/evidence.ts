@@ -1,4 +1,4 @@
-// Checks that the test files cited on the evidence page still exist. A renamed or deleted file
+// Checks that the test files cited on the test results page still exist. A renamed or deleted file
 // would otherwise go unnoticed, because Vitest ignores a filter that matches nothing as long as
 // another filter matches.
 import { posix } from "node:path";
@@ -6,7 +6,7 @@ import { tierOfFile, tierOfTask } from "../../tiers.ts";
 import type { Findings, Repository } from "../repository.ts";
 import { lineAt } from "../source.ts";
 
-const path = "docs/explanation/evidence.md";
+const path = "docs/explanation/test-results.md";
 const command = /pnpm -C (?<folder>\S+) (?<script>test[:\w]*) (?<filters>[^`]+)`/g;
 
 /**

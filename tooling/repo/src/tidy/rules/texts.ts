@@ -6,7 +6,11 @@ import type { Findings, Repository } from "../repository.ts";
 const guidePath = /(?<![\w-]\/?)docs\/[\w./-]+\.md\b/g;
 
 const npmInstall = /\bnpm (install|create)( [\w-]+)* (@quorate\/|quorate\b)/;
-const installNote = /isn't\s+on\s+npm\s+yet|尚未发布到\s+npm/;
+/**
+ * Matches a link to the install guide. A plain path counts too, because templates are copied out of
+ * the repository and can't use relative links.
+ */
+const installGuide = /(\]\(|\/)install(\.zh-CN)?\.md\b/;
 
 const forbiddenWordings = new Map([
   [
@@ -67,14 +71,14 @@ export function* namedGuides(repository: Repository): Findings {
 }
 
 /**
- * Until the first release, any page that installs a package from npm must also point to an
- * alternative that works.
+ * Until the first release, any page that installs a package from npm must also link to the install
+ * guide, which explains what to do instead.
  */
 export function* installNotes(repository: Repository): Findings {
-  const message = `add "Quorate isn't on npm yet", with a link to docs/install.md`;
+  const message = "Quorate isn't on npm yet, so add a link to docs/install.md";
   for (const [path, text] of repository.files) {
-    const isPage = path.endsWith(".md") && !path.endsWith("CHANGELOG.md");
-    if (isPage && npmInstall.test(text) && !installNote.test(text)) yield { path, message };
+    const isPage = path.endsWith(".md") && !/^docs\/install\.|CHANGELOG\.md$/.test(path);
+    if (isPage && npmInstall.test(text) && !installGuide.test(text)) yield { path, message };
   }
 }
 

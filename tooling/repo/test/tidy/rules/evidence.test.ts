@@ -5,7 +5,7 @@ import { findingsIn } from "../fixtures.ts";
 
 function check(command: string): readonly string[] {
   return findingsIn(citedTests, {
-    "docs/explanation/evidence.md": `\`${command}\``,
+    "docs/explanation/test-results.md": `\`${command}\``,
     "packages/a/test/votes.test.ts": "",
     "packages/a/test/helper.ts": "",
   });

@@ -9,11 +9,15 @@ test.each([
   "npm install @quorate/raft",
   "npm install --save-dev vitest @quorate/simulator",
   "npm create quorate",
-])("a page with `%s` must say how to install before the first release", (command) => {
+])("a page with `%s` must link to the install guide", (command) => {
   expect(check(command)).toEqual([expect.stringContaining("docs/install.md")]);
-  expect(check(`${command}\n\nQuorate isn't on\nnpm yet.`)).toEqual([]);
+  expect(check(`${command}\n\nSee the [install guide](../install.md#steps).`)).toEqual([]);
 });
 
-test("a page that only installs other packages doesn't need the note", () => {
+test("saying that Quorate isn't on npm doesn't replace the link", () => {
+  expect(check("npm install quorate\n\nQuorate isn't on npm yet.")).toHaveLength(1);
+});
+
+test("a page that only installs other packages doesn't need the link", () => {
   expect(check("npm install msgpackr")).toEqual([]);
 });
