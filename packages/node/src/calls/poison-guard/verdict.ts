@@ -48,8 +48,8 @@ export function verdictOn(request: CallRequest, evidence: Evidence): Verdict {
 
 export function heldBackRejection(): Completion {
   const message =
-    "this call is on hold because two leaders were lost while running it. It can run again " +
-    `${HOLD_MS} ms after the last election. If those nodes crashed, check whether the ` +
+    "this call is on hold because two leaders in a row failed to finish it. It can run again " +
+    `${HOLD_MS} ms after the last election. If the leaders crashed, check whether the ` +
     "call uses too much memory";
   return rejectedWith("QUORATE_BUSY", message, { reason: "earlierLeader" });
 }
