@@ -74,9 +74,10 @@ export const prefixRule: PrefixRule = {
 };
 
 /**
- * Reads the key from the input's `name` field. Inputs with unrecognized fields are refused, because
- * the leader might be running a newer release that uses one of those fields to access a different
- * key.
+ * Returns a function that reads the key from the input field given by `name`. If the input has any
+ * other field that isn't listed in `others`, the function returns an empty list, which refuses the
+ * request. The leader might be running a newer release, in which that extra field could give the
+ * client access to a different key.
  */
 function field(name: string, others: readonly string[]): NamesOf {
   return (input) => {

@@ -7,8 +7,8 @@ import { fileURLToPath } from "node:url";
 import type { ServerCommand } from "./node-process.ts";
 
 /**
- * End-to-end tests import this file from source, but they should still start their nodes from the
- * built packages.
+ * True if nodes should be started from the built packages. End-to-end tests import this file from
+ * source but still need the built packages, so they set QUORATE_BUILT.
  */
 const isBuilt = import.meta.url.endsWith(".js") || process.env["QUORATE_BUILT"] === "true";
 

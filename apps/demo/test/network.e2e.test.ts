@@ -57,8 +57,8 @@ describe("the keys", () => {
 
   test("a node that is killed while it is cut off is still cut off when it is back", async () => {
     const { session, lines, press } = await startSession("--network", "bad");
-    // Starting a session should wait until every node has the first log entry. Otherwise, it
-    // wouldn't be safe to kill a node straight away.
+    // This test kills a node right away, which is only safe once every node has the first log
+    // entry. Check that `startSession` waited for that entry to reach all three nodes.
     const atStart = [...(await session.observer.statuses()).values()];
     expect(atStart.map(({ lastApplied }) => lastApplied > 0)).toEqual([true, true, true]);
     session.startLoad();

@@ -32,8 +32,8 @@ test("a function fails after 10 seconds, not counting a pause of the host", asyn
   send(node, { type: "callback" });
   await once(socket, "written");
 
-  // Simulate a pause. When a real process resumes, all of its timeouts have expired, but each
-  // interval only fires once.
+  // Simulate a long pause of the process. When a real process resumes, all of its timeouts fire,
+  // but each interval only fires once, so we advance the clock without running the heartbeat.
   vi.advanceTimersByTime(60_000);
 
   expect([repliesAfter(10), repliesAfter(1), repliesAfter(20)]).toEqual([0, 1, 1]);

@@ -1,7 +1,8 @@
 // Classifies the errors in error-catalogue.ts by how a caller should react to them.
 //
-// Don't decide whether to retry based on an `unknown` outcome. It only means that the call may have
-// taken effect, and permanent errors such as `QUORATE_LOG_CORRUPT` have it too.
+// Don't retry a call just because its error has `outcome: "unknown"`. That value only means that
+// the call may have taken effect. It doesn't mean that the failure is temporary, and permanent
+// errors such as `QUORATE_LOG_CORRUPT` have the same outcome.
 
 import { isQuorateError } from "./errors.ts";
 

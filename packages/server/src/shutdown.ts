@@ -27,9 +27,9 @@ export function shutdownOf<S extends State>(node: StateNode<S>, parts: ShutdownP
   let closing: Promise<void> | undefined;
 
   const closePorts = async (): Promise<void> => {
-    // When we run the HTTP listener ourselves, we leave keep-alive on until the port is closed.
-    // Turning it off earlier would make clients open a new connection for every request, and some
-    // of those connections would be reset when the port closes.
+    // Announcing the shutdown turns off HTTP keep-alive, so we skip the announcement if we own the
+    // HTTP listener and can close the port ourselves. Without keep-alive, clients would open a new
+    // connection for every request, and some of those would be reset when the port closes.
     if (httpListener === undefined) service.announceShutdown();
     await service.drain();
     await Promise.all([httpListener?.close(GRACE_MS), clientListener?.close(GRACE_MS)]);
@@ -39,8 +39,9 @@ export function shutdownOf<S extends State>(node: StateNode<S>, parts: ShutdownP
 
   // The node is stopped last because in-flight requests still need it.
   const closeAll = async (): Promise<void> => {
-    // Run `stopServing` as a hook so that it counts towards the node's shutdown deadline. We also
-    // call it again afterwards, because a node that has failed doesn't run its hooks.
+    // Register `stopServing` as a close hook, so that the time it takes counts towards the node's
+    // shutdown deadline. A node that has failed doesn't run its hooks, so the `finally` block below
+    // calls `stopServing` as well.
     node.beforeClose(stopServing);
     try {
       if (delayMs > 0) {

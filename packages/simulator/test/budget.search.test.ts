@@ -33,8 +33,9 @@ async function run(...args: readonly string[]): Promise<CliTotals> {
 }
 
 /**
- * Returns the faults and situations that never occurred. The nightly seeds can miss a rare one by
- * chance, so we also try the default seeds before reporting it.
+ * Returns the faults and situations that never occurred in any run. The nightly seeds can miss a
+ * rare case by chance, so if anything is missing from `soFar`, we first try to reach it with the
+ * default seeds.
  */
 async function unreachableGoals(soFar: CliTotals): Promise<readonly string[]> {
   let totals = soFar;

@@ -43,8 +43,8 @@ it("reaches every fault, every operation and every hard situation", async () => 
     "QUORATE_PROPOSAL_TIMEOUT (unknown)",
   ];
   const missing = new Set(required);
-  // Try extra seeds if a rare fault hasn't occurred yet. The extra seeds are fixed, so this test
-  // can't fail just because of bad luck.
+  // If the regular seeds miss one of the required faults, keep going with extra seeds. The extra
+  // seeds are the same on every run, so an unlucky set of regular seeds can't fail this test.
   for (const seed of [...seeds, ...pinnedSeeds(2 * SEEDS)]) {
     if (missing.size === 0) break;
     reportSeed(seed);

@@ -39,8 +39,8 @@ export async function bundlePackage(
     transform: { target: "node22" },
     output: {
       dir: "dist",
-      // By default, a chunk is named after just one of its modules, which would be misleading in
-      // stack traces.
+      // A chunk contains many modules, but by default it's named after just one of them. We use a
+      // neutral name so that stack traces don't appear to point to the wrong module.
       chunkFileNames: "chunk-[hash].js",
       minifyInternalExports: false,
       // Keep annotation comments, because an application's bundler needs them for tree shaking and
@@ -63,9 +63,9 @@ function publishedSources({ exports = {}, bin = {} }: Manifest): readonly string
 }
 
 /**
- * Returns true if a module uses `import.meta`. These modules have to stay in their own files,
- * because they rely on their path to locate a worker's script or to be imported by a worker (see
- * `portable`).
+ * Returns true if a module uses `import.meta`. Such a module can't be merged into a chunk, because
+ * it depends on its own file path. It uses that path either to locate a worker's script, or to tell
+ * a worker which file to import (see `portable`).
  */
 function usesImportMeta(file: string): boolean {
   const text = readFileSync(file, "utf8");

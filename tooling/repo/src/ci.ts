@@ -1,5 +1,5 @@
 // Prints the summary line at the end of a CI run, from the files that its steps left in `reports`.
-// A step that doesn't run any tests counts as one test.
+// Steps without tests of their own, such as the demo, each count as one pass or failure.
 //
 // Usage: node ci.ts TEST_STEP,... OTHER_STEP,...
 import { existsSync, readFileSync } from "node:fs";

@@ -13,8 +13,8 @@ const turboSummaries = () => globSync(".turbo/runs/*.json", { cwd: root });
 // Without the compile cache, Node.js would recompile Vitest for every package.
 shareCompileCache();
 
-// Deep runs use new seeds every day. Reading the seed here also means that an invalid value is
-// reported once, rather than by every package.
+// Deep test runs use a different seed every day, while normal runs use QUORATE_SEED or its default.
+// Both validate QUORATE_SEED here, so an invalid value is reported once, not by every package.
 const seed = byDepth({ normal: seedOfRun, deep: chooseNightlySeed })();
 const showsReplay = Boolean(process.env["QUORATE_SEED"]);
 if (showsReplay) console.log(`Running with QUORATE_SEED=${seed}`);

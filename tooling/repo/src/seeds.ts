@@ -54,9 +54,10 @@ export function pinnedSeeds(count: number, first = 1): readonly number[] {
 }
 
 /**
- * Runs the test with each seed, and then checks its coverage goals. Because the nightly seeds are
- * different every day, they can miss a goal by chance. When they do, we run the default seeds and
- * check the goals against those instead. Errors from `run` always fail the test.
+ * Calls `run` with each seed, and then passes the results to `expectGoals`, which checks that the
+ * runs covered the cases that the test is meant to exercise. Nightly runs use different seeds every
+ * day, so they can miss a case by chance. When that happens, we run the default seeds and check
+ * their results instead. An error thrown by `run` always fails the test.
  */
 export async function search<Result>({ seeds, run, expectGoals }: Search<Result>): Promise<void> {
   const runAll = async (chosen: readonly number[]) => {

@@ -66,8 +66,9 @@ export const exactGarbageCollection: TestUserConfig = {
 export const onlyComputing: TestUserConfig = { testTimeout: 0, hookTimeout: 0 };
 
 /**
- * These tiers test the built packages instead of the source. This means that their threads and
- * child processes run the same files that users install, and start much faster.
+ * The test tiers that run against the built packages instead of the source. Threads and child
+ * processes started by these tests run the same files that users install, and they also start much
+ * faster than they would from source.
  */
 const builtTiers: readonly Tier["name"][] = ["e2e", "deep", "deploy"];
 

@@ -50,8 +50,9 @@ function factsAt(node: Node): Facts[] {
 }
 
 /**
- * Finds errors that are created through a helper function. The helper takes the message as an
- * argument, and either supplies the error code itself or calls another helper that does.
+ * Finds errors that are created by calling a helper function. The error's message is an argument at
+ * the call site, while its code is set inside the helper, or inside a second helper that the first
+ * one calls.
  */
 function factsThroughHelper(call: Node, source: Source, depth = 2): Facts[] {
   if (depth === 0 || call.type !== "CallExpression" || call.callee.type !== "Identifier") return [];

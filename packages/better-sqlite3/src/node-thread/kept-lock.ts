@@ -25,8 +25,8 @@ export class KeptLock {
    * Resolves with true if the lock really expired, which means another process may have held it.
    */
   wasLost(): Promise<boolean> {
-    // Reading `aborted` forces the lock to check whether its lease has expired, in case its timer
-    // hasn't fired yet.
+    // The lease may have expired without its timer having fired yet. Reading `aborted` has the side
+    // effect of making the lock check its lease immediately.
     void this.#claims.at(-1)?.signal.aborted;
     return this.#wasLost;
   }

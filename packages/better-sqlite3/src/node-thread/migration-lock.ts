@@ -57,8 +57,9 @@ export class MigrationLock {
   #schemaVersion: unknown;
   #lock: KeptLock | undefined;
   /**
-   * The time in milliseconds, measured by counting timer ticks. A real clock would keep running
-   * while the process is paused, which would make the migration look idle.
+   * The elapsed time in milliseconds, which we measure by counting timer ticks. A real clock would
+   * keep running while the process is paused, so the migration would appear to have been idle for
+   * the whole pause.
    */
   #nowMs = 0;
   #changedAtMs = 0;
@@ -87,8 +88,8 @@ export class MigrationLock {
   }
 
   /**
-   * Rejects if another node may have run a migration since this connection read the schema. The
-   * error is only reported once.
+   * Rejects if this connection has lost the migration lock, because another node may then have
+   * changed the schema since this connection read it. Only the first call after the loss rejects.
    */
   async checkTurn(): Promise<void> {
     if ((await this.#lock?.wasLost()) !== true) return;

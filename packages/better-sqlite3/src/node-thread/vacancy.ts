@@ -12,8 +12,9 @@ import { hasRestarted, type NodeProcess } from "@quorate/sqlite/internal";
  */
 const SILENCE_MS = 8000;
 /**
- * The maximum amount of silence to count between two checks. A larger jump means that this node or
- * the leader was paused, so we can't conclude that the active node has failed.
+ * The most that one check can add to the time for which the active node has been silent. If the
+ * leader reports a larger increase, then either this node or the leader was paused between checks.
+ * Counting that pause could make us replace an active node that hasn't failed.
  */
 const MAX_STEP_MS = 1000;
 const RESTART_CHECK_MS = 2000;

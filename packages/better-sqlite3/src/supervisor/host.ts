@@ -29,9 +29,10 @@ import {
 import { StatementWatch, type Watched } from "./statement-watch.ts";
 
 /**
- * How long to wait for a user-defined function that's running in another process. Without a limit,
- * suspending that process would block the node forever. The time is measured in heartbeats, so the
- * statement won't fail if both processes are paused together.
+ * How long the node waits for a user-defined function that's running in another process. Without a
+ * limit, suspending that process would block the node forever. We measure the wait by counting our
+ * own heartbeat ticks instead of reading a clock, so that the SQL statement doesn't fail when both
+ * processes are paused together.
  */
 const CALLBACK_LIMIT_MS = 10_000;
 

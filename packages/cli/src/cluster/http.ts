@@ -67,8 +67,9 @@ export function problemOf(body: Body, endpoint: string, status: number): ErrorFi
   const isRejected = status >= 400 && status < 500 && status !== 408;
   const { outcome: reported = isRejected ? "none" : "unknown" } = body;
   const outcome = reported === "none" ? "none" : "unknown";
-  // Proxies sometimes include a `code` in their errors too. Only trust the code if it's one of
-  // ours, or if it comes with an `outcome`, as an application's errors do.
+  // An error response from a proxy can also have a `code` field, so a code alone doesn't prove that
+  // the error came from a node. We only trust the code if it starts with `QUORATE_`, or if the body
+  // also has an `outcome` field, which an application's own errors include.
   if (text("code").startsWith("QUORATE_") || (text("code") !== "" && text("outcome") !== "")) {
     return {
       code: text("code"),

@@ -1,6 +1,6 @@
-// Prevents a slow DNS server from blocking the CLI. Node.js only runs two system lookups at a time
-// and can't cancel them, so slow lookups of the nodes' advertised names could delay our requests to
-// the endpoints that the user gave us.
+// Prevents a slow DNS server from blocking the CLI. Node.js only runs two system lookups at a time,
+// and it can't cancel them. If both slots were taken by slow lookups of the host names that nodes
+// advertise, our requests to the endpoints that the user specified would have to wait.
 
 import { Resolver } from "node:dns/promises";
 import { isIP } from "node:net";
@@ -8,8 +8,9 @@ import { isIP } from "node:net";
 const TIMEOUT_MS = 2000;
 
 /**
- * Waits for the DNS server to answer a query for the URL's host, which suggests that a system
- * lookup won't block. Gives up after a timeout, or when `signal` is aborted.
+ * Waits until the DNS server answers a query for the URL's host. Unlike a system lookup, this query
+ * can be cancelled, and an answer suggests that the system lookup that follows won't block. Stops
+ * waiting after `TIMEOUT_MS`, or when `signal` is aborted.
  */
 export async function untilDnsResponds(url: string, signal: AbortSignal): Promise<void> {
   const host = URL.parse(url)?.hostname ?? "localhost";

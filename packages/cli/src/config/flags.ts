@@ -23,8 +23,9 @@ const specialParsers: Readonly<Record<string, Parser>> = {
 };
 
 /**
- * Empty environment variables are normally ignored, but for these keys they're an error. Otherwise,
- * a missing key could fall back to `none` in the config file and turn encryption off.
+ * The settings for which an empty environment variable is an error, instead of being ignored as
+ * usual. If we ignored an archive key that was accidentally left empty, a value of `none` in the
+ * config file could take effect and turn encryption off.
  */
 const KEYS_THAT_KEEP_EMPTY = ["archiveKey", "archiveKeyFile"];
 

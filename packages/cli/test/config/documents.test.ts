@@ -22,8 +22,8 @@ Two defaults are different in a service: \`limits.maxCommandBytes\` is [higher](
 `;
 
 /**
- * Some keys are already described on these pages, so we link to them instead of repeating the
- * descriptions.
+ * Other reference pages that already describe some of the config keys. For those keys, the
+ * generated list links to the other page instead of repeating the description.
  */
 const otherPages = [
   { title: "Limits", file: "limits.md", sections: ["stateLimits", "client", "http"] },

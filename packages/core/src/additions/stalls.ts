@@ -15,7 +15,8 @@ const REPORTED_LAG_MS = 1000;
  */
 export const STALL_MS = 5000;
 /**
- * If the main loop doesn't run for longer than this, we assume that the whole process was paused.
+ * The most time that a single update can add to the stall timers. If the main loop hasn't run for
+ * longer than this, we assume that the whole process was paused, which shouldn't count as a stall.
  */
 const MAX_STEP_MS = 500;
 
@@ -31,7 +32,8 @@ export class StallTimer {
   #index: number | undefined;
   #entryMs = 0;
   /**
-   * How long the last entry that we timed had to wait. This is reset when the server catches up.
+   * How long the previously timed entry waited to be applied. This is reset to 0 once the server
+   * has applied every committed entry.
    */
   #previousEntryMs = 0;
   #writeMs = 0;
@@ -53,8 +55,8 @@ export class StallTimer {
   get stall(): Stall | undefined {
     const ms = Math.round(Math.max(this.#writeMs, this.applyLagMs ?? 0));
     if (ms < STALL_MS) return undefined;
-    // A stuck write also blocks the state machine, so blame the disk if the write accounts for most
-    // of the wait.
+    // A stuck disk write also holds up the state machine, so both can look stalled at once. We
+    // report the disk as the cause if the pending write accounts for more than half of the wait.
     return { cause: 2 * this.#writeMs > ms ? "disk" : "stateMachine", ms };
   }
 

@@ -100,8 +100,8 @@ const runStart = exactInput<jobs.StartInput>(
     awaitsPrevious: schema.optional(schema.flag),
     manualLock: schema.optional(text),
   },
-  // Only allow the job's own lock. Otherwise, a client with permission to run one job could take
-  // any lock.
+  // The client chooses the lock name for a manual run, so check that the name belongs to this job.
+  // Otherwise, a client with permission to run one job could use it to take any lock.
   ({ name, manualLock }) => {
     const isOfJob = (lock: unknown) => String(lock).replace(/@\w+$/, "@") === `${name}@`;
     const ofJob = schema.is(`"${name}@" followed by letters and digits`, isOfJob);

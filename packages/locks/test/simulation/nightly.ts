@@ -2,8 +2,9 @@
 // `--hours` and `--job-hours` to change these durations. The seeds change every day unless you pass
 // `--first`.
 //
-// Every fifth seed uses Raft's default timeouts and lasts a minute. The others multiply both the
-// timeouts and the duration by `--stretch`, so they cover more time for the same amount of CPU.
+// Every fifth seed simulates one minute with Raft's default timeouts. For the other seeds, both the
+// timeouts and the simulated duration are multiplied by `--stretch`, which covers more simulated
+// time without using more CPU.
 
 import { parseArgs } from "node:util";
 import { chooseNightlySeed, moveSeed } from "@quorate/repo/seeds";

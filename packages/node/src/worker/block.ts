@@ -13,9 +13,10 @@ import type { RunningWork } from "./long-work.ts";
 
 export const READ_LIMIT_MS = 1500;
 /**
- * How long a write must run before it counts as suspect. A liveness probe or an operator may kill a
- * blocked leader before the write reaches its time limit. If the write had run for at least this
- * long, the next leader delays it instead of running it straight away.
+ * How long a write must block the leader before we suspect it of hanging, even if it's still within
+ * its time limit. A liveness probe or an operator may kill a blocked leader before that limit is
+ * reached. If the write had already run for this long, the next leader delays the retry so that it
+ * isn't immediately blocked by the same write.
  */
 const SUSPECT_AFTER_MS = 20_000;
 

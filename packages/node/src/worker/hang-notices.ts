@@ -88,9 +88,10 @@ export class HangNotices {
   /**
    * Returns an error if an earlier attempt at this write is still blocking another node.
    *
-   * Normally the error is `QUORATE_BUSY`, so the caller retries until that attempt finishes or its
-   * node goes away. If the attempt has already exceeded its time limit, the error is
-   * `QUORATE_POISON_COMMAND`, unless the caller has since raised the limit.
+   * While the earlier attempt is within its time limit, the error is `QUORATE_BUSY`, so the caller
+   * retries until the attempt finishes or the blocked node goes away. Once the attempt has exceeded
+   * its limit, the error is `QUORATE_POISON_COMMAND`. The exception is a write that's resent with a
+   * higher limit, which still gets `QUORATE_BUSY` because it might succeed with more time.
    */
   rejectionOf(write: Write): QuorateError | undefined {
     if (this.#latest.size === 0) return undefined;

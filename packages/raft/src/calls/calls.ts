@@ -195,8 +195,8 @@ export class Calls<Query, QueryResult, Result> {
     const { isLeader, options } = this.#loop.raft;
     const { lostFiles, log, input } = this.#host;
     if (isLeader && lostFiles.error !== undefined) {
-      // This node is about to step down, so a retry can succeed as long as there's another voter to
-      // take over.
+      // A leader that has lost its files is about to step down. If there's another voter to take
+      // over, the caller can retry the proposal on the new leader.
       const retryable = this.#loop.raft.status().configuration.voters.length > 1;
       proposal.caller.reject(copyError(lostFiles.error, { retryable }));
     } else if (isLeader && log.isDiskLow) {

@@ -26,8 +26,8 @@ test.each(["old", "next", "third"] as const)(
   "it works when called on the %s node",
   async (name) => {
     const { network, ...ids } = await started();
-    // Delay the new leader's messages, so that the third node hears about the transfer from the old
-    // leader first.
+    // Delay messages from the new leader to the third node, so that the third node learns of the
+    // transfer from the old leader before it has heard from the new one.
     network.set({ from: ids.next, to: ids.third }, { delayMs: [40, 40] });
     const node = cluster.node(ids[name]);
     const remove = async () => {

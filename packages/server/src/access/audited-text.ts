@@ -25,9 +25,9 @@ export function auditedText(text: string, stage: Stage): string {
 }
 
 /**
- * Returns the client addresses from the request's forwarding headers, for the audit log. Proxies
- * append to these headers, so we keep the end of each one. This stops a client from hiding its real
- * address by padding a header.
+ * Returns the client addresses from the request's forwarding headers, for the audit log. If a
+ * header is too long, we keep its end, because that's where each proxy appends the address it saw.
+ * If we kept the start, a client could hide its real address by padding the header.
  */
 export function claimedOrigin(headers: Headers): string | undefined {
   const claims = ORIGIN_HEADERS.flatMap((name) => headers.get(name) ?? []).map((text) =>

@@ -120,9 +120,10 @@ type Situation = {
 };
 
 /**
- * Waits until a leader has applied all the current entries, unless a majority of the nodes are
- * stalled. If the stall is severe enough to cause a leader change, this also waits for new writes
- * to succeed.
+ * Waits until a leader has applied every entry that's currently in the log. If a majority of the
+ * voters are healthy and the stall is severe enough to cause a leader change, it also waits for new
+ * writes to succeed. Returns immediately if the stall is a complete hang that leaves no healthy
+ * majority, because the cluster can't make progress.
  */
 async function awaitProgress(cluster: Cluster, until: RunUntil, situation: Situation) {
   const { stall, victims, clients } = situation;

@@ -84,9 +84,9 @@ export type SimulationOptions<Query, QueryResult, Result> = {
    */
   readonly lastingDelay?: LastingDelay | false;
   /**
-   * Stalls a state machine or disk once the cluster has recovered from the other faults. Defaults
-   * to `false` (no stall), except that `simulate` picks one based on the seed if `faults` is
-   * `swarm`.
+   * A state machine or disk stall to inject once the cluster has recovered from the other faults,
+   * or `false` for none. By default, `simulate` chooses this from the seed if `faults` is `swarm`,
+   * and it's false otherwise.
    */
   readonly stall?: Stall | false;
   /**

@@ -1,5 +1,6 @@
-// Defines faults that tend to kill the leader while it's running a retried call. These faults never
-// make a command hit its time limit, so no call should be rejected as poison.
+// Defines faults that tend to kill the leader while it's running a retried call. None of these
+// faults makes a command exceed its time limit, so the cluster should never mistake a call for a
+// poison command (one that hangs or crashes every leader that runs it).
 export const failovers = {
   crashMidTurn: 20,
   isolate: 60,

@@ -37,8 +37,8 @@ export class Records {
   /** How often each situation or error code occurred. */
   readonly counts: Record<string, number> = {};
   /**
-   * Maps each poison error to the ID of one write. Writes in the same batch share an error, so a
-   * batch only counts once.
+   * Maps each poison error to the ID of one of the writes that failed with it. All the writes in a
+   * batch fail with the same error object, so a rejected batch only has one entry here.
    */
   readonly poisoned = new Map<QuorateError, number>();
   #steps = 0;

@@ -72,8 +72,8 @@ export async function simulateLedger(seed: number, variant: Variant = {}) {
       },
     },
   });
-  // The ledger's commands never hang, so a call should only be rejected as poison if we injected
-  // two timeouts into it.
+  // The ledger's commands never hang by themselves, and a call is only rejected as poison after it
+  // times out twice. Each rejected call must therefore be explained by two injected timeouts.
   const poisoned = new Set(records.poisoned.values());
   if (2 * poisoned.size > result.faults.timedOutCommand) {
     const finding = `writes ${[...poisoned].join(", ")} were rejected as poison`;

@@ -8,9 +8,9 @@ type Options = {
 };
 
 /**
- * Runs seeds starting from `first`, and returns the first failure. A single bug can violate
- * different properties depending on the seed, so use `passedOver` to skip the ones that you aren't
- * looking for.
+ * Simulates each seed in turn, starting from `first`, and returns the first failure. A single bug
+ * can violate different properties depending on the seed. To look for a particular violation, list
+ * the other properties in `passedOver`, and their failures will be ignored.
  */
 export async function firstFailure(
   builds: readonly Build[],

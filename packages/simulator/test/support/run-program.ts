@@ -37,8 +37,8 @@ export function runProgramWith(
   const { promise, resolve } = Promise.withResolvers<Ended>();
   const program = fileURLToPath(new URL(`../../${path}`, import.meta.url));
   const options = { env: { ...env, ...variables }, maxBuffer: 2 ** 26 };
-  // Only use the other packages' sources if we're running from source. A built program should
-  // import their builds, just as it would when installed.
+  // If the program is a TypeScript source file, it should import the other packages from source
+  // too. A built program should import the built packages, just as it would when installed.
   const conditions = path.endsWith(".ts") ? ["--conditions=quorate-source"] : [];
   execFile(
     process.execPath,

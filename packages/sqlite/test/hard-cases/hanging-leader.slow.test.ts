@@ -331,7 +331,8 @@ describe.each([1000, 21_000])("A healthy write that has run for %i ms", (ranMs) 
     expect(await finishOnSuccessor(writing)).toMatchObject({ changes: 1 });
     await cluster.clock.run(40_000);
 
-    // The former leader is still stuck on the write, so let it tell the other nodes about the hang.
+    // The former leader's application thread is still stuck on the write. Resume its worker thread,
+    // so that the worker can report the hang to the other nodes.
     cluster.threads.get(id)?.worker.resume();
     await cluster.clock.run(6000);
     const repeating = write();

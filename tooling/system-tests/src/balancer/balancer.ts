@@ -16,9 +16,9 @@ const PROXIES = ["http", "client"];
 
 export type BalancerOptions = {
   /**
-   * A feature to leave out of the balancer's config. Without health checks, requests keep reaching
-   * paused and partitioned nodes, which are the ones most likely to serve a stale read or report
-   * the wrong outcome.
+   * A feature to leave out of the balancer's config. Omitting health checks makes a test stricter,
+   * because the balancer keeps sending requests to paused and partitioned nodes. Those nodes are
+   * the most likely to serve a stale read or report the wrong outcome for a write.
    */
   readonly omits?: "health checks" | "retries";
 };

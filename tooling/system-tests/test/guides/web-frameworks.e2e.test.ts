@@ -9,8 +9,8 @@ import { expectCommentedOutput, launch, setUpTutorial } from "../../src/guides/t
 const express = {
   guide: "docs/tables/express.md",
   request: { method: "GET", path: "/" },
-  // Express runs a route as soon as it has all the headers, so leave out the blank line that ends
-  // them.
+  // The test needs an incomplete request. Express runs a route as soon as it has all the headers,
+  // so we leave out the blank line that marks the end of the headers.
   head: "GET / HTTP/1.1\r\nHost: a\r\n",
   unavailable: /try again later/,
 };
@@ -94,8 +94,8 @@ describe.each([express, fastify])("$guide", ({ guide, request, head, unavailable
     let received = "";
     socket.on("data", (bytes) => (received += bytes));
     const ended = once(socket, "end");
-    // Send half a request right behind a health check. Once the health check has been answered, we
-    // know that the server has read both.
+    // Send a health check followed by an incomplete request, in a single write. When the response
+    // to the health check arrives, we know that the server has also read the incomplete request.
     socket.write(`GET /readyz HTTP/1.1\r\nHost: a\r\n\r\n${head}`);
     await expect.poll(() => received).toContain("ready");
 

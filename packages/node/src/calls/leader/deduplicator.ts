@@ -92,8 +92,8 @@ export class Deduplicator {
     // Reject new calls when the cache is full. Evicting a result instead could let its call run
     // twice.
     const { maxResultBytes } = this.#limits;
-    // Writes without a session or idempotency key are only cached briefly, if at all, so we let
-    // them exceed the cache's normal limit.
+    // A write without a session or idempotency key only has its result cached briefly, if at all.
+    // We therefore keep accepting such writes until the cache reaches twice its normal limit.
     const isPlain = key === undefined && (requestId === undefined || request.isPlainWrite === true);
     const limitBytes = isPlain ? 2 * maxResultBytes : maxResultBytes;
     if (this.#sizeBytes >= limitBytes && !this.#unblocksAcknowledgement(requestId)) {

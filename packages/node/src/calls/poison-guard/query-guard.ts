@@ -32,8 +32,8 @@ export class QueryGuard {
   }
 
   /**
-   * Runs `read` and returns its result, propagating any error. Throws `QUORATE_POISON_COMMAND` if a
-   * retry exceeds the time limit twice.
+   * Calls `read` and returns its result, or rethrows its error. A retried query runs under the time
+   * limit, and this method throws `QUORATE_POISON_COMMAND` if the query exceeds that limit twice.
    */
   run(call: Call, read: () => unknown): unknown {
     const { clock, longWork } = this.#parts;

@@ -41,8 +41,9 @@ export function verdictOn(request: CallRequest, evidence: Evidence): Verdict {
   // The start record exists but hasn't committed yet.
   if (started.index === 0) return "needsStart";
   if (started.term === term) return timeouts < MAX_TIMEOUTS ? "runLimited" : "poison";
-  // An earlier leader was lost after starting this call. We can't tell whether the call crashed it
-  // or it was an ordinary failover, so we may delay the call, but must never reject it.
+  // An earlier leader started this call but never finished it. The call may have crashed that
+  // leader, or there may have been an ordinary failover. Because we can't tell which, we may delay
+  // the call, but we must never reject it as poison.
   return (started.lostStarts ?? 0) > 0 && ledMs < HOLD_MS ? "heldBack" : "needsStart";
 }
 

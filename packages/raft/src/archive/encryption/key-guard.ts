@@ -1,9 +1,10 @@
-// Stops a node from uploading if it doesn't have the key that the archive currently uses. Otherwise
-// a node that was given `none` by mistake would upload the data in plain text, and one with the
-// wrong key would upload objects that nobody could restore.
+// Stops a node from uploading if it doesn't have the key that the archive currently uses. Without
+// this check, a node whose key was set to `none` by mistake would upload the data in plain text,
+// and a node with the wrong key would upload objects that nobody could restore.
 //
-// Before a leader starts using a different key, it stores a *key marker*. Only the latest marker
-// counts, so a node with an outdated configuration can't bring back a retired key:
+// Before a leader starts using a different key, it records the change by storing a *key marker* in
+// the archive. The marker with the highest sequence number identifies the current key, so a node
+// with an outdated configuration can't bring back a retired one. Markers are named as follows:
 //
 //   encryption/<sequence number>-<key id>
 

@@ -11,8 +11,8 @@ const MAX_TIMER_MS = 2 ** 31 - 1;
 type Limit = {
   readonly timeoutMs: number;
   /**
-   * Extra time allowed after `timeoutMs`. The archive upload may have used up the whole timeout,
-   * and even a healthy disk needs a moment to close.
+   * Extra time to wait after `timeoutMs` has passed. The final archive upload can use up all of
+   * `timeoutMs`, which would otherwise leave no time to close the files, even on a healthy disk.
    */
   readonly graceMs: number;
   /** Returns the error to reject with. */
@@ -24,9 +24,9 @@ export function withCloseLimit(closing: Promise<void>, limit: Limit): Promise<vo
   const { timeoutMs, graceMs, onTimeout } = limit;
   if (timeoutMs + graceMs > MAX_TIMER_MS) return closing;
   const { promise, resolve, reject } = Promise.withResolvers<void>();
-  // Start the grace period's timer only after the first one fires, so that a paused process still
-  // gets the full grace period when it resumes. Both use real time, because a test's fake timers
-  // could expire before real files have had a chance to close.
+  // Use two consecutive timers instead of one long one. If the process is paused past the timeout,
+  // it then still gets the full grace period when it resumes. Both timers use real time, because a
+  // test's fake timers could expire before the real files have had a chance to close.
   let cancel = afterRealTime(Math.ceil(timeoutMs), () => {
     cancel = afterRealTime(Math.ceil(graceMs), () => reject(onTimeout()));
   });

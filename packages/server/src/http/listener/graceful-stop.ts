@@ -11,8 +11,8 @@ import { setImmediate as afterPoll } from "node:timers/promises";
 /** How often to close idle connections during a shutdown, in milliseconds. */
 const IDLE_CHECK_MS = 100;
 /**
- * The default size of Node.js's queue of pending connections. Node.js accepts one of them per event
- * loop iteration.
+ * The default length of a Node.js server's queue of pending connections. Node.js accepts one
+ * connection per event loop iteration, so emptying the queue can take this many iterations.
  */
 const MAX_BACKLOG = 511;
 

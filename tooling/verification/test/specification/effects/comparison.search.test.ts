@@ -13,8 +13,8 @@ import { importWithMistake } from "../../../src/specification/planted.ts";
 import { simulate } from "../../../src/specification/quint.ts";
 import { mistakesInCode } from "./mistakes.ts";
 
-// Use the default seed here, because it's the only one that we know reaches every goal and catches
-// every injected bug.
+// Always run the default seed, even if QUORATE_SEED selects another one as well. The default is the
+// only seed that's known to reach every coverage goal and catch every injected bug.
 const pinned = simulate<State>(effects.simulation);
 const seed = moveSeed(effects.simulation.seed);
 const moved =
