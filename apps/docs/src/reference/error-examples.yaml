@@ -111,8 +111,8 @@ QUORATE_PLAIN_TEXT: >-
   TCP traffic between nodes is unencrypted, so any device on the network can read and modify your
   data
 QUORATE_POISON_COMMAND: >-
-  query "shop.report" was rejected because it exceeded the 1000 ms time limit on two retries in a
-  row
+  query "shop.report" was rejected because it exceeded the 1000 ms time limit twice while being
+  retried
 QUORATE_PRECONDITION: >-
   The membership doesn't match the request's precondition; the current configuration index is 42.
 QUORATE_PROPOSAL_DROPPED: >-

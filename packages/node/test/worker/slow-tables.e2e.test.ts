@@ -54,7 +54,7 @@ test("a node interrupts the retry of an endless query, and goes on working", asy
     },
   };
   const read = () => node.machine.query({ path: "counters.get", input, isRetry: true });
-  expect(read).toThrow(/"counters.get".* 1000 ms time limit on two retries/);
+  expect(read).toThrow(/"counters.get".* 1000 ms time limit twice/);
   expect(await cluster.settle(node.call.counters.add(hit))).toBe(1);
   expect(await cluster.settle(node.read.counters.get("hits"))).toBe(1);
 });

@@ -62,7 +62,7 @@ export class QueryGuard {
       code: "QUORATE_POISON_COMMAND",
       message:
         `query "${call.path}" was rejected because it exceeded the ${TIME_LIMIT_MS} ms time ` +
-        "limit on two retries in a row",
+        "limit twice while being retried",
       hint: "check the query for an infinite loop, or make it read fewer records",
     });
   }

@@ -57,7 +57,7 @@ export function heldBackRejection(): Completion {
 
 export function poisonRejection(): Completion {
   const message =
-    `the call was rejected because it exceeded the ${TIME_LIMIT_MS} ms time limit on two retries ` +
-    "in a row. Check the command for an infinite loop";
+    `the call was rejected because it exceeded the ${TIME_LIMIT_MS} ms time limit twice while ` +
+    "being retried";
   return rejectedWith("QUORATE_POISON_COMMAND", message);
 }
