@@ -2,5 +2,5 @@
 // published.
 
 export { flagOf } from "./config/flags.ts";
-export { type ConfigKey, configKeys } from "./config/keys.ts";
+export { configKeys } from "./config/keys.ts";
 export { catalogueCodes, describeCode, exitCodes } from "./program/exit-codes.ts";

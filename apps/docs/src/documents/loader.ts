@@ -13,11 +13,11 @@ import { type Listing, listingsOf } from "./guide-index.ts";
 import { addressOf, replaceLinks } from "./links.ts";
 import {
   allDocuments,
+  entryIdOf,
   fileFor,
   hasGeneratedList,
   isDocument,
   originalOf,
-  pageOf,
 } from "./pages.ts";
 import { withLabelledCells } from "./tables.ts";
 
@@ -76,7 +76,7 @@ function searchTermsOf(topic: Listing | undefined, isTranslated: boolean): strin
 
 async function loadPage(context: LoaderContext, page: Page): Promise<void> {
   const { path, locale, document, preface } = page;
-  const id = locale === "en" ? pageOf(path) : `${locale}/${pageOf(path)}`;
+  const id = entryIdOf(path, locale);
   const { title, description, links } = document;
   const isUntranslated = locale !== "en" && fileFor(path, locale) === path;
   const linked = links.map((link) => ({ kind: link.kind, path: link.path }));

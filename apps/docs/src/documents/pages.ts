@@ -31,6 +31,11 @@ export function pageOf(document: string): string {
   return isReference(document) ? name.replace("docs/", "") : name.replace(/^docs\b/, "guides");
 }
 
+/** Returns the ID of a document's entry in the site's content collection. */
+export function entryIdOf(document: string, locale: Locale): string {
+  return locale === "en" ? pageOf(document) : `${locale}/${pageOf(document)}`;
+}
+
 export function isReference(document: string): boolean {
   return document.startsWith("docs/reference/");
 }
