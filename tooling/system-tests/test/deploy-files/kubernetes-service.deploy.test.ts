@@ -108,7 +108,11 @@ test("the service is scraped, grows, shrinks, and recovers from a lost majority"
   await expect.poll(scrapedPods).toHaveLength(5);
   shell.replace("cluster.json", '"voters": 5', '"voters": 3');
   await rollOut();
-  expect(await check(site, step(guide, "leader transfer"))).toMatch(/quorate-[012] is the leader/);
+  await check(site, step(guide, "leader transfer"));
+  // The step must also succeed if a pod that's staying is already the leader.
+  const repeated = await check(site, step(guide, "leader transfer"));
+  expect(repeated).toMatch(/^quorate-[012] .*LEADER/m);
+  expect(repeated).not.toContain("is the leader");
   await follow(step(guide, "for count in"));
   shell.replace("nodes.yaml", "replicas: 5", "replicas: 3");
   expect(await check(site)).toMatch(/3 voters(?!.*learner)/);
