@@ -99,7 +99,7 @@ describe("a leader", () => {
     cluster.isolate(preferred);
     cluster.run(1.1 * tenTimeoutsMs);
     cluster.heal();
-    cluster.run(200);
+    cluster.run(tenTimeoutsMs + 200);
     expect(offers(), "a new connection").toBe(5);
     cluster.loseMessages(() => false);
     cluster.runUntil(() => cluster.leader() === preferred, 60_000);

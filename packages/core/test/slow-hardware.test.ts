@@ -3,6 +3,7 @@
 import { describe, expect, test } from "vitest";
 import type { Message } from "../src/index.ts";
 import { bytes, LoneServer } from "./support/lone-server.ts";
+import { ScriptedLeader } from "./support/scripted-leader.ts";
 import { timeoutOf } from "./support/lone-timer.ts";
 
 const protection = { preVote: false };
@@ -103,47 +104,27 @@ describe("a voter", () => {
   });
 });
 
-/**
- * Commits a series of entries one at a time. The followers persist each entry immediately, while
- * the leader takes `writeMs`. Returns the types of the messages that the leader sent.
- */
-function writeSlowly(server: LoneServer, writeMs: number, slowWriteMs?: number): readonly string[] {
-  const messages: Message[] = [];
-  for (let count = 0; count < 6; count += 1) {
-    server.raft.propose(bytes("x"));
-    for (let ms = 0; ms < writeMs; ms += 100) {
-      const { lastIndex: matchIndex } = server.raft.status();
-      for (const from of ["n2", "n3"]) {
-        const header = { from, to: "n1", term: 1 };
-        const report = slowWriteMs !== undefined && { slowWriteMs };
-        server.raft.step({ type: "heartbeatResponse", ...header, round: 1, ...report }, server.now);
-        server.raft.step(
-          { type: "appendResponse", ...header, accepted: true, matchIndex },
-          server.now,
-        );
-      }
-      messages.push(...waitForDisk(server, 100));
-    }
-    server.completeWrites();
-  }
-  return messages.map(({ type }) => type);
-}
-
 describe("a leader with a slow disk", () => {
-  const leader = () => {
-    const server = new LoneServer();
-    server.elect();
-    return server;
-  };
+  function writeSlowly(followerLagMs: number): ScriptedLeader {
+    const leader = new ScriptedLeader();
+    Object.assign(leader, { writeMs: 900, commandBytes: 0 });
+    leader.setFollowers({ lagMs: followerLagMs });
+    for (let count = 0; count < 7; count += 1) {
+      leader.raft.propose(bytes("x"));
+      leader.run(900);
+    }
+    return leader;
+  }
 
   test("hands over to a follower with a fast disk", () => {
-    const server = leader();
-    expect(writeSlowly(server, 900)).toContain("timeoutNow");
-    expect(server.raft.status().slowWriteMs).toBe(900);
+    const leader = writeSlowly(0);
+    expect(leader.eventsOf("resigning")[0]?.detail).toContain("this node's disk");
+    expect(leader.eventsOf("transferStarted")).toHaveLength(1);
+    expect(leader.raft.status().slowWriteMs).toBe(900);
   });
 
   test("stays leader if the other disks are also slow", () => {
-    expect(writeSlowly(leader(), 900, 600)).not.toContain("timeoutNow");
+    expect(writeSlowly(600).eventsOf("resigning")).toEqual([]);
   });
 
   test("doesn't step down while its disk is working through a backlog", () => {

@@ -22,11 +22,11 @@ describe("a disk", () => {
     expect(server.disk.slowWriteMs(server.now)).toBe(slowWriteMs);
   });
 
-  test("counts as slow from its first slow write until a minute after the last one", () => {
+  test("counts as slow until a minute after its last slow write", () => {
     const server = bareServer();
     performWrites(server, [10, 100, 100, 100]);
-    expect(server.disk.slowForMs(310 + 59_999)).toBe(300 + 59_999);
-    expect(server.disk.slowForMs(310 + 60_000)).toBe(0);
+    expect(server.disk.slowWriteMs(310 + 59_999)).toBe(100);
+    expect(server.disk.slowWriteMs(310 + 60_000)).toBeUndefined();
   });
 
   test.each([

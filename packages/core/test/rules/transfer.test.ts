@@ -94,7 +94,8 @@ test("a successful transfer to the preferred leader doesn't delay the next one",
     server.elect();
     server.tell(acknowledgement(server, "n2"));
     server.now += 3_000;
-    server.tell(acknowledgement(server, "n2"));
+    server.tell({ type: "heartbeatResponse", from: "n2", term, round: 1 });
+    server.wait(1);
     expect(server.raft.status()).toMatchObject({ term, transferringTo: "n2" });
     server.tell({ ...heartbeat, term: term + 1 });
   }

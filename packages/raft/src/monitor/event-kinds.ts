@@ -117,6 +117,16 @@ const kinds: {
     sampling: "always",
     describe: (event) => `stepped down as leader in term ${event.term}: ${event.detail}`,
   },
+  resigning: {
+    level: "warn",
+    sampling: "minutely",
+    describe: (event) => `giving up leadership because ${event.detail}`,
+  },
+  preferredVoterSkipped: {
+    level: "info",
+    sampling: "minutely",
+    describe: (event) => `not handing over to preferred node "${event.peer}": ${event.detail}`,
+  },
   transferStarted: {
     level: "info",
     sampling: "minutely",

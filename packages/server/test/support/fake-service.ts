@@ -279,7 +279,7 @@ function peer(id: string, lastContactMs: number): NodeStatus["peers"][number] {
     lastContactMs,
     silentMs: 0,
     slowWriteMs: undefined,
-    isSlowToApply: false,
+    isFitToLead: true,
     mismatchedIncarnation: undefined,
   };
 }

@@ -31,9 +31,9 @@ export const timingMutants: readonly Mutant[] = [
     stall: { of: "apply", members: "leader" },
     edits: [
       {
-        file: "additions/preferred-leader.ts",
-        find: "lagMs < STALL_MS || !server.options.handsOverIfStalled",
-        replace: "true",
+        file: "additions/resignation.ts",
+        find: "options.handsOverIfStalled ? stallTimer.wait : stallTimer.diskWait",
+        replace: "stallTimer.diskWait",
       },
     ],
   },
@@ -44,9 +44,9 @@ export const timingMutants: readonly Mutant[] = [
     stall: { of: "apply", members: "all", delayMs: 7000 },
     edits: [
       {
-        file: "additions/slow-hardware.ts",
-        find: "return now - this.#laggedAt < STALL_MS;",
-        replace: "return false;",
+        file: "additions/fitness.ts",
+        find: "lagMs > negligibleMs(server) && { lagMs }",
+        replace: "{}",
       },
     ],
   },
@@ -58,7 +58,7 @@ export const timingMutants: readonly Mutant[] = [
     edits: [
       {
         file: "rules/heartbeats.ts",
-        find: "return ownDeadline + sharedMs;",
+        find: "return ownDeadline + SLOWER_FACTOR * sharedLagMs(server, leader.peers);",
         replace: "return ownDeadline;",
       },
     ],
@@ -71,7 +71,7 @@ export const timingMutants: readonly Mutant[] = [
     edits: [
       {
         file: "additions/stalls.ts",
-        find: "if (ms < STALL_MS) return undefined;",
+        find: "return wait.ms < STALL_MS ? undefined : wait;",
         replace: "return undefined;",
       },
     ],

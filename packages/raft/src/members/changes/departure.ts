@@ -121,9 +121,9 @@ export class Departure {
       }
       return mustStay;
     }
-    // A voter that's slow to apply entries couldn't serve calls, so it's only a last resort.
-    const slow = status.peers.filter(({ isSlowToApply }) => isSlowToApply).map(({ id }) => id);
-    const healthy = candidates.filter(({ id }) => !slow.includes(id));
+    // A voter that isn't fit to lead may be unable to serve calls, so it's only a last resort.
+    const fit = status.peers.filter(({ isFitToLead }) => isFitToLead).map(({ id }) => id);
+    const healthy = candidates.filter(({ id }) => fit.includes(id));
     const best = healthy.length > 0 ? healthy : candidates;
     // Prefer the most recently promoted voter, which the core lists last. A rolling deploy will
     // stop the oldest node next, and a second transfer would pause writes again.

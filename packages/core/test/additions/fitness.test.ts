@@ -1,0 +1,46 @@
+// Tests what a server tells its leader about its fitness to lead.
+import { expect, test } from "vitest";
+import type { Server } from "../../src/state/server.ts";
+import { bareServer } from "../support/bare-server.ts";
+
+function reportAt(server: Server, now: number) {
+  server.now = now;
+  return server.fitness.report(server);
+}
+
+test.each([
+  [25, {}],
+  [26, { lagMs: 26 }],
+])("a wait of %i ms is reported as %j", (ms, report) => {
+  const server = bareServer();
+  server.fitness.onWait(0, ms);
+  expect(reportAt(server, 0)).toStrictEqual(report);
+});
+
+test("lag fades over 20 seconds, and isn't replaced by a shorter wait", () => {
+  const server = bareServer();
+  server.fitness.onWait(0, 2000);
+  server.fitness.onWait(100, 50);
+  const reports = [10_000, 20_000].map((now) => reportAt(server, now));
+  expect(reports).toStrictEqual([{ lagMs: 1000 }, {}]);
+});
+
+test("a failed leader keeps its lag for 100 times as long as it held up the cluster", () => {
+  const server = bareServer();
+  server.fitness.onWait(0, 2000);
+  server.fitness.onFailedAsLeader(10_000, 5000);
+  server.fitness.onFailedAsLeader(20_000, 300);
+  expect([509_999, 520_000].map((now) => reportAt(server, now))).toStrictEqual([
+    { lagMs: 1000, unfitReason: "failedAsLeader" },
+    { lagMs: 500 },
+  ]);
+});
+
+test("a full disk is reported for as long as it lasts, even after a failure as leader", () => {
+  const server = bareServer();
+  server.fitness.onFailedAsLeader(0, 300);
+  server.fitness.isDiskLow = true;
+  expect(reportAt(server, 0)).toStrictEqual({ unfitReason: "diskLow" });
+  server.fitness.isDiskLow = false;
+  expect(reportAt(server, 30_000)).toStrictEqual({});
+});

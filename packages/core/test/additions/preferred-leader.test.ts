@@ -1,0 +1,73 @@
+// Tests when a leader offers leadership to n2, which has a higher priority. The usual wait before
+// an offer is ten maximum election timeouts, or 3000 ms.
+import { describe, expect, test } from "vitest";
+import { type Follower, ScriptedLeader } from "../support/scripted-leader.ts";
+
+function preferring(n2: Follower = {}): ScriptedLeader {
+  const leader = new ScriptedLeader({ preferred: "n2", checkInvariants: false });
+  leader.followers["n2"] = n2;
+  return leader;
+}
+
+const offersOf = (leader: ScriptedLeader) =>
+  leader.eventsOf("transferStarted").map(({ atMs }) => atMs);
+const excusesOf = (leader: ScriptedLeader) =>
+  leader.eventsOf("preferredVoterSkipped").map(({ peer, detail }) => `${peer}: ${detail}`);
+
+test("the first offer comes ten timeouts after the election", () => {
+  const leader = preferring().run(3100);
+  expect([offersOf(leader), excusesOf(leader)]).toEqual([[3000], []]);
+});
+
+test.each<[Follower, string]>([
+  [{ heartbeatMs: Infinity }, "it isn't responding to heartbeats"],
+  [{ appendMs: Infinity }, "it's still catching up"],
+  [{ lagMs: 76 }, "it has recently been slow to store or apply entries"],
+  [{ unfitReason: "diskLow" }, "its disk is nearly full"],
+  [{ unfitReason: "failedAsLeader" }, "it recently failed as leader"],
+])("a voter with %j is passed over, and the leader says once that %s", (n2, reason) => {
+  const leader = preferring(n2).run(10_000);
+  expect([offersOf(leader), excusesOf(leader)]).toEqual([[], [`n2: ${reason}`]]);
+});
+
+test.each([
+  [{ lagMs: 600 }, 1],
+  [{ lagMs: 1000 }, 0],
+  [{ lagMs: 300, unfitReason: "diskLow" }, 0],
+  [{ lagMs: 300, unfitReason: "failedAsLeader" }, 0],
+])("if the other nodes wait 300 ms, a voter with %j gets %i offers", (n2, count) => {
+  const leader = preferring(n2);
+  leader.followers["n3"] = { lagMs: 300 };
+  leader.applyMs = 300;
+  expect(offersOf(leader.run(4000))).toHaveLength(count);
+});
+
+test("a voter that comes back has ten timeouts to measure its lag", () => {
+  const leader = preferring({ heartbeatMs: Infinity }).run(5000);
+  leader.followers["n2"] = {};
+  expect(offersOf(leader.run(3100))).toEqual([8050]);
+});
+
+describe("after a failed offer", () => {
+  test("the wait doubles, up to six times", () => {
+    const leader = preferring();
+    leader.commandBytes = 0;
+    const offers = offersOf(leader.run(192 * 3000, 50));
+    const waits = offers.map((atMs, position) => (atMs - (offers[position - 1] ?? 0)) / 3000);
+    expect(waits).toEqual([1, 2, 4, 8, 16, 32, 64, 64]);
+    expect(excusesOf(leader)).toEqual(["n2: the last transfer to it failed"]);
+  });
+
+  test("an outage resets the wait", () => {
+    const leader = preferring().run(10_000);
+    leader.followers["n2"] = { heartbeatMs: Infinity };
+    leader.run(1000).followers["n2"] = {};
+    expect(offersOf(leader.run(3100))).toEqual([3000, 9000, 14_050]);
+  });
+});
+
+test("a requested transfer avoids a voter that isn't fit to lead", () => {
+  const leader = preferring({ unfitReason: "diskLow" }).run(100);
+  expect(leader.raft.status().peers.map(({ isFitToLead }) => isFitToLead)).toEqual([false, true]);
+  expect(leader.raft.transferLeadership()).toEqual({ accepted: true, to: "n3" });
+});

@@ -1,0 +1,146 @@
+// Tests when a leader gives way because it's holding up the cluster, and when it stays.
+import { describe, expect, test } from "vitest";
+import { ScriptedLeader } from "../support/scripted-leader.ts";
+
+type Fault = (leader: ScriptedLeader) => void;
+
+/** Returns a leader that has been healthy for a second, and has just developed the fault. */
+function faulty(fault: Fault, script?: ConstructorParameters<typeof ScriptedLeader>[0]) {
+  const leader = new ScriptedLeader({ checkInvariants: false, ...script }).run(1000);
+  fault(leader);
+  return leader;
+}
+
+const slowDisk: Fault = (leader) => void (leader.writeMs = 300);
+const stuckApply: Fault = (leader) => void (leader.applyMs = Infinity);
+const deadAppendLane: Fault = (leader) => leader.setFollowers({ appendMs: Infinity });
+
+describe("a leader resigns after five seconds, and says what it was waiting for", () => {
+  test.each<[string, Fault]>([
+    ["state machine", stuckApply],
+    ["acknowledge entries", deadAppendLane],
+    ["acknowledge heartbeats", (leader) => leader.setFollowers({ heartbeatMs: Infinity })],
+  ])("%s", (cause, fault) => {
+    const leader = faulty(fault).run(4900);
+    expect(leader.eventsOf("resigning")).toEqual([]);
+    expect(leader.run(700).eventsOf("resigning")[0]?.detail).toContain(cause);
+  });
+});
+
+describe("a resigning leader", () => {
+  test("makes one offer, then steps down and sits out the election for five seconds", () => {
+    const leader = faulty(deadAppendLane).run(9000);
+    expect(leader.eventsOf("transferStarted")).toHaveLength(1);
+    const [{ reason, atMs } = { atMs: 0 }] = leader.eventsOf("steppedDown");
+    expect(reason).toBe("noProgress");
+    expect(leader.run(5000).eventsOf("electionStarted").at(-1)?.atMs).toBeGreaterThan(atMs + 5000);
+    expect(leader.eventsOf("electionStarted").filter((each) => each.atMs < atMs + 5000)).toEqual(
+      [],
+    );
+  });
+
+  test("tells the next leader that it has failed", () => {
+    const { raft } = faulty(deadAppendLane).run(9000);
+    const header = { from: "n2", to: "n1", term: 2 };
+    raft.step({ type: "heartbeatRequest", ...header, commitIndex: 0, round: 1 }, 400_000);
+    expect(raft.ready().messages).toMatchObject([{ unfitReason: "failedAsLeader" }]);
+  });
+
+  test.each([
+    [{ lagMs: 4000 }, {}, "n3"],
+    [{ unfitReason: "failedAsLeader" }, {}, "n3"],
+    [{ unfitReason: "failedAsLeader" }, { lagMs: 4000 }, "n2"],
+    [{ unfitReason: "diskLow" }, { lagMs: 4000 }, undefined],
+  ])("chooses between %j and %j: %s", (n2, n3, target) => {
+    const leader = faulty(stuckApply);
+    Object.assign(leader.followers, { n2, n3 });
+    expect(leader.run(5200).eventsOf("transferStarted")[0]?.to).toBe(target);
+  });
+
+  test("keeps making offers, but doesn't step down, if the others need it for a majority", () => {
+    const leader = faulty(stuckApply, { voters: 2 }).run(15_000);
+    expect(leader.eventsOf("transferStarted")).toHaveLength(2);
+    expect(leader.raft.isLeader).toBe(true);
+  });
+});
+
+test("an intermittent fault adds up", () => {
+  const leader = faulty(() => {});
+  for (const applyMs of [2000, 0, 2000, 0, 2000, 0, 2000]) {
+    leader.applyMs = applyMs;
+    leader.run(applyMs === 0 ? 6000 : 200);
+  }
+  expect(leader.run(2000).eventsOf("resigning")).not.toEqual([]);
+});
+
+test("a large backlog doesn't excuse a dead link for long", () => {
+  const leader = faulty(deadAppendLane);
+  for (let count = 0; count < 50; count += 1) leader.raft.propose(new Uint8Array(100_000));
+  expect(leader.run(14_000).eventsOf("resigning")).not.toEqual([]);
+});
+
+describe("a leader stays", () => {
+  const resignationsOf = (leader: ScriptedLeader) => leader.run(20_000).eventsOf("resigning");
+
+  test("if one follower is nearly as slow as it is", () => {
+    const leader = faulty(slowDisk);
+    leader.followers["n2"] = { lagMs: 150 };
+    expect(resignationsOf(leader)).toEqual([]);
+  });
+
+  test("if only one follower is cut off", () => {
+    const leader = faulty((each) => void (each.followers["n2"] = { appendMs: Infinity }));
+    expect(resignationsOf(leader)).toEqual([]);
+  });
+
+  test("if one follower is down while the other is slow to acknowledge entries", () => {
+    const leader = faulty((each) => each.setFollowers({ appendMs: 6000 }));
+    leader.followers["n2"] = { appendMs: Infinity, heartbeatMs: Infinity };
+    expect(resignationsOf(leader)).toEqual([]);
+  });
+
+  test("while it sends a large entry at 1 Mbit/s", () => {
+    const leader = faulty((each) => each.setFollowers({ appendMs: 14_400 }));
+    leader.commandBytes = 0;
+    leader.raft.propose(new Uint8Array(900_000));
+    expect(resignationsOf(leader)).toEqual([]);
+  });
+
+  test("if its followers have been far away from the start", () => {
+    const leader = new ScriptedLeader({
+      timing: { electionTimeoutMs: [150, 300], adaptive: true },
+    });
+    leader.raft.expectPause(1000, 1000);
+    leader.setFollowers({ appendMs: 800, heartbeatMs: 800 });
+    leader.run(2000).raft.expectPause(0, 0);
+    expect(resignationsOf(leader)).toEqual([]);
+    expect(leader.raft.isLeader).toBe(true);
+  });
+
+  test("during an announced pause", () => {
+    const leader = faulty(deadAppendLane);
+    leader.raft.expectPause(20_000, 0);
+    expect(resignationsOf(leader)).toEqual([]);
+  });
+
+  test("if its work only looks slow because its event loop is busy", () => {
+    const leader = faulty((each) => void (each.writeMs = 400), { timing: { adaptive: true } });
+    expect(leader.run(60_000, 200).eventsOf("resigning")).toEqual([]);
+    expect(leader.raft.isLeader).toBe(true);
+  });
+
+  test("if it's slow to apply entries but `handsOverIfStalled` is off", () => {
+    expect(resignationsOf(faulty(stuckApply, { handsOverIfStalled: false }))).toEqual([]);
+  });
+
+  test("if it has been slow before, but only rarely", () => {
+    const leader = faulty(() => {});
+    for (const applyMs of [3000, 3000]) {
+      leader.applyMs = applyMs;
+      leader.run(200).applyMs = 0;
+      leader.commandBytes = 0;
+      leader.run(65_000, 50).commandBytes = 10;
+    }
+    expect(leader.eventsOf("resigning")).toEqual([]);
+  });
+});
