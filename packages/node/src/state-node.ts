@@ -29,6 +29,7 @@ import type {
   SnapshotSource,
 } from "@quorate/raft";
 import {
+  CANNOT_FORWARD,
   DEFAULT_TIMEOUT_MS,
   encodeJson,
   optionsOf,
@@ -357,17 +358,20 @@ export class StateNode<S extends State> implements AsyncDisposable {
   }
 
   /**
-   * Asks the leader for any reasons it's rejecting writes, such as a full disk. Resolves with an
-   * empty list if the leader is accepting writes, or with undefined if no leader responds.
+   * Resolves with any reasons why writes through this node are being rejected, such as a full disk
+   * on the leader or a broken link to it.
    *
    * @internal
    */
-  async writeRejections(): Promise<readonly string[] | undefined> {
-    const report = await this.#reports.request();
-    if (report === undefined) return undefined;
-    // A node that has just transferred leadership doesn't send a view, which shouldn't cause a
-    // readiness probe to fail.
-    const conditions = report.view?.conditions ?? [];
+  async writeRejections(): Promise<readonly string[]> {
+    const [report, isCutOff] = await Promise.all([
+      this.#reports.request(),
+      this.#reports.isCutOff(),
+    ]);
+    if (isCutOff) return [CANNOT_FORWARD];
+    // A leader doesn't send a view if its application is blocked or it has just handed over. Writes
+    // are only delayed then, which shouldn't fail the readiness check on every node.
+    const conditions = report?.view?.conditions ?? [];
     const rejections = conditions.filter(({ rejectsWrites }) => rejectsWrites === true);
     return rejections.map(({ detail }) => detail);
   }

@@ -3,6 +3,7 @@
 // the load balancer would have nowhere to send them.
 
 import type { CallOptions } from "@quorate/raft";
+import { ping } from "@quorate/raft/internal";
 import { emptyQuery } from "@quorate/state/protocol";
 import { callTypes } from "../peer-calls.ts";
 import type { NodeParts } from "./node-parts.ts";
@@ -57,5 +58,7 @@ async function readIfBlocked(
   const request = Uint8Array.of(callTypes.leaderReport);
   const report = await peers.call(leaderId, request, bounds).catch(() => undefined);
   if (report !== undefined) return undefined;
-  return raft.query(emptyQuery, { forward: true }).catch(() => undefined);
+  // The leader's worker answers pings. If those don't get through either, the problem is our link.
+  const read = raft.query(emptyQuery, { forward: true }).catch(() => undefined);
+  return (await ping(peers, leaderId, {})) ? read : undefined;
 }

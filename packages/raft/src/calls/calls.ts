@@ -76,7 +76,7 @@ export class Calls<Query, QueryResult, Result> {
     this.#loop = loop;
     this.#host = host;
     this.proposals = new Proposals(loop, host.log, conditions);
-    this.readyCalls = new ReadyCalls(loop, host.node);
+    this.readyCalls = new ReadyCalls(loop, host.node, peerCalls);
     this.reads = new PendingReads(loop, replica, {
       conditions,
       expectsLeader: () => host.retriesReads && isLeaderExpected(),

@@ -33,6 +33,7 @@ type OwnHandler = (data: Uint8Array, from: NodeId) => ReturnType<CallHandler>;
 const MAX_CALLS = 10_000;
 /** The response sent when `MAX_CALLS` is exceeded. Handlers must never return these exact bytes. */
 const BUSY_RESPONSE = new TextEncoder().encode("QUORATE_BUSY");
+const PING_TYPE = 0x82;
 
 /** Sends calls to other nodes in the cluster and serves the calls that they send. */
 export class PeerCalls {
@@ -48,6 +49,7 @@ export class PeerCalls {
     // Start request IDs at a random number. Otherwise a restarted node could mistake a late
     // response meant for its previous process for the response to a new call.
     this.#nextId = Math.floor(parts.random() * 2 ** 52);
+    this.#handlers.set(PING_TYPE, () => {});
   }
 
   /**
@@ -129,6 +131,19 @@ export class PeerCalls {
     this.#serving -= 1;
     return response;
   }
+}
+
+/**
+ * Resolves with true if a peer answers an empty call, which it does even while its application is
+ * blocked. Calls share a lane with forwarded writes, so this shows whether those can get through.
+ */
+export async function ping(
+  peers: Pick<PeerCalls, "call">,
+  to: NodeId,
+  options: CallOptions,
+): Promise<boolean> {
+  const response = await peers.call(to, Uint8Array.of(PING_TYPE), options).catch(() => undefined);
+  return response !== undefined;
 }
 
 function isBusyResponse(data: Uint8Array): boolean {

@@ -34,6 +34,30 @@ test("a restarted node is ready once it has caught up on the writes it missed", 
   expect(await cluster.clock.settle(read)).toMatchObject({ result: ["a"] });
 });
 
+test("a follower isn't ready until it can forward writes, even if it can serve reads", async () => {
+  cluster = await TestCluster.started(3);
+  const { followerId, follower: previous } = await cluster.roles();
+  await previous.close({ timeoutMs: 0 });
+  const transport = cluster.network.transport(followerId);
+  const send = transport.send.bind(transport);
+  transport.send = (message) => void (message.type === "callRequest" || send(message));
+  const follower = await cluster.start(followerId, { transport });
+  await cluster.clock.run(500);
+
+  await cluster.clock.settle(follower.query("all", { forward: true }));
+  const waiting = follower.ready();
+  expect(await cluster.clock.settle(rejectionOf(follower.ready({ timeoutMs: 800 })))).toMatchObject(
+    {
+      code: "QUORATE_NO_LEADER",
+      message: expect.stringContaining("can't forward writes"),
+    },
+  );
+  transport.send = send;
+  const healedMs = cluster.clock.now();
+  await cluster.clock.settle(waiting);
+  expect(cluster.clock.now() - healedMs).toBeLessThan(500);
+});
+
 test("without a majority, ready() waits until a timeout, an abort or a close", async () => {
   cluster = new TestCluster(3);
   const node = await cluster.start("n1", { onEvent: () => {} });

@@ -101,10 +101,7 @@ async function readinessOf(service: Service): Promise<Readiness> {
     readReasons(service),
     service.node.writeRejections(),
   ]);
-  // If the leader didn't respond, don't count that as rejecting writes. Either the leader is down,
-  // in which case the read check fails anyway, or its application is blocked and writes are only
-  // delayed. A single slow statement shouldn't fail the readiness check on every node.
-  return { reads, writes: writeReasons(service, rejections ?? []) };
+  return { reads, writes: writeReasons(service, rejections) };
 }
 
 function writeReasons(
