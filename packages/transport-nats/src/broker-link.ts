@@ -11,6 +11,7 @@ import {
 } from "@nats-io/transport-node";
 import { fullCodeOf, type QuorateError, type TransportEvent } from "@quorate/contracts";
 import { describeBrokerError, type Failure, startError } from "./failure.ts";
+import { Liveness } from "./liveness.ts";
 import type { BrokerOptions, Settings } from "./options.ts";
 import { OwnedSockets } from "./owned-sockets.ts";
 import { authenticatorOf, checkLoginFiles } from "./login-files.ts";
@@ -38,6 +39,7 @@ type LinkOwner = {
   /** Called when the broker denies permission to publish to a subject. */
   onPublishRejected(subject: string, failure: Failure): void;
   onMessage(subject: string, data: Uint8Array): void;
+  unconfirmedBytes(): number;
 };
 
 /** The reason the link is down, along with the underlying error if there is one. */
@@ -52,6 +54,7 @@ export class BrokerLink {
   epoch = 0;
   readonly #owner: LinkOwner;
   readonly #sockets = new OwnedSockets();
+  readonly #liveness = new Liveness();
   /** Interrupts any retry delay, so that `close` doesn't have to wait for the timer. */
   readonly #closing = new AbortController();
   /** Resolves when the first connection attempt finishes, with undefined if it succeeded. */
@@ -217,6 +220,12 @@ export class BrokerLink {
     for await (const status of this.#statuses) {
       if (this.#isClosed) break;
       if (status.type === "staleConnection") isSilent = true;
+      if (status.type === "ping" && this.#isDead(connection, status.pendingPings - 1)) {
+        isSilent = true;
+        connection.reconnect().catch(ignore);
+        // The client would first wait for its write buffer to drain, which may never happen.
+        this.#sockets.newest?.destroy();
+      }
       if (status.type === "disconnect") {
         this.#lose(isSilent ? "the broker stopped responding" : "the connection was lost");
       }
@@ -227,6 +236,16 @@ export class BrokerLink {
       }
     }
     if (!this.#isClosed) this.#lose("the connection was closed");
+  }
+
+  /** Always false for the application's connection, which has its own ping settings. */
+  #isDead({ info }: NatsConnection, unansweredPings: number): boolean {
+    const { connectTo, timeouts } = this.#owner.settings;
+    if ("connection" in connectTo || info === undefined) return false;
+    const unconfirmedBytes = this.#owner.unconfirmedBytes();
+    const path = { socket: this.#sockets.newest, brokerId: info.server_id };
+    const traffic = { ...path, pingMs: timeouts.pingMs, unansweredPings, unconfirmedBytes };
+    return !this.#liveness.check(traffic, this.#closing.signal);
   }
 
   /**
@@ -264,6 +283,11 @@ export class BrokerLink {
       }
       this.#fail(obstacle);
       await this.#pause();
+      // The broker only announces `max_payload` to new connections, so we'd miss a reload.
+      const isOwn = !("connection" in this.#owner.settings.connectTo);
+      if (obstacle.failure.reason === "payloadLimit" && isOwn && isCurrent()) {
+        return connection.reconnect();
+      }
     }
   }
 
@@ -311,11 +335,12 @@ export class BrokerLink {
     this.#emit({ type: "brokerConnected", broker: this.broker });
   }
 
-  /** Reports why the link is down, unless the reason is the same as last time. */
+  /** Reports why the link is down, unless only the broker's address differs from last time. */
   #fail(obstacle: Obstacle): void {
     this.#first.resolve(obstacle);
-    if (this.#isClosed || this.#reported === obstacle.failure.detail) return;
-    this.#reported = obstacle.failure.detail;
+    const reason = obstacle.failure.detail.replace(this.broker, "");
+    if (this.#isClosed || this.#reported === reason) return;
+    this.#reported = reason;
     this.#emit({ type: "brokerUnreachable", broker: this.broker, ...obstacle.failure });
   }
 
@@ -399,7 +424,7 @@ export class BrokerLink {
       noEcho: true,
       timeout: connectMs,
       pingInterval: pingMs,
-      maxPingOut: 2,
+      maxPingOut: Infinity, // `Liveness` decides when to hang up.
       maxReconnectAttempts: -1,
       reconnectDelayHandler: () => Math.round(this.#pauseMs()),
       // Keep retrying after authentication errors, because logins may be rejected temporarily while

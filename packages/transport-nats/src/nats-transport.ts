@@ -191,6 +191,7 @@ class RunningTransport implements NatsTransport {
         else this.#reportPublishRejected(subject, failure);
       },
       onMessage: (subject, data) => this.#onArrival(parts, subject, data),
+      unconfirmedBytes: (): number => outflow.windowBytes,
     });
     const outflow = new Outflow({
       link,

@@ -65,8 +65,8 @@ export type NatsTimeouts = {
    */
   readonly startMs?: number;
   /**
-   * How often to ping the broker. The connection is closed after two unanswered pings. Defaults to
-   * 1000.
+   * How often to ping the broker. The connection is closed after two unanswered pings, unless
+   * they're waiting behind other data. Defaults to 1000.
    */
   readonly pingMs?: number;
   /** How long `close` waits for published messages to reach the broker. Defaults to 1000. */

@@ -35,7 +35,7 @@ export class Outflow {
    * Bytes of append and snapshot messages that have been published but not yet confirmed by the
    * broker.
    */
-  #windowBytes = 0;
+  windowBytes = 0;
   #isConfirming = false;
   #epoch = 0;
 
@@ -89,7 +89,7 @@ export class Outflow {
     this.#peers.clear();
     this.#waiting.clear();
     this.#queuedBytes = 0;
-    this.#windowBytes = 0;
+    this.windowBytes = 0;
     this.#isConfirming = false;
     this.#epoch = this.#options.link.epoch;
   }
@@ -127,7 +127,7 @@ export class Outflow {
     for (const queue of this.#waiting) {
       const [publication] = queue.publications;
       const size = publication?.bytes.length ?? 0;
-      if (this.#windowBytes > 0 && this.#windowBytes + size > this.#options.limits.windowBytes) {
+      if (this.windowBytes > 0 && this.windowBytes + size > this.#options.limits.windowBytes) {
         return;
       }
       this.#waiting.delete(queue);
@@ -135,7 +135,7 @@ export class Outflow {
       queue.publications.shift();
       queue.bytes -= size;
       this.#queuedBytes -= size;
-      this.#windowBytes += size;
+      this.windowBytes += size;
       // Re-adding the queue moves it to the end of the set, so this loop will come back to it after
       // the other queues.
       if (queue.publications.length > 0) this.#waiting.add(queue);
@@ -161,7 +161,7 @@ export class Outflow {
     const { link } = this.#options;
     const epoch = this.#epoch;
     if (link.epoch !== epoch || !link.isUp) return;
-    const windowBytes = this.#windowBytes;
+    const windowBytes = this.windowBytes;
     const controlBytes = [...this.#peers.values()].map((peer) => ({
       peer,
       bytes: peer.controlBytes,
@@ -174,7 +174,7 @@ export class Outflow {
       return;
     }
     if (this.#epoch !== epoch || link.epoch !== epoch) return;
-    this.#windowBytes -= windowBytes;
+    this.windowBytes -= windowBytes;
     for (const { peer, bytes } of controlBytes) peer.controlBytes -= bytes;
     this.#isConfirming = false;
     this.#pump();
@@ -185,7 +185,7 @@ export class Outflow {
   }
 
   #hasUnconfirmed(): boolean {
-    return this.#windowBytes > 0 || [...this.#peers.values()].some((peer) => peer.controlBytes > 0);
+    return this.windowBytes > 0 || [...this.#peers.values()].some((peer) => peer.controlBytes > 0);
   }
 
   #peer(name: string): Peer {

@@ -18,6 +18,7 @@ const owner = new AsyncLocalStorage<OwnedSockets | undefined>();
 
 /** Tracks every socket opened by code that was started with `run`. */
 export class OwnedSockets {
+  newest: Socket | undefined;
   readonly #sockets: Set<Socket> = new Set();
   #isClosed = false;
   readonly #onSocket = (message: unknown): void => {
@@ -26,6 +27,7 @@ export class OwnedSockets {
     const { socket } = message as { socket: Socket };
     for (const known of this.#sockets) if (known.destroyed) this.#sockets.delete(known);
     this.#sockets.add(socket);
+    this.newest = socket;
     // Defer destroying the socket, because the NATS client hasn't attached its listeners yet.
     if (this.#isClosed) setImmediate(() => socket.destroy());
   };

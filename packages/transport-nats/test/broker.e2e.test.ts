@@ -1,8 +1,12 @@
 // The broker is killed, paused or started late. Each of these failures affects all servers at once.
 
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { eventually } from "@quorate/testkit/eventually";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { beforeEach, expect, test } from "vitest";
+import { SlowLink } from "./slow-link.ts";
 import { append, beat, eventsOf, plainRoundsOf, Stage } from "./stage.ts";
 
 beforeEach(skipWithoutNatsServer);
@@ -166,6 +170,29 @@ test("a broker that comes back with too small a limit is not used until it is co
   await stage.broker.restart();
   await stage.untilDelivered(n1, n2);
   expect(plainRoundsOf(n2)).toEqual([]);
+});
+
+test("a limit that's raised by a reload takes effect, and the low limit is only reported once", async () => {
+  const pidFile = join(temporaryDirectory(), "pid");
+  const config = `pid_file: ${JSON.stringify(pidFile)}\n`;
+  await using stage = await Stage.open(config);
+  await using link = await SlowLink.open(stage.broker.port);
+  await using otherLink = await SlowLink.open(stage.broker.port);
+  const n1 = await stage.start("n1", { servers: [link.url, otherLink.url] });
+  const n2 = await stage.start("n2");
+  const reports = () =>
+    eventsOf(n1, "brokerUnreachable").filter(({ reason }) => reason === "payloadLimit");
+  await stage.broker.configure(`${config}max_payload: 65536`);
+  await stage.broker.restart();
+  await eventually(() => expect(reports()).not.toEqual([]));
+  const { connections } = link;
+  await eventually(() => expect(link.connections).toBeGreaterThan(connections + 2));
+  await stage.broker.configure(`${config}max_payload: 1048576`);
+  process.kill(Number(readFileSync(pidFile, "utf8")), "SIGHUP");
+  await stage.untilDelivered(n1, n2);
+  n1.transport.send(append("n1", "n2", 100_000));
+  await eventually(() => expect(n2.messages.at(-1)?.type).toBe("appendRequest"));
+  expect(reports()).toHaveLength(1);
 });
 
 test("messages to absent peers do not stay in the queues", async () => {

@@ -10,7 +10,8 @@ import { eventually } from "@quorate/testkit/eventually";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { beforeEach, expect, onTestFinished, test } from "vitest";
-import { beat, eventsOf, plainRoundsOf, Stage } from "./stage.ts";
+import { SlowLink } from "./slow-link.ts";
+import { append, beat, eventsOf, plainRoundsOf, Stage } from "./stage.ts";
 
 beforeEach(skipWithoutNatsServer);
 
@@ -56,6 +57,18 @@ test("servers are identified by their certificates, and cannot impersonate each 
   await pretender.flush();
   await stage.untilDelivered(n1, n2);
   expect(plainRoundsOf(n2)).toEqual([]);
+});
+
+test("encrypted bytes count as a sign of life while a large message arrives slowly", async () => {
+  await using stage = await Stage.open(config);
+  await using link = await SlowLink.open(stage.broker.port);
+  const servers = `tls://localhost:${stage.broker.port}`;
+  const n1 = await stage.start("n1", { servers, tls: tlsOf("n1") });
+  const n2 = await stage.start("n2", { servers: `tls://localhost:${link.port}`, tls: tlsOf("n2") });
+  link.bytesPerTick.down = 5000;
+  n1.transport.send(append("n1", "n2", 500_000));
+  await eventually(() => expect(n2.messages).toHaveLength(1));
+  expect(eventsOf(n2, "brokerDisconnected")).toEqual([]);
 });
 
 test("an expired or future certificate of the authority may be anywhere in ca", async () => {
