@@ -26,6 +26,7 @@ QUORATE_CHANGE_REJECTED: node "n4" is still a learner, so node "n3" wasn't remov
 QUORATE_CLOCK_AHEAD: >-
   the command rejected the call: QUORATE_CLOCK_AHEAD {"dueAt":1800090000000,"now":1800003600000}
 QUORATE_CLOSED: the watch ended unexpectedly
+QUORATE_CLOSE_DELAYED: node "n2" is delaying its exit because it's needed for a majority
 QUORATE_CLOSE_HOOK_FAILED: >-
   a `beforeClose` hook failed: Server is not running.
 QUORATE_CLOSE_TIMEOUT: >-

@@ -182,6 +182,15 @@ describe("conditions", () => {
     expect(reported(one)).toEqual([expect.stringContaining(`"${NAME}" couldn't be resolved`)]);
   });
 
+  test("a node that can reach a majority doesn't blame discovery", async () => {
+    const [one, , three] = await fleet.bootstrap();
+    await fleet.crash([three]);
+    fleet.isLost = ({ type }) => type !== "announcement";
+    await fleet.run(20_000);
+    expect(one.raft.explain()).toContain("can reach 2 of 3 voters");
+    expect(one.raft.explain()).not.toContain("discovery");
+  });
+
   test("a voter that responds intermittently doesn't cause repeated conditions", async () => {
     const [one, two, three] = await fleet.bootstrap();
     await fleet.crash([three]);

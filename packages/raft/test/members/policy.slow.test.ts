@@ -4,7 +4,7 @@
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { memoryDisk } from "@quorate/memory";
 import { startMember } from "../support/member.ts";
-import { listOf, type Process, Site, votersOf, warningsOf } from "../support/site.ts";
+import { closeAll, listOf, type Process, Site, votersOf, warningsOf } from "../support/site.ts";
 
 const automatic = { voters: 3, bootstrapUntil: "2027-01-15T08:00:01Z" };
 const graceful = { timeoutMs: 10_000 };
@@ -49,6 +49,10 @@ async function durationOf(promise: Promise<unknown>): Promise<number> {
 
 function changesAt({ events }: Process): number {
   return events.filter(({ type }) => type === "configurationChanged").length;
+}
+
+function delaysOf({ events }: Process): unknown[] {
+  return events.filter((event) => "code" in event && event.code === "QUORATE_CLOSE_DELAYED");
 }
 
 describe("joining", () => {
@@ -277,6 +281,38 @@ describe("close", () => {
     await site.settle(closed);
     await site.run(500);
     expect(members()).toBe("ade/");
+  });
+
+  test.each([
+    ["leader", 0],
+    ["follower", 1],
+  ] as const)("a %s that's needed for a majority says so once", async (_, position) => {
+    const voters = await bootstrap();
+    await voters[2].close();
+    await site.settle(voters[position].close(graceful));
+    expect(delaysOf(voters[position])).toMatchObject([
+      { detail: expect.stringContaining("needed for a majority") },
+    ]);
+  });
+
+  test("a voter that's waiting for a learner doesn't blame the majority", async () => {
+    const [, , c] = await bootstrap();
+    site.tamper = (sent) => (sent.to === "d" && sent.type === "appendRequest" ? undefined : sent);
+    await start("d");
+    await site.run(1500);
+    expect(await durationOf(c.close(graceful))).toBeGreaterThan(3000);
+    expect(delaysOf(c)).toEqual([]);
+  });
+
+  test.each([1, 3])("%i voters don't wait for a learner they never heard from", async (count) => {
+    const voters = await bootstrap();
+    await (await join("d")).close();
+    await closeAll(voters);
+    const restarted: Process[] = [];
+    for (const voter of voters) restarted.push(await site.restart(voter, automatic));
+    await site.settle(Promise.all(restarted.map((voter) => voter.ready())));
+    const closing = restarted.slice(0, count).map((voter) => voter.close(graceful));
+    expect(await durationOf(Promise.all(closing))).toBeLessThan(200);
   });
 
   test("a learner waits until it has been removed", async () => {

@@ -52,6 +52,7 @@ export function clusterView(
       isVoter: configuration.voters.includes(peer.id),
       voters: announcement?.voters,
       leaving: announcement?.leaving,
+      isKnown: announcement !== undefined,
       silentMs: peer.silentMs,
       lastContactMs: peer.lastContactMs,
       responds,
@@ -62,7 +63,7 @@ export function clusterView(
   const isVoter = configuration.voters.includes(id);
   const upToDate = { silentMs: 0, lastContactMs: 0, responds: true, isCaughtUp: true };
   return {
-    leader: { id, isVoter, voters, leaving, ...upToDate },
+    leader: { id, isVoter, voters, leaving, isKnown: true, ...upToDate },
     followers: byLog.map(viewOf),
     joiners: joinersOf(node, nowMs),
     contactTimeoutMs,

@@ -7,7 +7,8 @@
 // caller is responsible for the timeout.
 
 import type { NodeId, RaftStatus } from "@quorate/core";
-import { membersOf } from "@quorate/core/internal";
+import { votersOf } from "@quorate/core/internal";
+import type { Loop } from "../../loop/loop.ts";
 import type { Leaving } from "../announcements/announcement.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
 import {
@@ -30,11 +31,15 @@ const TIMEOUTS_WITHOUT_LEADER = 3;
  * needs this leader.
  */
 const RETRY_TRANSFERS_MS = 1000;
+/** A routine handover takes less time than this, so it doesn't log anything. */
+const REPORT_AFTER_MS = 1000;
 
 export class Departure {
   readonly #node: LocalNode;
   readonly #peers: PeerRegistry;
+  readonly #loop: Pick<Loop, "publish">;
   #leaving: Leaving | undefined;
+  #reportAtMs = Number.POSITIVE_INFINITY;
   #waiting: (() => void)[] = [];
   /** The index of the last entry that this node appended as leader while it was leaving. */
   #ledUntilIndex: number | undefined;
@@ -45,9 +50,10 @@ export class Departure {
   readonly #transferTerms = new Map<NodeId, number>();
   #lastTransferAtMs = Number.NEGATIVE_INFINITY;
 
-  constructor(node: LocalNode, peers: PeerRegistry) {
+  constructor(node: LocalNode, peers: PeerRegistry, loop: Pick<Loop, "publish">) {
     this.#node = node;
     this.#peers = peers;
+    this.#loop = loop;
   }
 
   get leaving(): Leaving | undefined {
@@ -65,6 +71,7 @@ export class Departure {
   begin(step: Leaving, nowMs: number): Promise<void> {
     checkPeers(this.#node, nowMs);
     this.#leaving = this.#leaving === "cluster" ? "cluster" : step;
+    this.#reportAtMs = nowMs + REPORT_AFTER_MS;
     return new Promise((resolve) => this.#waiting.push(resolve));
   }
 
@@ -89,7 +96,22 @@ export class Departure {
         : this.#tickAsFollower(status, { leaderlessMs, nowMs });
     if (!mustWait || this.#areAllLeaving(status, nowMs)) {
       this.end();
+    } else if (this.isWaiting && nowMs >= this.#reportAtMs && this.#holdsMajority(status, nowMs)) {
+      this.#reportAtMs = Number.POSITIVE_INFINITY;
+      const detail = `node "${status.id}" is delaying its exit because it's needed for a majority`;
+      this.#loop.publish({ type: "incident", code: "QUORATE_CLOSE_DELAYED", detail });
     }
+  }
+
+  /** Only the leader knows why a voter can't leave yet, so a follower has to work it out. */
+  #holdsMajority({ id, configuration }: RaftStatus, nowMs: number): boolean {
+    const { voters, learners } = configuration;
+    if (this.#node.voters === undefined || !voters.includes(id)) return false;
+    const staying = voters.filter(
+      (voter) => this.#peers.isReplying(voter, nowMs) && !this.#isLeaving(voter),
+    );
+    // Without a learner, the node can't be waiting for a replacement.
+    return learners.length === 0 || 2 * staying.length <= voters.length;
   }
 
   /** Tries to transfer leadership (thesis 3.10). Returns true if this node has to keep running. */
@@ -159,9 +181,14 @@ export class Departure {
   }
 
   #areAllLeaving({ id, configuration }: RaftStatus, nowMs: number): boolean {
-    const others = membersOf(configuration).filter((member) => member !== id);
-    const leaves = (other: NodeId) =>
-      contactOf(this.#node, other)?.announcement.leaving !== undefined;
-    return others.every(leaves) && joinersOf(this.#node, nowMs).length === 0;
+    // A learner that we've never heard from is probably gone, and won't announce anything.
+    const learners = configuration.learners.filter((each) => contactOf(this.#node, each));
+    const others = [...votersOf(configuration), ...learners].filter((member) => member !== id);
+    const areLeaving = others.every((other) => this.#isLeaving(other));
+    return areLeaving && joinersOf(this.#node, nowMs).length === 0;
+  }
+
+  #isLeaving(id: NodeId): boolean {
+    return contactOf(this.#node, id)?.announcement.leaving !== undefined;
   }
 }

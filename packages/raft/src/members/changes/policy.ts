@@ -15,6 +15,8 @@ export type MemberView = {
   /** The member's own `voters` option. */
   readonly voters: number | undefined;
   readonly leaving: Leaving | undefined;
+  /** False if this process has never heard from the member. */
+  readonly isKnown: boolean;
   /** How long a response has been overdue, not counting the gaps between idle heartbeats. */
   readonly silentMs: number;
   /** The time since the member last responded, including the gaps between idle heartbeats. */
@@ -115,7 +117,7 @@ export function learnerChanges(view: ClusterView): readonly MembershipChange[] {
 /** Returns true if the cluster still needs a leaving member to keep running. */
 export function isNeeded(member: MemberView, view: ClusterView): boolean {
   const members = membersOf(view);
-  const staying = members.filter((each) => stays(each, view));
+  const staying = members.filter((each) => stays(each, view) && (each.isVoter || each.isKnown));
   if (staying.length + view.joiners.length === 0) {
     return false;
   }
