@@ -7,7 +7,6 @@ import {
   type Condition,
   type DurableStateMachine,
   type EntryId,
-  type Incident,
   QuorateError,
   type Random,
   type SnapshotParts,
@@ -38,7 +37,6 @@ export type ReplicatedStateParts = GuardOptions & {
   readonly around?: (<T>(run: () => T) => T) | undefined;
   readonly onCommandFailed: (failure: CommandFailure) => void;
   readonly onCondition: (condition: Condition) => void;
-  readonly onIncident?: (incident: Incident) => void;
 };
 
 /** Size statistics for the replicated state. */

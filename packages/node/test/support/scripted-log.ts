@@ -149,6 +149,7 @@ export class Member {
   readonly layer: CallLayer;
   readonly tables: TableEngine;
   readonly warnings: string[] = [];
+  readonly incidents: string[] = [];
   readonly pausesMs: number[] = [];
   readonly #log: ScriptedLog;
 
@@ -165,6 +166,7 @@ export class Member {
       random: seededRandom(1),
       timeLimit: options.timeLimit ?? ((run) => run()),
       onCondition: (condition) => this.warnings.push(fullCodeOf(condition)),
+      onIncident: ({ detail }) => this.incidents.push(detail),
     });
     this.layer.connect({
       propose: (data) =>

@@ -248,7 +248,8 @@ async function runRequest(
   let name: CallIdentity = callIdentityOf(c) ?? {};
   const audit = scope.isAdminRoute ? undefined : scope.caller.requireCommands(calls);
   const traceparents = traceparentsOf(traceparent);
-  const options = { hasLeft, forward: wantsRedirect(c) ? undefined : "retry" } as const;
+  const redirects = wantsRedirect(c) && !isLeader(node);
+  const options = { hasLeft, forward: redirects ? undefined : "retry" } as const;
   let result: CallResult;
   let stage: Stage = "denied";
   try {

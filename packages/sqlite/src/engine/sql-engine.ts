@@ -25,13 +25,14 @@ import { committedRecords } from "../replication/committed-pages.ts";
 import { emptySummary, type Summary, summaryOfSnapshot } from "../replication/summary.ts";
 import { sqlErrorOf } from "../sql/errors.ts";
 import type { Result, Statement } from "../sql/statement.ts";
+import { withoutValues } from "../sql/without-values.ts";
 import { isShortage } from "../wal/open-file.ts";
 import type { SharedView } from "../wal/shared-view.ts";
 import { Applier, type ApplierSettings, diskFull } from "./applier.ts";
 import { OpenReplica, type ReplicaSettings } from "./open-replica.ts";
 import { failed } from "./completions.ts";
 import type { Pin, ReadView } from "./read-views.ts";
-import { decodeRequest, type SqlRequest } from "./requests.ts";
+import { decodePayload, decodeRequest, type SqlRequest } from "./requests.ts";
 import { Throttle } from "./throttle.ts";
 import type { Holder, Loss } from "./write-lock.ts";
 
@@ -247,6 +248,14 @@ export class SqlEngine implements Engine {
     // Log permanent rejections, so that a delayed duplicate of the request can't run later.
     // Temporary rejections must not be logged.
     return { completion: failed(rejection), revisions: 0, isProvisional: rejection.retryable };
+  }
+
+  describe(request: Uint8Array): { name: string; isBuiltIn: boolean } {
+    const { type, payload } = decodeRequest(request);
+    if (type !== "write" && type !== "execute") return { name: type, isBuiltIn: true };
+    const work = decodePayload(type, payload);
+    const statements = "statements" in work ? work.statements : work;
+    return { name: withoutValues(statements.map(({ sql }) => sql).join("; ")), isBuiltIn: false };
   }
 
   runDue(): number {

@@ -77,6 +77,8 @@ export type Engine<Query = never, Result = unknown> = {
    * completion. `limitMs`, if set, is how long the caller allows the call to block the leader.
    */
   run(request: Uint8Array, context: EngineContext, limitMs?: number): EngineRun;
+  /** Names a call without its input, and says whether it's Quorate's own. Throws if malformed. */
+  describe?(request: Uint8Array): { readonly name: string; readonly isBuiltIn: boolean };
   /**
    * The earliest `elapsedMs` at which `runDue` will have work to do, including work scheduled by
    * pending writes. `Infinity` if nothing is scheduled.

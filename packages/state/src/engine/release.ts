@@ -24,6 +24,7 @@ export type OpenTables = Record<string, WritableTable<Data>>;
 /** A command, query or `onRestore` hook, along with the tables to pass to it. */
 export type UserFunction = {
   readonly run: (tables: OpenTables, input: unknown, context: Context) => unknown;
+  readonly kind: Definition["kind"];
   readonly tables: readonly {
     readonly alias: string;
     readonly name: string;
@@ -114,6 +115,7 @@ function restoreHookOf(definition: Definition): UserFunction[] {
 function bind(run: unknown, definition: Definition): UserFunction {
   return {
     run: run as UserFunction["run"], // type-checked against these tables by `defineState`
+    kind: definition.kind,
     tables: Object.entries(definition.tables).map(([alias, { name }]) => ({
       alias,
       name,

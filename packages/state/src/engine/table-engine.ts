@@ -5,7 +5,7 @@
 import { type Condition, QuorateError } from "@quorate/contracts";
 import { inEmptyContext } from "@quorate/contracts/internal";
 import type { State } from "../definition/definition.ts";
-import { type Call, emptyQuery } from "../protocol/call.ts";
+import { type Call, callsIn, decodeBody, emptyQuery } from "../protocol/call.ts";
 import { rejectedWith } from "../protocol/completion.ts";
 import { type Checksum, isSameChecksum } from "../store/checksum.ts";
 import type { ReadObserver } from "../watches/read-observer.ts";
@@ -16,7 +16,7 @@ import { describeChecksum } from "./effects.ts";
 import type { Engine, EngineContext, EngineRun } from "./engine.ts";
 import { expireSlice } from "./expiry.ts";
 import { releaseOutdated, unknownName } from "./failures.ts";
-import { type MigrationStatus, migrationStatus } from "./migrations.ts";
+import { migratePath, type MigrationStatus, migrationStatus } from "./migrations.ts";
 import { PendingState } from "./pending-state.ts";
 import { runQuery } from "./queries.ts";
 import { type Release, releaseOf, storedNamesOf } from "./release.ts";
@@ -102,6 +102,13 @@ export class TableEngine implements Engine<Call> {
     }
     const pending = this.#pending;
     return this.#around(() => this.#runner.run(request, pending, context));
+  }
+
+  describe(request: Uint8Array): { name: string; isBuiltIn: boolean } {
+    const paths = [...new Set(callsIn(decodeBody(request)).map(({ path }) => path))];
+    const isLock = (path: string) => this.#release.commands.get(path)?.kind === "locks";
+    const isBuiltIn = paths.every((path) => path === migratePath || isLock(path));
+    return { name: paths.join(", "), isBuiltIn };
   }
 
   get nextDueMs(): number {

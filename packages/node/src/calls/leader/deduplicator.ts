@@ -102,7 +102,8 @@ export class Deduplicator {
         `(\`maxResultBytes\` is ${maxResultBytes})`;
       return rejected("QUORATE_BUSY", message, { maxResultBytes });
     }
-    return requestId === undefined ? byKey : byId;
+    // Fall back to the key's start record, or a new sequence number would let a call skip its hold.
+    return byId.started === undefined ? byKey : byId;
   }
 
   saveById({ session, sequence, acknowledgedBelow }: RequestId, result: CachedResult): void {

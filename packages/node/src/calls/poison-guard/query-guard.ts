@@ -4,7 +4,7 @@
 // never finishes would eventually hang every node. To prevent this, the client marks those attempts
 // as retries, and they run under the same time limit as retried commands.
 
-import { type Clock, type Incident, QuorateError } from "@quorate/contracts";
+import { type Clock, QuorateError } from "@quorate/contracts";
 import type { Call } from "@quorate/state";
 import type { GuardOptions } from "./poison-guard.ts";
 import { MAX_TIMEOUTS, TIME_LIMIT_MS, type TimeLimit, vmTimeLimit } from "./time-limit.ts";
@@ -14,7 +14,6 @@ import type { LongWork } from "../../worker/long-work.ts";
 type GuardParts = GuardOptions & {
   readonly clock: Clock;
   readonly longWork: LongWork;
-  readonly onIncident?: (incident: Incident) => void;
 };
 
 export class QueryGuard {

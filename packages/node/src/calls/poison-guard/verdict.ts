@@ -1,7 +1,9 @@
 // Decides whether a call may have crashed a leader, based on its start record.
 
+import { printable } from "@quorate/contracts/adapter-kit";
 import { type CallRequest, type Completion, rejectedWith } from "@quorate/state/protocol";
 import type { CachedResult } from "../format/cache-changes.ts";
+import type { NewCall } from "../leader/running-call.ts";
 import { MAX_TIMEOUTS, TIME_LIMIT_MS } from "./time-limit.ts";
 
 /**
@@ -47,12 +49,26 @@ export function verdictOn(request: CallRequest, evidence: Evidence): Verdict {
   return (started.lostStarts ?? 0) > 0 && ledMs < HOLD_MS ? "heldBack" : "needsStart";
 }
 
-export function heldBackRejection(): Completion {
+/**
+ * Only an application's commands get `details.holdMs`, which makes their callers stop retrying if
+ * they time out during the hold (see `Attempts`). Quorate's own calls must never give up.
+ */
+export function heldBackRejection(call: NewCall, ledMs: number) {
+  const { name = "unknown", isBuiltIn = true } = descriptionOf(call) ?? {};
+  const command = printable(name);
   const message =
-    "this call is on hold because two leaders in a row failed to finish it. It can run again " +
-    `${HOLD_MS} ms after the last election. If the leaders crashed, check whether the ` +
-    "call uses too much memory";
-  return rejectedWith("QUORATE_BUSY", message, { reason: "earlierLeader" });
+    `command "${command}" may be crashing nodes, because two leaders in a row failed to finish ` +
+    `it. It's on hold until ${HOLD_MS} ms after the last election`;
+  const hold = isBuiltIn ? {} : { holdMs: HOLD_MS - ledMs };
+  return rejectedWith("QUORATE_BUSY", message, { reason: "earlierLeader", command, ...hold });
+}
+
+function descriptionOf({ engine, request }: NewCall) {
+  try {
+    return engine.describe?.(request.body);
+  } catch {
+    return undefined; // a malformed request mustn't stop the leader
+  }
 }
 
 export function poisonRejection(): Completion {
