@@ -53,7 +53,7 @@ export function verdictOn(request: CallRequest, evidence: Evidence): Verdict {
  * Only an application's commands get `details.holdMs`, which makes their callers stop retrying if
  * they time out during the hold (see `Attempts`). Quorate's own calls must never give up.
  */
-export function heldBackRejection(call: NewCall, ledMs: number) {
+export function heldBackRejection(call: NewCall, ledMs: number): ReturnType<typeof rejectedWith> {
   const { name = "unknown", isBuiltIn = true } = descriptionOf(call) ?? {};
   const command = printable(name);
   const message =
