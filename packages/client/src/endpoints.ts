@@ -1,4 +1,20 @@
-// Tracks the order in which a client tries its endpoints.
+// Tracks the order in which a client tries its endpoints, and recognizes the ones that are bad.
+
+import { fullCodeOf, type QuorateError } from "@quorate/contracts";
+
+const aboutEndpoint =
+  /^QUORATE_(?:RESPONSE_INVALID|TLS_FAILED|REQUEST_INVALID\/route|FORBIDDEN\/(?:host|origin))/;
+
+/**
+ * Returns true if a non-retryable error is about the endpoint rather than the request, as with a
+ * misconfigured proxy. Another endpoint may still work, so it's only final once they're all bad.
+ */
+export function isBadEndpoint(error: QuorateError | undefined): boolean {
+  if (error === undefined || error.retryable) return false;
+  const code = fullCodeOf(error);
+  const isGarbled = code === "QUORATE_INPUT_INVALID/malformedBytes" && error.outcome === "unknown";
+  return isGarbled || aboutEndpoint.test(code);
+}
 
 export class Endpoints {
   /** The configured endpoints, with recently failed ones at the end. Never empty. */

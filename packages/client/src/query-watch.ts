@@ -6,6 +6,7 @@ import { rethrowAtCaller } from "@quorate/contracts/internal";
 import { type Call, type Data, isSameData } from "@quorate/state";
 import { unwrap, decodeResult, encodeCall } from "@quorate/state/protocol";
 import type { ClientCalls } from "./calls.ts";
+import { isBadEndpoint } from "./endpoints.ts";
 import { lost, type Receiver, type Sent } from "./links/link.ts";
 import type { ClientWatchOptions, WatchStatus } from "./options.ts";
 import { encodeRequest, markReadAsRetry } from "./protocol/requests.ts";
@@ -19,6 +20,8 @@ type Outage = {
   attempts: number;
   /** The number of attempts that timed out without any response. */
   silences: number;
+  /** The most recent error from each endpoint. */
+  readonly errors: Map<string, QuorateError>;
 };
 
 /**
@@ -107,21 +110,23 @@ export class QueryWatch implements Receiver {
     }
   }
 
-  /** Backs off and then retries on the next node, unless the error isn't retryable. */
+  /** Backs off and then retries on the next node, unless no endpoint can serve the watch. */
   onLost(cause: QuorateError): void {
     if (this.#ending !== undefined) return;
     if (cause.code === "QUORATE_CLUSTER_CHANGED") {
       this.#calls.onClusterChanged(cause, this.#endpoint);
     }
-    if (!cause.retryable) {
+    const { endpoints, watchRetries, watchStream } = this.#calls;
+    const outage = this.#currentOutage();
+    outage.errors.set(this.#endpoint, cause);
+    const areAllBad = endpoints.order.every((each) => isBadEndpoint(outage.errors.get(each)));
+    if (isBadEndpoint(cause) ? areAllBad : !cause.retryable) {
       this.#end(cause);
       return;
     }
-    const { endpoints, watchRetries, watchStream } = this.#calls;
     const { timeoutMs = Infinity } = this.#options;
     this.#leaveNode();
     endpoints.putLast(this.#endpoint);
-    const outage = this.#currentOutage();
     if (outage.attempts > 0) this.#calls.tryOtherConnection(this.#endpoint);
     const retry = (lateMs: number): void => {
       // The timer fires late if the device was asleep. We didn't try any nodes during that time, so
@@ -150,7 +155,8 @@ export class QueryWatch implements Receiver {
   }
 
   #currentOutage(): Outage {
-    this.#outage ??= { sinceMs: this.#calls.clock.now(), attempts: 0, silences: 0 };
+    const { clock } = this.#calls;
+    this.#outage ??= { sinceMs: clock.now(), attempts: 0, silences: 0, errors: new Map() };
     return this.#outage;
   }
 

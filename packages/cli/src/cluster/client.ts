@@ -2,7 +2,6 @@
 // changes the replicated state goes through this client.
 
 import { connect, type FetchFunction, type StateClient } from "@quorate/client";
-import { fullCodeOf } from "@quorate/contracts";
 import type { State } from "@quorate/state";
 import type { Cli } from "../program/cli.ts";
 
@@ -19,30 +18,19 @@ export function connectClient<S extends State>(cli: Cli): StateClient<S> {
 }
 
 /**
- * Returns a `fetch` that lets a request move on to another node after a credentials error.
+ * Returns a `fetch` that lets a request move on to another node if its token is rejected.
  *
- * During a token or certificate rotation, only some of the nodes have the new files. The first
- * rejection from each node is therefore reported as a refused connection, so that the client tries
- * the others.
+ * During a token rotation, only some of the nodes have the new files. The first rejection from each
+ * node is therefore reported as a refused connection, so that the client tries the others.
  */
 export function fetchFromAnyNode(cli: Cli, endpoints = cli.endpoints()): FetchFunction {
   const notRejectedYet = new Set(endpoints);
-  const skipOnce = (url: string, reason: string): void => {
-    const endpoint = [...notRejectedYet].find((each) => url.startsWith(`${each}/`));
-    if (endpoint === undefined || notRejectedYet.size === 1) return;
-    notRejectedYet.delete(endpoint);
-    throw Object.assign(new Error(reason), { code: "ECONNREFUSED" });
-  };
   return async (url, init) => {
-    const response = await cli.fetch(url, init).catch((error: unknown) => {
-      const isUntrusted = fullCodeOf(error) === "QUORATE_TLS_FAILED/certificateRejected";
-      if (isUntrusted) skipOnce(url, "the node's certificate isn't trusted");
-      if (fullCodeOf(error) === "QUORATE_TLS_FAILED/required") {
-        skipOnce(url, "the token can only be sent over TLS");
-      }
-      throw error;
-    });
-    if (response.status === 401) skipOnce(url, "the node rejected the token");
-    return response;
+    const response = await cli.fetch(url, init);
+    if (response.status !== 401) return response;
+    const endpoint = [...notRejectedYet].find((each) => url.startsWith(`${each}/`));
+    if (endpoint === undefined || notRejectedYet.size === 1) return response;
+    notRejectedYet.delete(endpoint);
+    throw Object.assign(new Error("the node rejected the token"), { code: "ECONNREFUSED" });
   };
 }

@@ -8,6 +8,7 @@
 import { QuorateError } from "@quorate/contracts";
 import type { Cli } from "../program/cli.ts";
 import { firstToFinish, repeatForBalancer } from "./hedge.ts";
+import { sendJson } from "./http.ts";
 
 const MAX_WAIT_MS = 10_000;
 /**
@@ -21,22 +22,23 @@ const MAX_LAG_MS = 2000;
  * `QUORATE_UNREACHABLE` if they're all hung.
  */
 export async function skipHungEndpoints(cli: Cli): Promise<readonly string[]> {
-  const hung = await findHungEndpoints(cli, cli.endpoints());
+  const { hung, nodes } = await probe(cli, cli.endpoints());
   const others = cli.endpoints().filter((endpoint) => !hung.includes(endpoint));
   if (others.length === 0) throw hungError(hung);
   for (const endpoint of hung) {
     cli.io.stderr(`Warning: skipping ${endpoint} because it isn't responding.\n`);
   }
-  return others;
+  // Start with the known nodes, because a proxy's response can leave a change's outcome unknown.
+  return others.toSorted((a, b) => Number(nodes.has(b)) - Number(nodes.has(a)));
 }
 
 /** Rejects with `QUORATE_UNREACHABLE` if the endpoint is hung. */
 export async function rejectIfHung(cli: Cli, endpoint: string): Promise<void> {
-  const hung = await findHungEndpoints(cli, [endpoint]);
+  const { hung } = await probe(cli, [endpoint]);
   if (hung.length > 0) throw hungError(hung);
 }
 
-async function findHungEndpoints(cli: Cli, endpoints: readonly string[]): Promise<string[]> {
+async function probe(cli: Cli, endpoints: readonly string[]) {
   const waitMs = Math.min(cli.timeoutMs(), MAX_WAIT_MS);
   // If the timeout is short, leave most of it for the actual request.
   const lagMs = Math.min(waitMs / 2, MAX_LAG_MS);
@@ -44,33 +46,28 @@ async function findHungEndpoints(cli: Cli, endpoints: readonly string[]): Promis
   const timers = [setTimeout(timeout.resolve, waitMs)];
   const requests = new AbortController();
   const pending = new Set(endpoints);
+  const nodes = new Set<string>();
   const probes = endpoints.map(async (endpoint) => {
     // Behind a load balancer, the next request will reuse whichever connection responded here.
     const attempts = repeatForBalancer(cli, (signal) =>
       requestStatus(cli, endpoint, AbortSignal.any([signal, requests.signal])),
     );
-    const hasStatus = await firstToFinish(attempts);
-    if (hasStatus) timers.push(setTimeout(timeout.resolve, lagMs));
+    if (await firstToFinish(attempts)) {
+      nodes.add(endpoint);
+      timers.push(setTimeout(timeout.resolve, lagMs));
+    }
     pending.delete(endpoint);
   });
   await Promise.race([Promise.all(probes), timeout.promise]);
   for (const timer of timers) clearTimeout(timer);
   requests.abort();
-  return [...pending];
+  return { hung: [...pending], nodes };
 }
 
-/**
- * Returns false on any failure. Errors can be ignored here, because the real request will report
- * them.
- */
+/** Resolves with false on any failure, which is left for the real request to report. */
 async function requestStatus(cli: Cli, endpoint: string, signal: AbortSignal): Promise<boolean> {
-  try {
-    const response = await cli.fetch(`${endpoint}/v1/status`, { signal, redirect: "manual" });
-    await response.text();
-    return response.ok;
-  } catch {
-    return false;
-  }
+  const response = sendJson(cli.fetch, { endpoint, path: "/v1/status", signal });
+  return (await response.catch(() => undefined)) !== undefined;
 }
 
 function hungError(endpoints: readonly string[]): QuorateError {
