@@ -48,7 +48,7 @@ const english = {
     leaderDisconnected:
       "When the leader disconnects, followers start elections early, in ID order.",
     steppedDown:
-      "This happens when a leader loses its majority, its disk stalls or a new term starts.",
+      "This happens when a leader loses its majority, it holds up calls or a new term starts.",
     transfer: "A transfer doesn't wait for the election timeout.",
   },
   asked: (id: string, ids: string) => `${id} asked ${ids}`,
@@ -106,7 +106,7 @@ const texts = translated(english, {
     start: "每个节点启动时都是跟随者。",
     leaderSilent: "它的选举计时器到期了。选举超时是随机的，所以通常有一个节点先发起选举。",
     leaderDisconnected: "连接断开后，跟随者按 ID 顺序提前发起选举。",
-    steppedDown: "领导者在失去多数派、磁盘停顿或出现更高任期时会退位。",
+    steppedDown: "领导者在失去多数派、拖慢调用或出现更高任期时会退位。",
     transfer: "移交不必等待选举超时。",
   },
   asked: (id, ids) => `${id} 询问了 ${ids}`,

@@ -2,6 +2,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/raft";
+import { CANNOT_FORWARD } from "@quorate/raft/internal";
 import { beforeEach, expect, test } from "vitest";
 import { FakeService } from "../support/fake-service.ts";
 
@@ -154,4 +155,12 @@ test("a reason that is a sentence gets no second full stop", async () => {
   expect((await service.request("GET", "/readyz")).json["detail"]).toBe(
     'Node "n1" is not ready: n1 was removed.',
   );
+});
+
+test("a node that can't forward writes isn't ready, even if writes are optional", async () => {
+  service.rejections = [CANNOT_FORWARD];
+  expect(await service.request("GET", "/readyz?writes=optional")).toMatchObject({
+    status: 503,
+    json: { reasons: [CANNOT_FORWARD] },
+  });
 });

@@ -53,6 +53,7 @@ export class FakeService {
   /** While set, proposals wait for it. */
   gate: Promise<void> | undefined;
   draining = false;
+  rejections: readonly string[] = [];
   /** The diagnosis that the node reports. */
   explanation: string | undefined;
   /** The snapshot that the node returns. */
@@ -154,7 +155,7 @@ export class FakeService {
       runQuery: (call: Call, options: QueryOptions) => raft.query(call, options),
       dataDirectory: undefined,
       addWriteObserver() {},
-      writeRejections: () => Promise.resolve([]),
+      writeRejections: () => Promise.resolve(this.rejections),
       leaderView: () => Promise.resolve(undefined),
       takeSnapshot: () => Promise.resolve(this.snapshot?.snapshot),
       openSnapshot: () => Promise.resolve(this.snapshot),

@@ -5,7 +5,7 @@
 // ready until it has caught up with the leader and its vote counts towards the quorum.
 
 import { codeOf } from "@quorate/contracts";
-import { isInPlace, joinLines } from "@quorate/raft/internal";
+import { CANNOT_FORWARD, isInPlace, joinLines } from "@quorate/raft/internal";
 import { type Context, Hono } from "hono";
 import * as v from "valibot";
 import { catchUp } from "../../node/catch-up.ts";
@@ -101,6 +101,8 @@ async function readinessOf(service: Service): Promise<Readiness> {
     readReasons(service),
     service.node.writeRejections(),
   ]);
+  // A node that can't forward writes should leave the load balancer, because other nodes can.
+  if (rejections.includes(CANNOT_FORWARD)) return { reads: [...reads, CANNOT_FORWARD], writes: [] };
   return { reads, writes: writeReasons(service, rejections) };
 }
 
