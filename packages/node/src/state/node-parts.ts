@@ -17,8 +17,6 @@ export type NodeParts = {
   readonly snapshots: SnapshotStore | undefined;
   readonly peers: StateRaft["peerCalls"];
   readonly clock: Clock;
-  /** Returns the current time in milliseconds since the Unix epoch. */
-  readonly wallClock: () => number;
   /** Aborted when the node is closed or fails. If it failed, the abort reason is the error. */
   readonly ending: AbortController;
   readonly publish: Publish;

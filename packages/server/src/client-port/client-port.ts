@@ -26,10 +26,6 @@ export class ClientPort {
     this.#shared = { ...parts, clusterName: node.cluster, nodeId: node.id, handler, unread };
   }
 
-  get connections(): number {
-    return this.#connections.size;
-  }
-
   /** Accepts a connection and returns the handlers for its channel's events. */
   accept(channel: ByteChannel, remote: Remote = {}): ByteChannelEvents {
     const { maxConnections } = this.#shared.limits;

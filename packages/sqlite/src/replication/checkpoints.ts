@@ -22,8 +22,6 @@ const OVERLOAD_FACTOR = 4;
 const BEHIND_FACTOR = 3;
 
 export class Checkpoints {
-  /** The number of checkpoints started so far. Any of them may have modified the database file. */
-  begun = 0;
   readonly #versions: Versions;
   readonly #dueFrames: () => number;
   /**
@@ -118,7 +116,6 @@ export class Checkpoints {
         yield encodeRecord({ ...version, page });
       }
     }
-    this.begun += 1;
     this.#isInProgress = true;
     this.#hasMissedTrim = this.#storedFrames > 0;
     const end = (isStored: boolean): void => {

@@ -60,12 +60,6 @@ export class RecordStore {
     return this.#live.checksum;
   }
 
-  /** The earliest deadline, or `Infinity` if no record has one. */
-  get nextDeadlineMs(): number {
-    const first = this.#live.byDeadline.first();
-    return first === NONE ? Infinity : (this.#live.records.deadlineOf(first) ?? Infinity);
-  }
-
   /** Returns the named table, creating it if necessary. Empty tables are omitted from snapshots. */
   table(name: string): RecordTable {
     let table = this.#tables.get(name);

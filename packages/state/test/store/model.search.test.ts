@@ -163,7 +163,6 @@ function expectContent(store: RecordStore, entries: readonly Entry[]): void {
     )
     .toSorted((a, b) => a.deadlineMs - b.deadlineMs);
   expect([...store.byDeadline()]).toEqual(deadlines);
-  expect(store.nextDeadlineMs).toBe(deadlines[0]?.deadlineMs ?? Infinity);
 }
 
 function keysIn({ first, count }: { first: number; count: number }): string[] {
