@@ -1,8 +1,9 @@
 // Builds a `SnapshotStore` on top of simple block storage. It takes care of what every adapter
 // would otherwise have to implement: call ordering, validation, checksums and failure handling.
 
-import { codeOf, QuorateError } from "../errors.ts";
+import { codeOf } from "../errors.ts";
 import { serialQueue } from "../internal/serial-queue.ts";
+import { checkContent, checkNotStale, guardReader } from "../internal/snapshot-guards.ts";
 import * as schema from "./schema.ts";
 import { isCount } from "./whole-number.ts";
 import type {
@@ -13,7 +14,7 @@ import type {
   SnapshotWriter,
 } from "../snapshot-store.ts";
 import { crc32 } from "./crc32.ts";
-import { outOfRange, snapshotCorrupt, storeClosed, writeRejected } from "./store-errors.ts";
+import { storeClosed, writeRejected } from "./store-errors.ts";
 import { StoreLifecycle } from "./store-lifecycle.ts";
 
 /**
@@ -121,7 +122,7 @@ class DiskSnapshotStore implements SnapshotStore {
     return this.#inTurn(async () => {
       const disk = this.#lifecycle.use();
       checkPosition(position);
-      this.#checkNotStale(position.index);
+      checkNotStale(position.index, this.#latestIndex);
       const draft = await this.#orFail(disk.begin(position));
       return this.#writer(position, draft, new Blocks(disk, draft));
     });
@@ -168,14 +169,12 @@ class DiskSnapshotStore implements SnapshotStore {
       });
     const commit: SnapshotWriter["commit"] = async (expected) => {
       const stored = { ...position, sizeBytes: blocks.sizeBytes, checksum: blocks.checksum };
-      if (expected !== undefined && describe(expected) !== describe(stored)) {
-        const file = `The snapshot at index ${position.index} for "${this.#path}"`;
-        throw snapshotCorrupt({ file, expected: describe(expected), found: describe(stored) });
-      }
+      const file = `The snapshot at index ${position.index} for "${this.#path}"`;
+      checkContent(file, stored, expected);
       await this.#orFail(blocks.flush().then(() => draft.finish?.(stored)));
       await this.#inTurn(async () => {
         if (this.#lifecycle.failure !== undefined) throw this.#lifecycle.failure;
-        this.#checkNotStale(stored.index);
+        checkNotStale(stored.index, this.#latestIndex);
         // Never discard the draft after this point, because even a failed install may have taken
         // effect.
         await this.#orFail(draft.install(stored)).finally(() => this.#closers.delete(abort));
@@ -195,52 +194,18 @@ class DiskSnapshotStore implements SnapshotStore {
   }
 
   #reader(source: SnapshotReader): SnapshotReader {
-    const { snapshot } = source;
-    const reads = new Set<Promise<unknown>>();
-    let closing: Promise<void> | undefined;
-    const release = async (): Promise<void> => {
-      await Promise.allSettled(reads);
-      await source.close().catch(() => undefined);
-      this.#closers.delete(close);
-    };
-    const close = (): Promise<void> => {
-      closing ??= release();
-      return closing;
-    };
-    const read: SnapshotReader["read"] = async (offsetBytes, lengthBytes) => {
-      this.#lifecycle.use();
-      if (closing !== undefined) throw storeClosed(this.#path);
-      if (!isCount(offsetBytes) || !isCount(lengthBytes)) {
-        throw outOfRange(`${lengthBytes} bytes at snapshot offset ${offsetBytes}`);
-      }
-      const inside = Math.min(lengthBytes, snapshot.sizeBytes - offsetBytes);
-      if (inside <= 0) return new Uint8Array(0);
-      // Corruption only affects this snapshot. Keep the store usable so that a new snapshot can
-      // replace the corrupted one.
-      const reading = this.#orFail(source.read(offsetBytes, inside), "QUORATE_SNAPSHOT_CORRUPT");
-      reads.add(reading);
-      return reading.finally(() => reads.delete(reading));
-    };
-    this.#closers.add(close);
-    return { snapshot, read, close };
+    // Corruption only affects this snapshot. Keep the store usable so that a new snapshot can
+    // replace the corrupted one.
+    const onError = (error: unknown) =>
+      codeOf(error) === "QUORATE_SNAPSHOT_CORRUPT" ? error : this.#lifecycle.fail(error);
+    const owner = { path: this.#path, lifecycle: this.#lifecycle, closers: this.#closers, onError };
+    return guardReader(source, owner);
   }
 
-  /**
-   * Marks the whole store as failed if `work` rejects, unless the error's code is `toleratedCode`.
-   */
-  #orFail<Result>(work: Promise<Result>, toleratedCode = "QUORATE_STORAGE_FULL"): Promise<Result> {
+  /** Marks the whole store as failed if `work` rejects, unless the disk is just full. */
+  #orFail<Result>(work: Promise<Result>): Promise<Result> {
     return work.catch((error: unknown) => {
-      throw codeOf(error) === toleratedCode ? error : this.#lifecycle.fail(error);
-    });
-  }
-
-  #checkNotStale(index: number): void {
-    const latestIndex = this.#latestIndex;
-    if (index > latestIndex) return;
-    throw new QuorateError({
-      code: "QUORATE_SNAPSHOT_STALE",
-      message: `Index ${index} is already covered by the latest snapshot, at index ${latestIndex}.`,
-      details: { index, latestIndex },
+      throw codeOf(error) === "QUORATE_STORAGE_FULL" ? error : this.#lifecycle.fail(error);
     });
   }
 }
@@ -304,11 +269,4 @@ function checkPosition({ clusterId, index, term, configuration }: SnapshotPositi
   if (new TextEncoder().encode(JSON.stringify(configuration)).length > maxConfigurationBytes) {
     throw writeRejected(`the configuration is larger than ${maxConfigurationBytes} bytes`);
   }
-}
-
-function describe({
-  sizeBytes,
-  checksum,
-}: Pick<ChecksummedSnapshot, "sizeBytes" | "checksum">): string {
-  return `${sizeBytes} bytes with checksum ${checksum}`;
 }

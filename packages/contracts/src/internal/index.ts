@@ -40,6 +40,7 @@ export { decodeError, type EncodedError, encodeError } from "./thrown.ts";
 
 // Stores that wrap other stores
 export { serialQueue } from "./serial-queue.ts";
+export { checkContent, checkNotStale, guardReader } from "./snapshot-guards.ts";
 
 // Waiting for a previous process to exit
 export { isInUse } from "../adapter-kit/predecessor.ts";

@@ -8,7 +8,6 @@
 import {
   codeOf,
   isQuorateError,
-  QuorateError,
   type SnapshotPosition,
   type SnapshotReader,
   type SnapshotStore,
@@ -18,12 +17,11 @@ import {
 import {
   asStorageFailure,
   creationFailed,
-  outOfRange,
   storeClosed,
   StoreLifecycle,
   writeRejected,
 } from "@quorate/contracts/adapter-kit";
-import { isInUse, serialQueue } from "@quorate/contracts/internal";
+import { checkNotStale, guardReader, isInUse, serialQueue } from "@quorate/contracts/internal";
 import {
   type FileSystem,
   nodeFileSystem,
@@ -202,7 +200,7 @@ class DatabaseStore implements SnapshotStore {
 
   async #commit(writing: Writing, draft: Draft): Promise<StoredSnapshot> {
     if (this.#lifecycle.failure !== undefined) throw this.#lifecycle.failure;
-    this.#checkNotStale(writing.index);
+    checkNotStale(writing.index, this.#latest?.stored.index);
     await draft.publish();
     const stored = await writing.wrapped.commit().catch((error: unknown) => {
       // Unless the disk was full, we can't tell whether the wrapped store committed, so treat the
@@ -247,36 +245,11 @@ class DatabaseStore implements SnapshotStore {
   }
 
   #reader(source: SnapshotReader, onClosed?: () => void): SnapshotReader {
-    const { snapshot } = source;
     const path = this.#place.directory;
-    const reads = new Set<Promise<unknown>>();
-    let closing: Promise<void> | undefined;
-    const release = async (): Promise<void> => {
-      await Promise.allSettled(reads);
-      await source.close().catch(() => undefined);
-      onClosed?.();
-      this.#closers.delete(close);
-    };
-    const close = (): Promise<void> => {
-      closing ??= release();
-      return closing;
-    };
-    const read: SnapshotReader["read"] = async (offsetBytes, lengthBytes) => {
-      this.#lifecycle.use();
-      if (closing !== undefined) throw storeClosed(path);
-      if ([offsetBytes, lengthBytes].some((each) => !Number.isSafeInteger(each) || each < 0)) {
-        throw outOfRange(`${lengthBytes} bytes at snapshot offset ${offsetBytes}`);
-      }
-      const insideBytes = Math.min(lengthBytes, snapshot.sizeBytes - offsetBytes);
-      if (insideBytes <= 0) return new Uint8Array(0);
-      const reading = source.read(offsetBytes, insideBytes).catch((error: unknown) => {
-        throw this.#noteFailure(asStorageFailure(error, { action: "read the snapshot in", path }));
-      });
-      reads.add(reading);
-      return reading.finally(() => reads.delete(reading));
-    };
-    this.#closers.add(close);
-    return { snapshot, read, close };
+    const onError = (error: unknown) =>
+      this.#noteFailure(asStorageFailure(error, { action: "read the snapshot in", path }));
+    const owner = { path, lifecycle: this.#lifecycle, closers: this.#closers, onError, onClosed };
+    return guardReader(source, owner);
   }
 
   /**
@@ -285,16 +258,6 @@ class DatabaseStore implements SnapshotStore {
    */
   #noteFailure(error: unknown): unknown {
     return codeOf(error) === "QUORATE_STORAGE_FAILED" ? this.#lifecycle.fail(error) : error;
-  }
-
-  #checkNotStale(index: number): void {
-    const latestIndex = this.#latest?.stored.index ?? 0;
-    if (index > latestIndex) return;
-    throw new QuorateError({
-      code: "QUORATE_SNAPSHOT_STALE",
-      message: `The latest snapshot, at index ${latestIndex}, already includes index ${index}.`,
-      details: { index, latestIndex },
-    });
   }
 
   #nextId(): number {

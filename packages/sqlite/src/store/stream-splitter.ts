@@ -5,6 +5,7 @@
 import { crc32 } from "node:zlib";
 import type { QuorateError, SnapshotWriter } from "@quorate/contracts";
 import { snapshotCorrupt } from "@quorate/contracts/adapter-kit";
+import { checkContent } from "@quorate/contracts/internal";
 import {
   decodeHeader,
   endOfRecords,
@@ -65,10 +66,8 @@ export class StreamSplitter {
    * incomplete.
    */
   async end(expected: Expected | undefined): Promise<Draft> {
-    const found = describe({ sizeBytes: this.sizeBytes, checksum: this.#checksum });
-    if (expected !== undefined && describe(expected) !== found) {
-      throw this.#corrupt({ expected: describe(expected), found });
-    }
+    const found = { sizeBytes: this.sizeBytes, checksum: this.#checksum };
+    checkContent(this.#parts.name, found, expected);
     if (this.#missingBytes > 0) {
       throw this.#corrupt({
         expected: `${this.#missingBytes} more bytes of page data`,
@@ -130,8 +129,4 @@ export class StreamSplitter {
   #corrupt(details: { readonly expected: string; readonly found: string }): QuorateError {
     return snapshotCorrupt({ file: this.#parts.name, ...details });
   }
-}
-
-function describe({ sizeBytes, checksum }: Expected): string {
-  return `${sizeBytes} bytes with checksum ${checksum}`;
 }
