@@ -105,11 +105,7 @@ function declarePersisting({ law }: Suite<Setup, DurableSession>): void {
   law("restarts with an empty state if nothing was persisted", async (session) => {
     const location = await session.setup.newLocation();
     await storeOf(await session.machineAt(2, location)).close();
-    assertEqual(
-      (await session.start(location)).stage,
-      0,
-      "the number of batches in the loaded state",
-    );
+    await assertRestartsAt(session, location, 0);
   });
 
   law(
@@ -124,11 +120,7 @@ function declarePersisting({ law }: Suite<Setup, DurableSession>): void {
       assertEqual(stageOf(await persisted), 2, "the number of batches in the persisted state");
       session.assertStage(machine, 4, "after `persist`");
       await storeOf(machine).close();
-      assertEqual(
-        (await session.start(location)).stage,
-        2,
-        "the number of batches in the loaded state",
-      );
+      await assertRestartsAt(session, location, 2);
     },
   );
 
@@ -171,11 +163,7 @@ function declareTransfers({ law }: Suite<Setup, DurableSession>): void {
     await session.apply(machine, { from: 1, to: 5 });
     await machine.persist(positionOf(5));
     await storeOf(machine).close();
-    assertEqual(
-      (await session.start(location)).stage,
-      5,
-      "the number of batches in the loaded state",
-    );
+    await assertRestartsAt(session, location, 5);
   });
 
   law("persist() never overwrites a newer snapshot received from the leader", async (session) => {
@@ -192,11 +180,7 @@ function declareTransfers({ law }: Suite<Setup, DurableSession>): void {
     await session.apply(machine, { from: 4, to: 5 });
     await assertRejects(machine.persist(positionOf(5)), "QUORATE_SNAPSHOT_STALE", "persist");
     await storeOf(machine).close();
-    assertEqual(
-      (await session.start(location)).stage,
-      LAST_STAGE,
-      "the number of batches in the loaded state",
-    );
+    await assertRestartsAt(session, location, LAST_STAGE);
   });
 
   law("rejects a corrupted snapshot transfer without changing the state", async (session) => {
@@ -210,10 +194,11 @@ function declareTransfers({ law }: Suite<Setup, DurableSession>): void {
     await assertRejects(writer.commit(expected), "QUORATE_SNAPSHOT_CORRUPT", "commit");
     session.assertStage(machine, 1, "after the failed transfer");
     await storeOf(machine).close();
-    assertEqual(
-      (await session.start(location)).stage,
-      1,
-      "the number of batches in the loaded state",
-    );
+    await assertRestartsAt(session, location, 1);
   });
+}
+
+async function assertRestartsAt(session: DurableSession, location: unknown, stage: number) {
+  const restarted = await session.start(location);
+  assertEqual(restarted.stage, stage, "the number of batches in the loaded state");
 }
