@@ -16,7 +16,7 @@ export { checkState } from "./definition/definition.ts";
 export { Decoder } from "./data/decoder.ts";
 export { bytesOf, Encoder } from "./data/encoder.ts";
 export { Hash } from "./data/hash.ts";
-export { heapBytesOf } from "./data/plain-data.ts";
+export { heapBytesOf, isPlainObject } from "./data/plain-data.ts";
 
 // The server side: the engine, watches and the change feed.
 export { asOwner, owningPrivateTables } from "./definition/private-tables.ts";

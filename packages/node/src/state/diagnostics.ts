@@ -3,6 +3,7 @@
 import { type QuorateError, reasonOf } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import type { MachineDiagnostics, MetricTable, Condition } from "@quorate/raft";
+import { rejecting } from "@quorate/raft/internal";
 import type { DatabaseStatus, Engine, StateLimits } from "@quorate/state";
 import type { Job } from "./jobs.ts";
 
@@ -136,8 +137,4 @@ function databaseMetrics(machine: Observed): MetricTable {
       () => now().waitingWrites,
     ],
   };
-}
-
-function rejecting(code: string, detail: string): Condition {
-  return { code, detail, rejectsWrites: true };
 }

@@ -17,7 +17,8 @@ import {
   storageSchema,
   transportSchema,
 } from "@quorate/raft/internal";
-import { type AdapterModule, isAdapterModule, isPlainObject } from "./options.ts";
+import { isPlainObject } from "@quorate/state/internal";
+import { type AdapterModule, isAdapterModule } from "./options.ts";
 import type { Adapters } from "./raft-host.ts";
 
 export type AdapterModules = {

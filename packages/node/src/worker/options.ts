@@ -6,6 +6,7 @@ import { type AdapterOrigin, check, schema } from "@quorate/contracts/adapter-ki
 import { checkOptionValues, type OptionTable, originOf, row } from "@quorate/contracts/internal";
 import type { SnapshotTuning } from "@quorate/raft";
 import type { State } from "@quorate/state";
+import { isPlainObject } from "@quorate/state/internal";
 import { nodeOptions, type StartNodeOptions } from "../options.ts";
 import { plainOptionsOf } from "../state/plain-options.ts";
 
@@ -164,14 +165,6 @@ function urlOf({ meta, file, export: name }: AdapterOrigin): string {
 
 export function isAdapterModule(value: unknown): value is AdapterModule {
   return isPlainObject(value) && "module" in value && "export" in value;
-}
-
-export function isPlainObject(value: unknown): value is Readonly<Record<string, unknown>> {
-  if (typeof value !== "object" || value === null) return false;
-  // Don't compare against `Object.prototype`, because test runners create objects in another realm
-  // that has its own copy.
-  const prototype: unknown = Object.getPrototypeOf(value);
-  return prototype === null || Object.getPrototypeOf(prototype) === null;
 }
 
 function moduleAt(depth: number): schema.Schema {

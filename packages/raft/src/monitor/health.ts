@@ -97,7 +97,7 @@ export function conditionsOf(
 }
 
 /** Creates a condition that causes writes to fail for as long as it's active. */
-function rejecting(code: string, detail: string): Condition {
+export function rejecting(code: string, detail: string): Condition {
   return { code, detail, rejectsWrites: true };
 }
 

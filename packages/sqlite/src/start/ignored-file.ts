@@ -2,10 +2,10 @@
 // another node imported a different file, or if an older archive was restored. Without this check,
 // the file's rows would silently be missing.
 
-import { closeSync, openSync, readSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { QuorateError } from "@quorate/contracts";
 import { SQLITE_MAGIC } from "../pages/page.ts";
-import { hashOfFile } from "./read-without-trace.ts";
+import { hashOfFile, readStart } from "./read-without-trace.ts";
 
 /**
  * Throws if `from` isn't the file that was imported. Run this on every startup, because the
@@ -28,14 +28,7 @@ export async function checkWasImported(
 
 function isSqliteFile(path: string): boolean {
   if (statSync(path, { throwIfNoEntry: false })?.isFile() !== true) return false;
-  const head = Buffer.alloc(SQLITE_MAGIC.length);
-  const descriptor = openSync(path, "r");
-  try {
-    readSync(descriptor, head);
-  } finally {
-    closeSync(descriptor);
-  }
-  return head.toString() === SQLITE_MAGIC;
+  return readStart(path, SQLITE_MAGIC.length).toString() === SQLITE_MAGIC;
 }
 
 function notImported(from: string, how: string): QuorateError {

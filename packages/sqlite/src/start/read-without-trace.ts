@@ -24,7 +24,10 @@ export async function readWithoutTrace(
 ): Promise<void> {
   const file = realpathSync(from);
   const hasWal = existsSync(`${file}-wal`);
-  const { isInWalMode, pageBytes } = headerOf(file);
+  // The offsets come from section 1.3 of SQLite's "Database File Format".
+  const header = readStart(file, 20);
+  const pageBytes = header.readUInt16BE(16);
+  const isInWalMode = header[19] === 2;
   if (!hasWal && !isInWalMode) return read(file);
 
   const before = versionOfFile(file);
@@ -97,17 +100,14 @@ export function versionOfFile(file: string): string {
   return parts.map((part) => (part?.size ? `${part.size} ${part.mtimeMs}` : "")).join();
 }
 
-/**
- * Reads the journal mode and page size from the file header (see "Database File Format", section
- * 1.3).
- */
-function headerOf(file: string): { readonly isInWalMode: boolean; readonly pageBytes: number } {
-  const header = Buffer.alloc(20);
+/** Reads the start of a file, padding it with zeros if the file is shorter than `lengthBytes`. */
+export function readStart(file: string, lengthBytes: number): Buffer {
+  const start = Buffer.alloc(lengthBytes);
   const descriptor = openSync(file, "r");
   try {
-    readSync(descriptor, header);
+    readSync(descriptor, start);
   } finally {
     closeSync(descriptor);
   }
-  return { isInWalMode: header[19] === 2, pageBytes: header.readUInt16BE(16) };
+  return start;
 }

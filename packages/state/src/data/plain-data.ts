@@ -207,8 +207,9 @@ class DataCopier {
   }
 }
 
-function isPlainObject(object: object): object is Readonly<Record<string, unknown>> {
-  const prototype: unknown = Object.getPrototypeOf(object);
+export function isPlainObject(value: unknown): value is Readonly<Record<string, unknown>> {
+  if (typeof value !== "object" || value === null) return false;
+  const prototype: unknown = Object.getPrototypeOf(value);
   if (prototype === Object.prototype || prototype === null) return true;
   // Plain objects from another realm inherit from that realm's `Object.prototype`, which we
   // recognize by its null prototype.
