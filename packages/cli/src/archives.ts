@@ -3,7 +3,7 @@
 // also be restored from.
 
 import { type Archive, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
-import { check, schema } from "@quorate/contracts/adapter-kit";
+import { check, invalidOption, schema } from "@quorate/contracts/adapter-kit";
 import type { Adapters } from "./adapters.ts";
 
 /** An entry of the adapter table, bound to the URL that selected it. */
@@ -61,13 +61,10 @@ async function createArchive(
 function unknownScheme(registered: readonly string[]): QuorateError {
   const schemes = new Set([...BUILT_IN_SCHEMES, ...registered]);
   const prefixes = [...schemes].map((scheme) => `${scheme}://`);
-  return new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message: `the \`archive\` URL must start with ${prefixes.join(" or ")}`,
-    hint:
-      "For an S3-compatible server, use s3://BUCKET/PREFIX?endpoint=https://HOST. For your own " +
-      "archive adapter, run this command from a program that passes it to `runCli` in " +
-      "`adapters.archives`.",
-    details: { option: "archive" },
-  });
+  const message = `the \`archive\` URL must start with ${prefixes.join(" or ")}`;
+  const hint =
+    "For an S3-compatible server, use s3://BUCKET/PREFIX?endpoint=https://HOST. For your own " +
+    "archive adapter, run this command from a program that passes it to `runCli` in " +
+    "`adapters.archives`.";
+  return invalidOption(message, hint, "archive");
 }

@@ -6,7 +6,7 @@
 // add more.
 
 import { QuorateError, reasonOf } from "@quorate/contracts";
-import { checkArgument, printable, schema } from "@quorate/contracts/adapter-kit";
+import { checkArgument, invalidOption, printable, schema } from "@quorate/contracts/adapter-kit";
 import { encodeFrame } from "./frame.ts";
 
 /** The maximum payload size of a hello, welcome or rejection frame. */
@@ -39,13 +39,11 @@ export function handshakeFrame(type: HandshakeType, content: object): Uint8Array
   checkArgument(schema.anyObject, "content", content);
   const payload = new TextEncoder().encode(JSON.stringify(content));
   if (payload.length <= maxHandshakeBytes) return encodeFrame(type, payload);
-  throw new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message:
-      `The cluster name and node IDs are too long: the ${type} frame needs ${payload.length} ` +
-      `bytes, but the limit is ${maxHandshakeBytes}.`,
-    hint: "Use shorter names; 64 characters should be plenty.",
-  });
+  const message =
+    `The cluster name and node IDs are too long: the ${type} frame needs ${payload.length} ` +
+    `bytes, but the limit is ${maxHandshakeBytes}.`;
+  const hint = "Use shorter names; 64 characters should be plenty.";
+  throw invalidOption(message, hint);
 }
 
 /** Encodes a rejection frame, truncating `detail` if it's too long. */

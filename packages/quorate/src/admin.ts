@@ -1,8 +1,8 @@
 // Implements the `admin` option, an HTTP port that opens and closes along with the node. The server
 // code is only loaded if the option is set.
 
-import { QuorateError, type Transport } from "@quorate/contracts";
-import { isLoopback, parseHostPort } from "@quorate/contracts/adapter-kit";
+import type { Transport } from "@quorate/contracts";
+import { invalidOption, isLoopback, parseHostPort } from "@quorate/contracts/adapter-kit";
 import { aborted, formatHost, isWildcard } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
@@ -30,17 +30,14 @@ export async function checkAdmin(options: OwnOptions): Promise<void> {
     checkAdminOptions(admin);
     return;
   }
-  throw new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message:
-      `\`admin.access\` is required because the admin address "${admin.host}" is reachable ` +
-      "from other hosts",
-    hint:
-      "pass just a port number to listen on loopback, or pass `admin: { access: { tokens }, " +
-      'tls }`. On a trusted network, you can use `admin: { access: "open" }`, which gives ' +
-      "every client full access",
-    details: { option: "admin" },
-  });
+  const message =
+    `\`admin.access\` is required because the admin address "${admin.host}" is reachable ` +
+    "from other hosts";
+  const hint =
+    "pass just a port number to listen on loopback, or pass `admin: { access: { tokens }, " +
+    'tls }`. On a trusted network, you can use `admin: { access: "open" }`, which gives ' +
+    "every client full access";
+  throw invalidOption(message, hint, "admin");
 }
 
 /**

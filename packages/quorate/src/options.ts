@@ -2,16 +2,20 @@
 // followed by a table that describes and validates each option. Rules that involve more than one
 // option are in check-options.ts.
 
-import {
-  type Archive,
-  type Codec,
-  type LogStorage,
-  QuorateError,
-  type SnapshotStore,
-  type Transport,
-  type TransportWithoutCodec,
+import type {
+  Archive,
+  Codec,
+  LogStorage,
+  SnapshotStore,
+  Transport,
+  TransportWithoutCodec,
 } from "@quorate/contracts";
-import { type HostPort, parseHostPort, schema } from "@quorate/contracts/adapter-kit";
+import {
+  type HostPort,
+  invalidOption,
+  parseHostPort,
+  schema,
+} from "@quorate/contracts/adapter-kit";
 import { type OptionTable, row } from "@quorate/contracts/internal";
 import type { AdapterModule, StartNodeOptions, WorkerOptions } from "@quorate/node";
 import { nodeOptions } from "@quorate/node/internal";
@@ -228,12 +232,10 @@ function checkArchive(value: unknown, option: string): undefined {
     return;
   }
   if ("put" in Object(value) || "module" in Object(value)) return;
-  throw new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message: `\`${option}\` must be a string or an archive adapter`,
-    hint: 'pass "s3://BUCKET/PREFIX", a directory path, or the adapter returned by `s3Archive`',
-    details: { option },
-  });
+  const message = `\`${option}\` must be a string or an archive adapter`;
+  const hint =
+    'pass "s3://BUCKET/PREFIX", a directory path, or the adapter returned by `s3Archive`';
+  throw invalidOption(message, hint, option);
 }
 
 /**
@@ -242,10 +244,6 @@ function checkArchive(value: unknown, option: string): undefined {
  */
 function checkSecretType(value: unknown, option: string): undefined {
   if (listOf(text)([value].flat(), option) === undefined) return;
-  throw new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message: `\`${option}\` must be a non-empty string or an array of non-empty strings`,
-    hint: NEW_SECRET,
-    details: { option },
-  });
+  const message = `\`${option}\` must be a non-empty string or an array of non-empty strings`;
+  throw invalidOption(message, NEW_SECRET, option);
 }

@@ -7,8 +7,8 @@
 // URL can lead to separate accounts, and the other node may be running in a worker thread.
 
 import type { NatsConnection } from "@nats-io/transport-node";
-import { QuorateError, type TransportIdentity } from "@quorate/contracts";
-import { schema } from "@quorate/contracts/adapter-kit";
+import type { QuorateError, TransportIdentity } from "@quorate/contracts";
+import { invalidOption, schema } from "@quorate/contracts/adapter-kit";
 import { type BrokerLink, within } from "./broker-link.ts";
 import { decodeJson, encodeJson } from "./json.ts";
 import { ownProcess } from "./own-process.ts";
@@ -117,16 +117,13 @@ export class InboxClaim {
 }
 
 function inboxTaken({ clusterName, nodeId }: TransportIdentity): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message:
-      `this process already runs a node "${nodeId}" with the cluster name "${clusterName}" on ` +
-      "the same NATS subjects, so the two Raft groups would merge",
-    hint:
-      "give each group its own `cluster` option, and start this one with a new data directory, " +
-      "because a directory keeps the name it was created with. To keep the directory, give each " +
-      "group its own `subjectPrefix` instead. If both nodes belong to one group, give them " +
-      "different IDs, or wait for the first node's `close()` before you replace it",
-    details: { option: "cluster" },
-  });
+  const message =
+    `this process already runs a node "${nodeId}" with the cluster name "${clusterName}" on ` +
+    "the same NATS subjects, so the two Raft groups would merge";
+  const hint =
+    "give each group its own `cluster` option, and start this one with a new data directory, " +
+    "because a directory keeps the name it was created with. To keep the directory, give each " +
+    "group its own `subjectPrefix` instead. If both nodes belong to one group, give them " +
+    "different IDs, or wait for the first node's `close()` before you replace it";
+  return invalidOption(message, hint, "cluster");
 }

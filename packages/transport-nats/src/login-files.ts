@@ -4,7 +4,8 @@
 
 import { readFileSync } from "node:fs";
 import { type Authenticator, credsAuthenticator, type TlsOptions } from "@nats-io/transport-node";
-import { codeOf, QuorateError } from "@quorate/contracts";
+import { codeOf, type QuorateError } from "@quorate/contracts";
+import { invalidOption } from "@quorate/contracts/adapter-kit";
 
 const PEM_OPTIONS = ["ca", "cert", "key"] as const;
 const PEM_START = "-----BEGIN";
@@ -63,12 +64,9 @@ function read(option: string, file: string): Buffer {
 }
 
 function unusable(option: string, problem: string): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message: `The NATS \`${option}\` file ${problem}.`,
-    hint:
-      "Check the path and the file's contents. Relative paths are resolved from the working " +
-      "directory.",
-    details: { option },
-  });
+  const message = `The NATS \`${option}\` file ${problem}.`;
+  const hint =
+    "Check the path and the file's contents. Relative paths are resolved from the working " +
+    "directory.";
+  return invalidOption(message, hint, option);
 }

@@ -10,7 +10,7 @@ import {
   type Lane,
   type Message,
   type PeerDirectory,
-  QuorateError,
+  type QuorateError,
   systemClock,
   type Transport,
   type TransportEvent,
@@ -19,6 +19,7 @@ import {
 } from "@quorate/contracts";
 import {
   alreadyStarted,
+  invalidOption,
   isRemoteAddress,
   laneOf,
   portable,
@@ -332,10 +333,8 @@ class RunningTransport implements NatsTransport {
 }
 
 function codecMissing(): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message: "the NATS transport requires a codec unless it's passed to `start` or `openDatabase`",
-    hint: "import `msgpackCodec` from @quorate/codec-msgpack and pass `codec: msgpackCodec()`",
-    details: { option: "codec" },
-  });
+  const message =
+    "the NATS transport requires a codec unless it's passed to `start` or `openDatabase`";
+  const hint = "import `msgpackCodec` from @quorate/codec-msgpack and pass `codec: msgpackCodec()`";
+  return invalidOption(message, hint, "codec");
 }

@@ -233,13 +233,11 @@ const hint =
  */
 export function readOptions(options: NatsTransportOptions): Settings {
   if ("secret" in Object(options)) {
-    throw new QuorateError({
-      code: "QUORATE_OPTIONS_INVALID",
-      message:
-        "the NATS transport doesn't support the `secret` option, because nodes don't connect " +
-        "to each other directly.",
-      hint: "Secure the broker with NATS accounts and TLS, or use `tcp({ secret })` instead.",
-    });
+    const message =
+      "the NATS transport doesn't support the `secret` option, because nodes don't connect " +
+      "to each other directly.";
+    const fix = "Secure the broker with NATS accounts and TLS, or use `tcp({ secret })` instead.";
+    throw invalidOption(message, fix);
   }
   check(transportOptions, { name: "", value: options, hint });
   if (options.connection !== undefined) checkNoOwnConnection(options);
@@ -280,16 +278,13 @@ export function warningsOf({ connectTo }: Settings): readonly string[] {
 function checkIsOnLoopback(connectTo: Settings["connectTo"]): void {
   const remote = brokersOf(connectTo).find(isRemoteAddress);
   if (remote === undefined) return;
-  throw new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message:
-      `\`subjectPrefix\` is required because the broker at ${remote} may be shared with other ` +
-      "applications.",
-    hint:
-      "Set it to the name of your application and environment, for example `subjectPrefix: " +
-      '"orders.staging"`.',
-    details: { option: "subjectPrefix" },
-  });
+  const message =
+    `\`subjectPrefix\` is required because the broker at ${remote} may be shared with other ` +
+    "applications.";
+  const fix =
+    "Set it to the name of your application and environment, for example `subjectPrefix: " +
+    '"orders.staging"`.';
+  throw invalidOption(message, fix, "subjectPrefix");
 }
 
 /**

@@ -5,8 +5,8 @@
 // or demo that runs the whole cluster in that process. We therefore start with a warning, and only
 // fail if we also find a node in another process.
 
-import { type Incident, QuorateError, type TransportIdentity } from "@quorate/contracts";
-import { printable } from "@quorate/contracts/adapter-kit";
+import type { Incident, QuorateError, TransportIdentity } from "@quorate/contracts";
+import { invalidOption, printable } from "@quorate/contracts/adapter-kit";
 import type { Announcement } from "./announcement.ts";
 import type { BrokerLink } from "./broker-link.ts";
 
@@ -41,13 +41,10 @@ export class UnnamedGroups {
 }
 
 function groupsWouldMerge(cause: string): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message: `${cause}, so the two Raft groups would merge`,
-    hint:
-      "give each group its own `cluster` option and new data directories, because a directory " +
-      "keeps the name it was created with. If only one group already has data, it can keep the " +
-      "default name",
-    details: { option: "cluster" },
-  });
+  const message = `${cause}, so the two Raft groups would merge`;
+  const hint =
+    "give each group its own `cluster` option and new data directories, because a directory " +
+    "keeps the name it was created with. If only one group already has data, it can keep the " +
+    "default name";
+  return invalidOption(message, hint, "cluster");
 }

@@ -4,6 +4,7 @@ import { lstatSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { QuorateError } from "@quorate/contracts";
+import { invalidOption } from "@quorate/contracts/adapter-kit";
 import { nodeFileSystem } from "@quorate/storage-file/internal";
 import { createScratch, renameDurably } from "../files/output-file.ts";
 import type { Source } from "./source.ts";
@@ -50,12 +51,10 @@ async function writePages(path: string, source: Source): Promise<number> {
 export function rejectExisting(file: string): void {
   for (const path of [file, `${file}-wal`, `${file}-journal`]) {
     if (lstatSync(path, { throwIfNoEntry: false }) === undefined) continue;
-    throw new QuorateError({
-      code: "QUORATE_OPTIONS_INVALID",
-      message: `"${path}" already exists`,
-      hint:
-        "Move it aside, or pass a different path to `--to`. Existing " +
-        "files are never overwritten.",
-    });
+    const message = `"${path}" already exists`;
+    const hint =
+      "Move it aside, or pass a different path to `--to`. Existing " +
+      "files are never overwritten.";
+    throw invalidOption(message, hint);
   }
 }

@@ -9,6 +9,7 @@ import { existsSync } from "node:fs";
 import { mkdir, readdir, realpath, rename, rm, stat } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { codeOf, fullCodeOf, QuorateError, type StoreIdentity } from "@quorate/contracts";
+import { invalidOption } from "@quorate/contracts/adapter-kit";
 import { nodeFileSystem } from "@quorate/storage-file/internal";
 import { createScratch, renameDurably } from "../files/output-file.ts";
 import { lockDirectory, markUsed, listWithoutLockFiles } from "./claim.ts";
@@ -124,13 +125,11 @@ async function rejectMountPoint(directory: string): Promise<void> {
   if (target === undefined) return;
   const parent = await stat(dirname(directory));
   if (target.dev === parent.dev) return;
-  throw new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message: `"${directory}" is a mount point, so it can't be replaced atomically`,
-    hint:
-      `Use "${join(directory, "node")}" instead, both in this command and as the node's data ` +
-      "directory.",
-  });
+  const message = `"${directory}" is a mount point, so it can't be replaced atomically`;
+  const hint =
+    `Use "${join(directory, "node")}" instead, both in this command and as the node's data ` +
+    "directory.";
+  throw invalidOption(message, hint);
 }
 
 function notEmpty(directory: string, cause?: unknown): QuorateError {

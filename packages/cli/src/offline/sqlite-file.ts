@@ -10,6 +10,7 @@ import { basename, dirname } from "node:path";
 import type { DatabaseSync } from "node:sqlite";
 import { pathToFileURL } from "node:url";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
+import { invalidOption } from "@quorate/contracts/adapter-kit";
 import { copyDurably } from "../files/output-file.ts";
 import { checkNoWalIsMissing, DatabaseFolder } from "./storages.ts";
 
@@ -58,15 +59,13 @@ function rejectFileOfNode(file: string): void {
   const data = dirname(folder);
   const database = new DatabaseFolder(data);
   if (basename(folder) !== basename(database.path) || !database.isMarked()) return;
-  throw new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message:
-      `"${file}" is a node's working database rather than a backup, so it may be missing the ` +
-      "latest writes",
-    hint:
-      `Recover from the whole data directory instead: \`quorate recover --data ${data} --into ` +
-      "NEW_DIRECTORY`",
-  });
+  const message =
+    `"${file}" is a node's working database rather than a backup, so it may be missing the ` +
+    "latest writes";
+  const hint =
+    `Recover from the whole data directory instead: \`quorate recover --data ${data} --into ` +
+    "NEW_DIRECTORY`";
+  throw invalidOption(message, hint);
 }
 
 /**
@@ -76,13 +75,10 @@ function rejectFileOfNode(file: string): void {
 function rejectJournal(file: string): void {
   for (const journal of [`${file}-wal`, `${file}-journal`]) {
     if (!statSync(journal, { throwIfNoEntry: false })?.size) continue;
-    throw new QuorateError({
-      code: "QUORATE_OPTIONS_INVALID",
-      message: `"${file}" isn't a complete SQLite backup because it depends on "${journal}"`,
-      hint:
-        "Make a self-contained copy and use that instead: `sqlite3 " +
-        `${file} ".backup copy.db"\``,
-    });
+    const message = `"${file}" isn't a complete SQLite backup because it depends on "${journal}"`;
+    const command = `sqlite3 ${file} ".backup copy.db"`;
+    const hint = `Make a self-contained copy and use that instead: \`${command}\``;
+    throw invalidOption(message, hint);
   }
 }
 

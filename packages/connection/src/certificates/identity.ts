@@ -3,8 +3,7 @@
 // another host without needing a new certificate.
 
 import type { X509Certificate } from "node:crypto";
-import { QuorateError } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { checkArgument, invalidOption, schema } from "@quorate/contracts/adapter-kit";
 
 const scheme = "quorate://";
 
@@ -42,11 +41,9 @@ export function identitiesOf(certificate: X509Certificate): readonly string[] {
 
 function segment(name: string): string {
   if (name === "" || !name.isWellFormed()) {
-    throw new QuorateError({
-      code: "QUORATE_OPTIONS_INVALID",
-      message: `The name ${JSON.stringify(name)} can't be used in a certificate identity.`,
-      hint: "Cluster names and node IDs must be non-empty, valid Unicode strings.",
-    });
+    const message = `The name ${JSON.stringify(name)} can't be used in a certificate identity.`;
+    const hint = "Cluster names and node IDs must be non-empty, valid Unicode strings.";
+    throw invalidOption(message, hint);
   }
   return encodeURIComponent(name).replaceAll(
     /[!'()*]/g,

@@ -3,6 +3,7 @@
 
 import type { Codec } from "../codec.ts";
 import { isQuorateError, messageOf, QuorateError } from "../errors.ts";
+import { invalidOption } from "./invalid-option.ts";
 import {
   check,
   checkArgument,
@@ -103,15 +104,13 @@ export function checkCodecLimit(codec: Codec, maxMessageBytes: number): void {
   checkArgument(wholeNumber({ from: 1 }), "maxMessageBytes", maxMessageBytes);
   const { maxBytes = maxMessageBytes } = codec;
   if (maxBytes >= maxMessageBytes) return;
-  throw new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message:
-      `\`codec.maxBytes\` is ${maxBytes}, but the transport sends messages of up to ` +
-      `${maxMessageBytes} bytes.`,
-    hint:
-      "Raise the codec's `maxBytes` on every node. To limit the size of writes, set " +
-      "`maxCommandBytes` instead.",
-  });
+  const message =
+    `\`codec.maxBytes\` is ${maxBytes}, but the transport sends messages of up to ` +
+    `${maxMessageBytes} bytes.`;
+  const hint =
+    "Raise the codec's `maxBytes` on every node. To limit the size of writes, set " +
+    "`maxCommandBytes` instead.";
+  throw invalidOption(message, hint);
 }
 
 type DecodeDetails = Readonly<{

@@ -3,7 +3,7 @@
 // variable, help text and JSON Schema.
 
 import { check, object, type Schema } from "../adapter-kit/schema.ts";
-import { QuorateError } from "../errors.ts";
+import { invalidOption } from "../adapter-kit/invalid-option.ts";
 
 export type OptionTable<Name extends string = string> = Readonly<Record<Name, OptionRow>>;
 
@@ -71,12 +71,9 @@ export function copyOptions<T extends object>(caller: string, options: T, table:
     const unknown = Object.keys(values).find((name) => !Object.hasOwn(rows, name));
     if (unknown !== undefined) {
       const offered = Object.keys(rows).filter((name) => rows[name]?.isInternal !== true);
-      throw new QuorateError({
-        code: "QUORATE_OPTIONS_INVALID",
-        message: `unknown option \`${prefix}${unknown}\` passed to \`${caller}\``,
-        hint: `the valid options are ${offered.toSorted().join(", ")}`,
-        details: { option: prefix + unknown },
-      });
+      const message = `unknown option \`${prefix}${unknown}\` passed to \`${caller}\``;
+      const hint = `the valid options are ${offered.toSorted().join(", ")}`;
+      throw invalidOption(message, hint, prefix + unknown);
     }
     for (const [name, { group }] of Object.entries(rows)) {
       const value: unknown = Reflect.get(values, name);

@@ -2,7 +2,7 @@
 // doesn't pass the due time to the method, so the guard works it out from the decorators' metadata.
 
 import { QuorateError } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { checkArgument, invalidOption, schema } from "@quorate/contracts/adapter-kit";
 import { CronTime } from "cron";
 import { jobFields, type JobOptions, type RunOptions, type Work } from "../jobs/options.ts";
 import { quietOnClose } from "../jobs/quiet-close.ts";
@@ -103,13 +103,11 @@ function scheduleOf(methods: readonly unknown[]): Schedule {
       .map((method) => (typeof method === "function" ? getMetadata?.(key, method) : undefined))
       .find((value) => value !== undefined);
   if (read("SCHEDULE_TIMEOUT_OPTIONS") !== undefined) {
-    throw new QuorateError({
-      code: "QUORATE_OPTIONS_INVALID",
-      message:
-        "`@OncePer` can't be used with `@Timeout`, because each node measures the timeout from " +
-        "its own startup",
-      hint: "Use `@Cron` with a `Date`, or acquire a lock inside the method.",
-    });
+    const message =
+      "`@OncePer` can't be used with `@Timeout`, because each node measures the timeout from " +
+      "its own startup";
+    const hint = "Use `@Cron` with a `Date`, or acquire a lock inside the method.";
+    throw invalidOption(message, hint);
   }
   // These casts match the metadata that the `@nestjs/schedule` decorators store.
   const interval = read("SCHEDULE_INTERVAL_OPTIONS") as { readonly timeout: number } | undefined;
@@ -133,13 +131,11 @@ function cronTiming(cron: CronMetadata, now: number): RunOptions {
  */
 function intervalTiming(intervalMs: number | undefined, now: number): RunOptions {
   if (intervalMs === undefined) {
-    throw new QuorateError({
-      code: "QUORATE_OPTIONS_INVALID",
-      message: "a method decorated with `@OncePer` doesn't have a schedule",
-      hint:
-        "Add `@Cron` or `@Interval`. If you call the method from your own timer, set the " +
-        "`everyMs` option.",
-    });
+    const message = "a method decorated with `@OncePer` doesn't have a schedule";
+    const hint =
+      "Add `@Cron` or `@Interval`. If you call the method from your own timer, set the " +
+      "`everyMs` option.";
+    throw invalidOption(message, hint);
   }
   return { dueAt: now, minGapMs: Math.floor(intervalMs * SHORTEST_SHARE_OF_INTERVAL) };
 }

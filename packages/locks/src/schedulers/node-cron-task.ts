@@ -6,7 +6,7 @@
 
 import { createRequire } from "node:module";
 import { QuorateError } from "@quorate/contracts";
-import { schema } from "@quorate/contracts/adapter-kit";
+import { invalidOption, schema } from "@quorate/contracts/adapter-kit";
 import { getTasks, type ScheduledTask } from "node-cron";
 
 /** The signature of node-cron's `getTasks` function. */
@@ -57,11 +57,9 @@ export function findTask(
   const usesCoordinator = (task: Task) => (task.runner ?? task).runCoordinator === coordinator;
   const found = tasks.find(usesCoordinator) ?? tasks[0];
   if (found !== undefined) return found;
-  throw new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message: `can't run task "${name}" because its options couldn't be read`,
-    hint: "Use node-cron 4.6. If it's bundled or installed twice, pass the `getTasks` option.",
-  });
+  const message = `can't run task "${name}" because its options couldn't be read`;
+  const hint = "Use node-cron 4.6. If it's bundled or installed twice, pass the `getTasks` option.";
+  throw invalidOption(message, hint);
 }
 
 /** Returns a task's options. Throws `QUORATE_OPTIONS_INVALID` if they can't be supported. */

@@ -1,7 +1,8 @@
 // Works out the message sizes that a node's transport and codec can handle. Any code that sizes a
 // message should take its limit from here, or from `maxCommandBytes`, which is derived from it.
 
-import { QuorateError, type Transport } from "@quorate/contracts";
+import type { Transport } from "@quorate/contracts";
+import { invalidOption } from "@quorate/contracts/adapter-kit";
 import { measureCapacity, type MessageCapacity } from "@quorate/contracts/internal";
 import { defaultLimits } from "@quorate/core/internal";
 
@@ -30,14 +31,11 @@ export function capacityOf(
   const capacity = measureCapacity(transport, wantedBytes);
   const { commandBytes, origin } = capacity;
   if (commandBytes < MIN_COMMAND_BYTES) {
-    throw new QuorateError({
-      code: "QUORATE_OPTIONS_INVALID",
-      message:
-        `${origin}. That leaves ${commandBytes} bytes for data, but a node needs at ` +
-        `least ${MIN_COMMAND_BYTES}`,
-      hint: "raise the transport's `maxMessageBytes`, or use a more compact codec",
-      details: { option: "transport" },
-    });
+    const message =
+      `${origin}. That leaves ${commandBytes} bytes for data, but a node needs at ` +
+      `least ${MIN_COMMAND_BYTES}`;
+    const hint = "raise the transport's `maxMessageBytes`, or use a more compact codec";
+    throw invalidOption(message, hint, "transport");
   }
   return { ...capacity, commandLimitCause: commandBytes < maxCommandBytes ? origin : undefined };
 }

@@ -3,10 +3,11 @@
 
 import {
   type DurableStateMachine,
-  QuorateError,
+  type QuorateError,
   type StateMachine,
   systemClock,
 } from "@quorate/contracts";
+import { invalidOption } from "@quorate/contracts/adapter-kit";
 import { guardCalls, guardMachine, type TakeResult } from "@quorate/contracts/internal";
 import { isDurable } from "../loop/arguments.ts";
 import { restoreOwnSnapshot } from "../snapshots/first-snapshot.ts";
@@ -85,12 +86,9 @@ function claimStateMachine<Q, A, R>(
 }
 
 function usedByOtherNode(): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message:
-      "this `stateMachine` instance has already been used by another node, which called its " +
-      "`apply()` or `restore()` method",
-    hint: "create a new, empty state machine for each call to `RaftNode.start`",
-    details: { option: "stateMachine" },
-  });
+  const message =
+    "this `stateMachine` instance has already been used by another node, which called its " +
+    "`apply()` or `restore()` method";
+  const hint = "create a new, empty state machine for each call to `RaftNode.start`";
+  return invalidOption(message, hint, "stateMachine");
 }

@@ -1,7 +1,8 @@
 // Builds the log and snapshot stores for a node that has a database. The worker thread imports this
 // file by URL.
 
-import { type LogStorage, QuorateError, type SnapshotStore } from "@quorate/contracts";
+import type { LogStorage, SnapshotStore } from "@quorate/contracts";
+import { invalidOption } from "@quorate/contracts/adapter-kit";
 import { databaseStore } from "../store/database-store.ts";
 
 type Stores = {
@@ -28,10 +29,8 @@ export function storesWithDatabase({ directory, stores, ...given }: Options): St
   if (store !== undefined) {
     return { storage, snapshots: { store: databaseStore({ directory, store }) } };
   }
-  throw new QuorateError({
-    code: "QUORATE_OPTIONS_INVALID",
-    message: "a database requires a snapshot store, but the `storage` option only provides a log",
-    hint: "set `snapshots.store` as well, or remove the `storage` option",
-    details: { option: "snapshots.store" },
-  });
+  const message =
+    "a database requires a snapshot store, but the `storage` option only provides a log";
+  const hint = "set `snapshots.store` as well, or remove the `storage` option";
+  throw invalidOption(message, hint, "snapshots.store");
 }
