@@ -15,7 +15,7 @@ export type StateDiagnostics = MachineDiagnostics<{
 /** The subset of `ReplicatedState` that the diagnostics need. */
 type Observed = {
   readonly limits: StateLimits;
-  readonly rejection: QuorateError | undefined;
+  readonly layer: { readonly rejection: QuorateError | undefined };
   readonly outdated: QuorateError | undefined;
   readonly divergence: Condition | undefined;
   readonly effects: ReadonlyMap<string, { readonly runs: number; readonly sizeBytes: number }>;
@@ -38,7 +38,8 @@ export function diagnosticsOf(machine: Observed): StateDiagnostics {
 }
 
 function* stateConditions(machine: Observed, id: NodeId): Generator<Condition> {
-  const { rejection, outdated, divergence } = machine;
+  const { outdated, divergence } = machine;
+  const { rejection } = machine.layer;
   if (rejection !== undefined) {
     yield { ...rejecting(rejection.code, rejection.message), reason: reasonOf(rejection) };
   }

@@ -121,11 +121,6 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
     return "ReplicatedState";
   }
 
-  /** The error that this node rejects all writes with while it's the leader, if any. */
-  get rejection(): QuorateError | undefined {
-    return this.layer.rejection;
-  }
-
   /**
    * The `QUORATE_STATE_DIVERGED` condition, which is set while this node's records differ from the
    * leader's.

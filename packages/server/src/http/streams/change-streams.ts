@@ -1,18 +1,11 @@
 // Streams change feeds as server-sent events. Each event carries one feed item and uses that item's
 // cursor as its ID.
 
-import {
-  type Clock,
-  codeOf,
-  isQuorateError,
-  messageOf,
-  QuorateError,
-  reasonOf,
-} from "@quorate/contracts";
+import { type Clock, codeOf, isQuorateError, messageOf, reasonOf } from "@quorate/contracts";
 import type { Call, Change, Data } from "@quorate/state";
 import { followChanges } from "@quorate/state/internal";
 import type { OpenWatches } from "../../node/watches.ts";
-import { type ServerSentEvent, ServerSentEvents } from "./server-sent-events.ts";
+import { type ServerSentEvent, ServerSentEvents, tooManyStreams } from "./server-sent-events.ts";
 
 type Parts = {
   readonly node: { readonly id: string };
@@ -63,7 +56,7 @@ export class ChangeStreams {
    */
   async open(table: string, view: ChangesView): Promise<ReadableStream<Uint8Array>> {
     const { node, watches, maxStreams } = this.#parts;
-    if (this.#count >= maxStreams) throw tooManyStreams(node.id, maxStreams);
+    if (this.#count >= maxStreams) throw tooManyStreams(node.id, `${maxStreams} change feeds`);
     const ending = new AbortController();
     const { signal } = ending;
     this.#count += 1;
@@ -172,12 +165,4 @@ async function* eventsOf(first: ReturnType<Items["next"]>, items: Items, view: C
   } catch (error) {
     yield problemEvent(error);
   }
-}
-
-function tooManyStreams(id: string, maxStreams: number): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_BUSY",
-    message: `Node "${id}" has reached its limit of ${maxStreams} change feeds.`,
-    hint: "Use another node, or increase `http.maxWatches`.",
-  });
 }

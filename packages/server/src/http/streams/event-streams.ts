@@ -1,12 +1,12 @@
 // Streams watches as server-sent events. The first event carries the query's current result, and
 // another is sent each time the result changes.
 
-import { codeOf, QuorateError } from "@quorate/contracts";
+import { codeOf } from "@quorate/contracts";
 import type { Call } from "@quorate/state";
 import { checkCluster } from "../../node/expected-cluster.ts";
 import { OpenWatches, type WatchParts } from "../../node/watches.ts";
 import { type ClusterIndex, formatClusterIndex } from "../requests/cluster-index.ts";
-import { ServerSentEvents } from "./server-sent-events.ts";
+import { ServerSentEvents, tooManyStreams } from "./server-sent-events.ts";
 
 type EventStreamsParts = WatchParts & {
   readonly maxStreams: number;
@@ -46,12 +46,7 @@ export class EventStreams extends OpenWatches {
   open(call: Call, { lastEvent, membersOf }: EventOptions): ReadableStream<Uint8Array> {
     const { node, machine, maxStreams, onDefect } = this.#parts;
     if (this.count >= maxStreams) {
-      const message = `Node "${node.currentStatus().id}" has reached its limit of ${maxStreams} watches.`;
-      throw new QuorateError({
-        code: "QUORATE_BUSY",
-        message,
-        hint: "Use another node, or increase `http.maxWatches`.",
-      });
+      throw tooManyStreams(node.currentStatus().id, `${maxStreams} watches`);
     }
     // Run the query once up front so that an invalid query gets an error response. Otherwise the
     // stream would just end, and a browser would keep reconnecting without ever reporting the

@@ -1,6 +1,6 @@
 // Encodes server-sent events for watches, change feeds and `/v1/events`.
 
-import type { Clock } from "@quorate/contracts";
+import { type Clock, QuorateError } from "@quorate/contracts";
 import type { Watch } from "../../node/watches.ts";
 import { liveStream, type StreamWriter } from "./live-stream.ts";
 
@@ -62,4 +62,10 @@ export function formatEvents(events: readonly ServerSentEvent[]): string {
     text += "\n";
   }
   return text;
+}
+
+export function tooManyStreams(id: string, limit: string): QuorateError {
+  const message = `Node "${id}" has reached its limit of ${limit}.`;
+  const hint = "Use another node, or increase `http.maxWatches`.";
+  return new QuorateError({ code: "QUORATE_BUSY", message, hint });
 }
