@@ -40,6 +40,7 @@ export {
 export type {
   PeerCallRequest,
   PeerCallResponse,
+  PeerMessage,
   Envelope,
   Announcement,
   Message,

@@ -24,6 +24,13 @@ export type PeerCallResponse = Header & {
   readonly data: Uint8Array;
 };
 
+/** Checks that the lane for calls works in both directions, without involving the application. */
+export type Ping = Header & {
+  readonly type: "ping";
+  readonly requestId: number;
+  readonly isResponse: boolean;
+};
+
 /**
  * Introduces a node to a peer by giving its cluster ID, store and addresses. A node doesn't accept
  * any other messages from a sender until it has verified the sender's announcement.
@@ -43,7 +50,8 @@ export type Stamped = {
   readonly stamp?: number | undefined;
 };
 
-export type UnstampedMessage = RaftMessage | PeerCallRequest | PeerCallResponse | Announcement;
+export type PeerMessage = PeerCallRequest | PeerCallResponse | Ping;
+export type UnstampedMessage = RaftMessage | PeerMessage | Announcement;
 
 /** Any message that a node can receive from another node. */
 export type Message = UnstampedMessage & Stamped;

@@ -187,7 +187,7 @@ test.each([[[900, 900, 0]], [[900, 0]], [[900, 0, 0]]])(
   "a leader whose writes take %j ms in turn is named and hands over",
   async (pattern) => {
     const cluster = await SlowCluster.start();
-    for (let count = 0; count < 18; count += 1) {
+    for (let count = 0; count < 27; count += 1) {
       cluster.writeMs.set("a", pattern[count % pattern.length] ?? 0);
       await cluster.write("b");
       await cluster.clock.run(1000);

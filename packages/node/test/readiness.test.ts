@@ -4,7 +4,6 @@ import { laneOf } from "@quorate/contracts/adapter-kit";
 import { Site } from "@quorate/raft/fixtures";
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { expect, onTestFinished, test } from "vitest";
-import { callTypes } from "../src/peer-calls.ts";
 import { startCounting } from "./support/counting-node.ts";
 
 async function startCluster() {
@@ -36,11 +35,7 @@ test.each(["from", "to"] as const)(
 
 test("a follower stays ready if only the leader's application doesn't respond", async () => {
   const { site, follower } = await startCluster();
-  const forApplication: readonly unknown[] = Object.values(callTypes);
-  site.tamper = (message) =>
-    message.type === "callRequest" && forApplication.includes(message.data[0])
-      ? undefined
-      : message;
+  site.tamper = (message) => (message.type === "callRequest" ? undefined : message);
   await site.settle(follower.ready({ timeoutMs: 1000 }));
   expect(await site.settle(follower.writeRejections())).toEqual([]);
 });
@@ -49,7 +44,7 @@ test("a follower stays ready if a ping is lost because the leader changes", asyn
   const { site, follower } = await startCluster();
   const previous = site.leader;
   site.tamper = (message) =>
-    message.type === "callRequest" && message.to === previous.id ? undefined : message;
+    message.type === "ping" && message.to === previous.id ? undefined : message;
   const rejections = follower.writeRejections();
   await site.settle(previous.raft.transferLeadership());
   expect(await site.settle(rejections)).toEqual([]);

@@ -27,6 +27,7 @@ export const messageFields: FieldsByType<UnstampedMessage> = {
   callRequest: { requestId: "count", data: "bytes" },
   callResponse: { requestId: "count", commitIndex: "count", commitTerm: "count", data: "bytes" },
   announcement: { data: "bytes" },
+  ping: { requestId: "count", isResponse: "flag" },
 };
 
 /** The envelope's own fields, not including `message`. */

@@ -4,7 +4,7 @@
 // The first byte of a call is its type, which selects the handler. Each layer has its own range of
 // types: `@quorate/node` starts at 0x01, its second engine at 0x40, and this package at 0x80.
 
-import type { PeerCallRequest, PeerCallResponse, Clock, Random } from "@quorate/contracts";
+import type { PeerCallRequest, PeerMessage, Clock, Random } from "@quorate/contracts";
 import { RecentMap } from "@quorate/contracts/internal";
 import type { NodeId, Raft } from "@quorate/core";
 import type { CallOptions } from "../api.ts";
@@ -14,7 +14,7 @@ import { Waiting } from "./waiting.ts";
 
 type PeerCallsParts = {
   readonly nodeId: NodeId;
-  readonly send: (message: PeerCallRequest | PeerCallResponse) => void;
+  readonly send: (message: PeerMessage) => void;
   readonly raft: Pick<Raft, "lastCommitted" | "reportCommitted">;
   readonly clock: Clock;
   readonly random: Random;
@@ -33,7 +33,7 @@ type OwnHandler = (data: Uint8Array, from: NodeId) => ReturnType<CallHandler>;
 const MAX_CALLS = 10_000;
 /** The response sent when `MAX_CALLS` is exceeded. Handlers must never return these exact bytes. */
 const BUSY_RESPONSE = new TextEncoder().encode("QUORATE_BUSY");
-const PING_TYPE = 0x82;
+const EMPTY = new Uint8Array(0);
 
 /** Sends calls to other nodes in the cluster and serves the calls that they send. */
 export class PeerCalls {
@@ -49,7 +49,6 @@ export class PeerCalls {
     // Start request IDs at a random number. Otherwise a restarted node could mistake a late
     // response meant for its previous process for the response to a new call.
     this.#nextId = Math.floor(parts.random() * 2 ** 52);
-    this.#handlers.set(PING_TYPE, () => {});
   }
 
   /**
@@ -61,7 +60,7 @@ export class PeerCalls {
 
   /**
    * Sends a call to another node. Rejects with an unknown outcome if the response doesn't arrive in
-   * time.
+   * time. An empty call is sent as a ping.
    */
   call(to: NodeId, data: Uint8Array, options: CallOptions): Promise<Uint8Array> {
     if (this.#waiting.size >= MAX_CALLS) return Promise.reject(busy("calls to other nodes"));
@@ -74,7 +73,9 @@ export class PeerCalls {
       );
     });
     this.#waiting.set(requestId, caller);
-    send({ type: "callRequest", from: nodeId, to, term: 0, requestId, data });
+    const header = { from: nodeId, to, term: 0, requestId };
+    if (data.length === 0) send({ type: "ping", ...header, isResponse: false });
+    else send({ type: "callRequest", ...header, data });
     return caller.promise.finally(() => {
       cancel();
       this.#waiting.delete(requestId);
@@ -93,12 +94,19 @@ export class PeerCalls {
    * Called by the node for each incoming call message. Serves a request, or matches a response to
    * its pending call.
    */
-  receive(message: PeerCallRequest | PeerCallResponse): void {
+  receive(message: PeerMessage): void {
     if (message.type === "callRequest") {
       void this.#serve(message);
       return;
     }
-    const caller = this.#waiting.get(message.requestId);
+    const { from, to, requestId } = message;
+    const caller = this.#waiting.get(requestId);
+    if (message.type === "ping") {
+      const header = { from: to, to: from, term: 0, requestId };
+      if (message.isResponse) caller?.resolve(EMPTY);
+      else this.#parts.send({ type: "ping", ...header, isResponse: true });
+      return;
+    }
     if (caller === undefined) return;
     // Advance our commit index, because the response may be for a write that the caller will then
     // wait for this node to apply.
@@ -133,16 +141,13 @@ export class PeerCalls {
   }
 }
 
-/**
- * Resolves with true if a peer answers an empty call, which it does even while its application is
- * blocked. Calls share a lane with forwarded writes, so this shows whether those can get through.
- */
+/** Resolves with true if a peer answers a ping, which shows that forwarded writes can get through. */
 export async function ping(
   peers: Pick<PeerCalls, "call">,
   to: NodeId,
   options: CallOptions,
 ): Promise<boolean> {
-  const response = await peers.call(to, Uint8Array.of(PING_TYPE), options).catch(() => undefined);
+  const response = await peers.call(to, EMPTY, options).catch(() => undefined);
   return response !== undefined;
 }
 

@@ -426,7 +426,11 @@ export class Machine implements ObservedNode {
           if (isOlderCopy || boot.isReverted) return;
           // Calls between nodes don't carry a term or make any Raft promises, so the Raft message
           // checkers don't need to see them.
-          if (message.type !== "callRequest" && message.type !== "callResponse") {
+          if (
+            message.type !== "callRequest" &&
+            message.type !== "callResponse" &&
+            message.type !== "ping"
+          ) {
             inspector.notify("onSend", this, message);
           }
         },
