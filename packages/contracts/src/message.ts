@@ -24,12 +24,12 @@ export type PeerCallResponse = Header & {
   readonly data: Uint8Array;
 };
 
-/** Checks that the lane for calls works in both directions, without involving the application. */
-export type Ping = Header & {
-  readonly type: "ping";
-  readonly requestId: number;
-  readonly isResponse: boolean;
-};
+/**
+ * Checks that calls can reach a peer, without involving its application. The response uses the
+ * control lane, so that a leader that's busy replicating doesn't look unreachable.
+ */
+type Ping = Header & { readonly type: "pingRequest"; readonly requestId: number };
+type Pong = Header & { readonly type: "pingResponse"; readonly requestId: number };
 
 /**
  * Introduces a node to a peer by giving its cluster ID, store and addresses. A node doesn't accept
@@ -50,7 +50,7 @@ export type Stamped = {
   readonly stamp?: number | undefined;
 };
 
-export type PeerMessage = PeerCallRequest | PeerCallResponse | Ping;
+export type PeerMessage = PeerCallRequest | PeerCallResponse | Ping | Pong;
 export type UnstampedMessage = RaftMessage | PeerMessage | Announcement;
 
 /** Any message that a node can receive from another node. */

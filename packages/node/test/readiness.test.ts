@@ -15,23 +15,27 @@ async function startCluster() {
   return { site, follower };
 }
 
-test.each(["from", "to"] as const)(
-  "a follower isn't ready while the append lane %s it is dead",
-  async (end) => {
-    const { site, follower } = await startCluster();
-    site.tamper = (message) =>
-      message[end] === follower.id && laneOf[message.type] === "append" ? undefined : message;
+test("a follower isn't ready while its append lane is dead", async () => {
+  const { site, follower } = await startCluster();
+  site.tamper = (message) =>
+    message.from === follower.id && laneOf[message.type] === "append" ? undefined : message;
 
-    await site.settle(follower.catchUp({}));
-    const cannotForward = expect.stringContaining("can't forward writes");
-    expect(await site.settle(follower.writeRejections())).toEqual([cannotForward]);
-    await site.settle(rejectionOf(follower.ready({ timeoutMs: 1000 })));
+  await site.settle(follower.catchUp({}));
+  const cannotForward = expect.stringContaining("can't forward writes");
+  expect(await site.settle(follower.writeRejections())).toEqual([cannotForward]);
+  await site.settle(rejectionOf(follower.ready({ timeoutMs: 1000 })));
 
-    site.tamper = (message) => message;
-    await site.settle(follower.ready({ timeoutMs: 1000 }));
-    expect(await site.settle(follower.writeRejections())).toEqual([]);
-  },
-);
+  site.tamper = (message) => message;
+  await site.settle(follower.ready({ timeoutMs: 1000 }));
+  expect(await site.settle(follower.writeRejections())).toEqual([]);
+});
+
+test("a follower stays ready while the leader's append lane is held up by entries", async () => {
+  const { site, follower } = await startCluster();
+  site.tamper = (message) =>
+    message.to === follower.id && laneOf[message.type] === "append" ? undefined : message;
+  expect(await site.settle(follower.writeRejections())).toEqual([]);
+});
 
 test("a follower stays ready if only the leader's application doesn't respond", async () => {
   const { site, follower } = await startCluster();
@@ -44,7 +48,7 @@ test("a follower stays ready if a ping is lost because the leader changes", asyn
   const { site, follower } = await startCluster();
   const previous = site.leader;
   site.tamper = (message) =>
-    message.type === "ping" && message.to === previous.id ? undefined : message;
+    message.type === "pingRequest" && message.to === previous.id ? undefined : message;
   const rejections = follower.writeRejections();
   await site.settle(previous.raft.transferLeadership());
   expect(await site.settle(rejections)).toEqual([]);

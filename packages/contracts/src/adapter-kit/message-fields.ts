@@ -27,7 +27,8 @@ export const messageFields: FieldsByType<UnstampedMessage> = {
   callRequest: { requestId: "count", data: "bytes" },
   callResponse: { requestId: "count", commitIndex: "count", commitTerm: "count", data: "bytes" },
   announcement: { data: "bytes" },
-  ping: { requestId: "count", isResponse: "flag" },
+  pingRequest: { requestId: "count" },
+  pingResponse: { requestId: "count" },
 };
 
 /** The envelope's own fields, not including `message`. */

@@ -22,41 +22,46 @@ const FADE_MS = 20_000;
 const MEMORY_FACTOR = 100;
 
 /** What a follower tells its leader about its fitness. */
-export type FitnessReport = Pick<HeartbeatResponse, "lagMs" | "unfitReason">;
+export type FitnessReport = Pick<HeartbeatResponse, "lagMs" | "unfitReason" | "sendingBytes">;
 
 /** Tracks this server's own fitness, across terms. */
 export class Fitness {
-  /** True if the driver has reported that this server is rejecting writes for lack of space. */
-  isDiskLow = false;
+  /** See `Raft.reportHost`. */
+  host: { isDiskLow: boolean; sendingBytes: number } = { isDiskLow: false, sendingBytes: 0 };
   #longestWait = { ms: 0, at: 0 };
-  #failureEndsAt = Number.NEGATIVE_INFINITY;
+  #failure = { lagMs: 0, endsAt: 0 };
 
   lagMs(now: number): number {
-    const { ms, at } = this.#longestWait;
-    const ageMs = Math.max(0, now - Math.max(at, this.#failureEndsAt));
-    return ms * Math.max(0, 1 - ageMs / FADE_MS);
+    return Math.max(this.#fadedMs(now), now < this.#failure.endsAt ? this.#failure.lagMs : 0);
   }
 
   onWait(now: number, ms: number): void {
-    if (ms > this.lagMs(now)) this.#longestWait = { ms, at: now };
+    if (ms > this.#fadedMs(now)) this.#longestWait = { ms, at: now };
   }
 
   /**
-   * Records that this server has stopped leading after holding up the cluster for `heldUpMs`. Its
-   * lag doesn't start to fade until the failure is forgotten, because some faults only show on a
+   * Records that this server has stopped leading after holding up the cluster for `heldUpMs`. It
+   * keeps its current lag until the failure is forgotten, because some faults only show on a
    * leader. If the next leader turns out to be just as slow, that lag also tells it to stay.
    */
   onFailedAsLeader(now: number, heldUpMs: number): void {
-    this.#longestWait = { ms: this.lagMs(now), at: now };
-    this.#failureEndsAt = Math.max(this.#failureEndsAt, now + MEMORY_FACTOR * heldUpMs);
+    const endsAt = Math.max(this.#failure.endsAt, now + MEMORY_FACTOR * heldUpMs);
+    this.#failure = { lagMs: this.lagMs(now), endsAt };
   }
 
   report(server: ServerView): FitnessReport {
+    const { isDiskLow, sendingBytes } = this.host;
     const lagMs = Math.round(this.lagMs(server.now));
-    const lag = lagMs > negligibleMs(server) && { lagMs };
-    if (this.isDiskLow) return { ...lag, unfitReason: "diskLow" };
-    if (server.now < this.#failureEndsAt) return { ...lag, unfitReason: "failedAsLeader" };
-    return { ...lag };
+    return {
+      ...(lagMs > negligibleMs(server) && { lagMs }),
+      ...(server.now < this.#failure.endsAt && { unfitReason: "failedAsLeader" }),
+      ...(isDiskLow && { unfitReason: "diskLow" }),
+      ...(sendingBytes > 0 && { sendingBytes }),
+    };
+  }
+
+  #fadedMs(now: number): number {
+    return this.#longestWait.ms * Math.max(0, 1 - (now - this.#longestWait.at) / FADE_MS);
   }
 }
 

@@ -30,17 +30,25 @@ test("a failed leader keeps its lag for 100 times as long as it held up the clus
   server.fitness.onWait(0, 2000);
   server.fitness.onFailedAsLeader(10_000, 5000);
   server.fitness.onFailedAsLeader(20_000, 300);
-  expect([509_999, 520_000].map((now) => reportAt(server, now))).toStrictEqual([
+  expect([509_999, 510_000].map((now) => reportAt(server, now))).toStrictEqual([
     { lagMs: 1000, unfitReason: "failedAsLeader" },
-    { lagMs: 500 },
+    {},
   ]);
 });
 
 test("a full disk is reported for as long as it lasts, even after a failure as leader", () => {
   const server = bareServer();
   server.fitness.onFailedAsLeader(0, 300);
-  server.fitness.isDiskLow = true;
+  server.fitness.host.isDiskLow = true;
   expect(reportAt(server, 0)).toStrictEqual({ unfitReason: "diskLow" });
-  server.fitness.isDiskLow = false;
+  server.fitness.host.isDiskLow = false;
   expect(reportAt(server, 30_000)).toStrictEqual({});
+});
+
+test("a failed leader's later waits fade as usual, so they can't excuse its successor", () => {
+  const server = bareServer();
+  server.fitness.onWait(0, 5000);
+  server.fitness.onFailedAsLeader(0, 5000);
+  server.fitness.onWait(55_000, 60_000);
+  expect(reportAt(server, 75_000)).toMatchObject({ lagMs: 5000 });
 });

@@ -74,9 +74,9 @@ test("an intermittent fault adds up", () => {
 });
 
 test("a large backlog doesn't excuse a dead link for long", () => {
-  const leader = faulty(deadAppendLane);
+  const leader = faulty((each) => each.setFollowers({ appendMs: Infinity, sendingBytes: 8e6 }));
   for (let count = 0; count < 50; count += 1) leader.raft.propose(new Uint8Array(100_000));
-  expect(leader.run(14_000).eventsOf("resigning")).not.toEqual([]);
+  expect(leader.run(15_000).eventsOf("resigning")).not.toEqual([]);
 });
 
 describe("a leader stays", () => {
@@ -103,6 +103,13 @@ describe("a leader stays", () => {
     const leader = faulty((each) => each.setFollowers({ appendMs: 14_400 }));
     leader.commandBytes = 0;
     leader.raft.propose(new Uint8Array(900_000));
+    expect(resignationsOf(leader)).toEqual([]);
+  });
+
+  test("while acknowledgements wait behind large calls that its followers are forwarding", () => {
+    const leader = faulty((each) => each.setFollowers({ appendMs: 7200, sendingBytes: 900_000 }));
+    // The calls time out before they've arrived, so the followers stop reporting them.
+    leader.run(5000).setFollowers({});
     expect(resignationsOf(leader)).toEqual([]);
   });
 

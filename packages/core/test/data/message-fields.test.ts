@@ -36,7 +36,7 @@ describe("binary formats", () => {
       "appendRequest prevLogIndex:count prevLogTerm:count leaderCommit:count entries:entries",
       "appendResponse accepted:flag matchIndex:count holderId:count?",
       "heartbeatRequest commitIndex:count round:count nextWithinMs:count? matchIncarnation:name?",
-      "heartbeatResponse round:count slowWriteMs:count? lagMs:count? unfitReason:name?",
+      "heartbeatResponse round:count slowWriteMs:count? lagMs:count? unfitReason:name? sendingBytes:count?",
       "timeoutNow backoffMs:count?",
       "snapshotRequest lastIncludedIndex:count lastIncludedTerm:count configuration:bytes " +
         "sizeBytes:count checksum:count? offsetBytes:count data:bytes sequence:count",

@@ -9,6 +9,7 @@ export type Follower = {
   heartbeatMs?: number;
   lagMs?: number;
   unfitReason?: string;
+  sendingBytes?: number;
 };
 
 type Script = Partial<RaftOptions> & { readonly voters?: number; readonly preferred?: string };

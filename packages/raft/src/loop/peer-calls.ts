@@ -37,6 +37,8 @@ const EMPTY = new Uint8Array(0);
 
 /** Sends calls to other nodes in the cluster and serves the calls that they send. */
 export class PeerCalls {
+  /** The total size of the calls that are waiting for a response. */
+  pendingBytes = 0;
   readonly #parts: PeerCallsParts;
   readonly #waiting = new RecentMap<Waiting<Uint8Array>>();
   readonly #handlers = new Map<number | undefined, OwnHandler>();
@@ -74,10 +76,13 @@ export class PeerCalls {
     });
     this.#waiting.set(requestId, caller);
     const header = { from: nodeId, to, term: 0, requestId };
-    if (data.length === 0) send({ type: "ping", ...header, isResponse: false });
+    const sizeBytes = data.length;
+    if (sizeBytes === 0) send({ type: "pingRequest", ...header });
     else send({ type: "callRequest", ...header, data });
+    this.pendingBytes += sizeBytes;
     return caller.promise.finally(() => {
       cancel();
+      this.pendingBytes -= sizeBytes;
       this.#waiting.delete(requestId);
     });
   }
@@ -95,19 +100,14 @@ export class PeerCalls {
    * its pending call.
    */
   receive(message: PeerMessage): void {
-    if (message.type === "callRequest") {
-      void this.#serve(message);
-      return;
-    }
-    const { from, to, requestId } = message;
+    const { type, from, to, requestId } = message;
     const caller = this.#waiting.get(requestId);
-    if (message.type === "ping") {
-      const header = { from: to, to: from, term: 0, requestId };
-      if (message.isResponse) caller?.resolve(EMPTY);
-      else this.#parts.send({ type: "ping", ...header, isResponse: true });
-      return;
+    if (type === "callRequest") void this.#serve(message);
+    if (type === "pingRequest") {
+      this.#parts.send({ type: "pingResponse", from: to, to: from, term: 0, requestId });
     }
-    if (caller === undefined) return;
+    if (type === "pingResponse") caller?.resolve(EMPTY);
+    if (type !== "callResponse" || caller === undefined) return;
     // Advance our commit index, because the response may be for a write that the caller will then
     // wait for this node to apply.
     this.#parts.raft.reportCommitted({ index: message.commitIndex, term: message.commitTerm });

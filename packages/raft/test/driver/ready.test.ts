@@ -40,7 +40,7 @@ test("a follower isn't ready until it can forward writes, even if it can serve r
   await previous.close({ timeoutMs: 0 });
   const transport = cluster.network.transport(followerId);
   const send = transport.send.bind(transport);
-  transport.send = (message) => void (message.type === "ping" || send(message));
+  transport.send = (message) => void (message.type === "pingRequest" || send(message));
   const follower = await cluster.start(followerId, { transport });
   await cluster.clock.run(500);
 

@@ -429,7 +429,7 @@ export class Machine implements ObservedNode {
           if (
             message.type !== "callRequest" &&
             message.type !== "callResponse" &&
-            message.type !== "ping"
+            !message.type.startsWith("ping")
           ) {
             inspector.notify("onSend", this, message);
           }
