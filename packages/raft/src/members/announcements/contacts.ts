@@ -4,6 +4,7 @@
 // disk, or the "n1" members of two different clusters. Announcements are therefore keyed by both
 // node ID and incarnation, so that one process can't overwrite another's.
 
+import type { Message } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import { currentRun, stampOf } from "../identity/store-history.ts";
 import type { Announcement } from "./announcement.ts";
@@ -20,8 +21,13 @@ export type Contact = {
   /**
    * The stamp from the process's previous generation, which remains valid until `untilMs` for
    * messages that are still in flight.
+   *
+   * Entries can take much longer on a slow link, and resending them would make their leader look
+   * stuck. They're still in flight until an append request arrives with the current stamp.
    */
-  readonly previous: { readonly stamp: number; readonly untilMs: number } | undefined;
+  readonly previous:
+    | { readonly stamp: number; readonly untilMs: number; hasEntriesInFlight: boolean }
+    | undefined;
   readonly receivedAtMs: number;
   /**
    * When the process last replied to one of our announcements, or -Infinity if it never has.
@@ -84,14 +90,20 @@ export class Contacts {
     return contact;
   }
 
-  /** Returns the process that uses this stamp, or undefined if its announcement hasn't arrived. */
-  withStamp(nodeId: NodeId, stamp: number | undefined, nowMs: number): Contact | undefined {
-    for (const contact of this.of(nodeId)) {
+  /** Returns the process that sent a message, or undefined if its announcement hasn't arrived. */
+  identify(
+    { type, from, stamp }: Pick<Message, "type" | "from" | "stamp">,
+    nowMs: number,
+  ): Contact | undefined {
+    const isAppend = type === "appendRequest";
+    for (const contact of this.of(from)) {
       const { previous } = contact;
-      if (contact.stamp === stamp) return contact;
-      if (previous !== undefined && previous.stamp === stamp && nowMs < previous.untilMs) {
+      if (contact.stamp === stamp) {
+        if (isAppend && previous !== undefined) previous.hasEntriesInFlight = false;
         return contact;
       }
+      if (previous === undefined || previous.stamp !== stamp) continue;
+      if (nowMs < previous.untilMs || (isAppend && previous.hasEntriesInFlight)) return contact;
     }
     return undefined;
   }
@@ -147,5 +159,5 @@ function previousStamp(
   // If the sender has changed its cluster ID, its earlier messages were meant for a different
   // cluster, so stop accepting the old stamp.
   if (earlier.announcement.clusterId !== announcement.clusterId) return undefined;
-  return { stamp: earlier.stamp, untilMs: nowMs + MAX_DELAY_MS };
+  return { stamp: earlier.stamp, untilMs: nowMs + MAX_DELAY_MS, hasEntriesInFlight: true };
 }
