@@ -73,6 +73,15 @@ test("an intermittent fault adds up", () => {
   expect(leader.run(2000).eventsOf("resigning")).not.toEqual([]);
 });
 
+test.each([true, false])(
+  "a leader resigns if forwarded writes don't even reach it (adaptive: %s)",
+  (adaptive) => {
+    const leader = faulty((each) => void (each.commandBytes = 0), { timing: { adaptive } });
+    leader.run(5000).setFollowers({ appendMs: Infinity, sendingBytes: 3000 });
+    expect(leader.run(8000).eventsOf("resigning")[0]?.detail).toContain("MTU");
+  },
+);
+
 test("a large backlog doesn't excuse a dead link for long", () => {
   const leader = faulty((each) => each.setFollowers({ appendMs: Infinity, sendingBytes: 8e6 }));
   for (let count = 0; count < 50; count += 1) leader.raft.propose(new Uint8Array(100_000));
@@ -110,6 +119,12 @@ describe("a leader stays", () => {
     const leader = faulty((each) => each.setFollowers({ appendMs: 7200, sendingBytes: 900_000 }));
     // The calls time out before they've arrived, so the followers stop reporting them.
     leader.run(5000).setFollowers({});
+    expect(resignationsOf(leader)).toEqual([]);
+  });
+
+  test("while its followers wait for calls that it has received", () => {
+    const leader = faulty((each) => each.setFollowers({ appendMs: 200, sendingBytes: 10 }));
+    leader.commandBytes = 0;
     expect(resignationsOf(leader)).toEqual([]);
   });
 
