@@ -53,7 +53,7 @@ export function pollObstacle(
 ): string | undefined {
   // Only heartbeats count here, because they use the same lane as the voter's election would.
   const isSilent = peer.speed.overdueMs(server.now) >= server.maxTimeoutMs;
-  if (isSilent || peer.mode === "snapshot") peer.awayAt = server.now;
+  if (isSilent || peer.isDisconnected || peer.mode === "snapshot") peer.awayAt = server.now;
   if (isSilent) {
     // Whatever made the earlier offers fail may be fixed by the time the voter comes back.
     server.failedOffers.forget(id);

@@ -48,6 +48,13 @@ test("a voter that comes back has ten timeouts to measure its lag", () => {
   expect(offersOf(leader.run(3100))).toEqual([8050]);
 });
 
+test("so does a voter that restarts too quickly to seem silent", () => {
+  const leader = preferring({ unfitReason: "failedAsLeader" }).run(5020);
+  leader.raft.reportDisconnect("n2", 0);
+  leader.followers["n2"] = {};
+  expect(offersOf(leader.run(3100))).toEqual([8050]);
+});
+
 describe("after a failed offer", () => {
   test("the wait doubles, up to six times", () => {
     const leader = preferring();
