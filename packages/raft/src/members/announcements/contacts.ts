@@ -98,10 +98,8 @@ export class Contacts {
     const isAppend = type === "appendRequest";
     for (const contact of this.of(from)) {
       const { previous } = contact;
-      if (contact.stamp === stamp) {
-        if (isAppend && previous !== undefined) previous.hasEntriesInFlight = false;
-        return contact;
-      }
+      if (isAppend && contact.stamp === stamp && previous) previous.hasEntriesInFlight = false;
+      if (contact.stamp === stamp) return contact;
       if (previous === undefined || previous.stamp !== stamp) continue;
       if (nowMs < previous.untilMs || (isAppend && previous.hasEntriesInFlight)) return contact;
     }
