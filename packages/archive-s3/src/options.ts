@@ -1,6 +1,5 @@
 // Defines the S3 archive options and parses their `s3://` URL form.
 
-import type { QuorateError } from "@quorate/contracts";
 import { check, invalidOption, schema } from "@quorate/contracts/adapter-kit";
 
 export type S3Credentials = {
@@ -66,11 +65,13 @@ export function parseOptions(given: S3ArchiveOptions | string): S3ArchiveOptions
   const options = typeof given === "string" ? parseUrl(given) : given;
   // Handle this case separately, because the schema's error message would leak the secret string.
   if (typeof options?.credentials === "string") {
-    throw invalid("`credentials` must be an object with `accessKeyId` and `secretAccessKey`.");
+    const message = "`credentials` must be an object with `accessKeyId` and `secretAccessKey`.";
+    throw invalidOption(message, HINT);
   }
   check(optionsSchema, { name: "", value: options, hint: HINT });
   if (options.kmsKeyId !== undefined && options.serverSideEncryption === "AES256") {
-    throw invalid('`kmsKeyId` requires `serverSideEncryption` to be "aws:kms" or "aws:kms:dsse".');
+    const message = '`kmsKeyId` requires `serverSideEncryption` to be "aws:kms" or "aws:kms:dsse".';
+    throw invalidOption(message, HINT);
   }
   return options;
 }
@@ -93,7 +94,7 @@ function parseUrl(url: string): S3ArchiveOptions {
   const hint =
     "fix the URL, and put any credentials in `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`";
   if (bucket === undefined) {
-    throw invalid(
+    throw invalidOption(
       "the archive URL must have the form s3://bucket/prefix, without a username or password.",
       hint,
     );
@@ -119,8 +120,4 @@ function isPrefix(value: unknown): boolean {
 
 function isEndpoint(value: unknown): boolean {
   return typeof value === "string" && /^https?:\/\/[^@]+$/.test(value) && URL.canParse(value);
-}
-
-function invalid(message: string, hint: string = HINT): QuorateError {
-  return invalidOption(message, hint);
 }

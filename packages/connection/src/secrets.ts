@@ -1,7 +1,7 @@
 // Parses lists of secrets. The CLI and the TCP transport share this parser because operators pass
 // the same file to both.
 
-import { QuorateError } from "@quorate/contracts";
+import { invalidOption } from "@quorate/contracts/adapter-kit";
 
 const hexOrBase64 = /^(?:[\da-f]{64}|[\w+/-]{43}=?)$/i;
 
@@ -14,13 +14,10 @@ const hexOrBase64 = /^(?:[\da-f]{64}|[\w+/-]{43}=?)$/i;
  * secret and could use it for an offline brute-force attack.
  */
 export function readSecrets(option: unknown, name = "secret"): readonly [string, ...string[]] {
+  const hint =
+    "Use the same randomly generated secret on every node. A password isn't strong enough.";
   const invalid = (problem: string) =>
-    new QuorateError({
-      code: "QUORATE_OPTIONS_INVALID",
-      message: `${problem} Generate a secret with: openssl rand -base64 32`,
-      hint: "Use the same randomly generated secret on every node. A password isn't strong enough.",
-      details: { option: name },
-    });
+    invalidOption(`${problem} Generate a secret with: openssl rand -base64 32`, hint, name);
   const values = [option].flat().flatMap(partsOf);
   const [first, ...others] = values.map((value, position) => {
     if (typeof value === "string" && hexOrBase64.test(value)) return value;

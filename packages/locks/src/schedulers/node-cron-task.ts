@@ -5,7 +5,6 @@
 // node-cron's type declarations.
 
 import { createRequire } from "node:module";
-import { QuorateError } from "@quorate/contracts";
 import { invalidOption, schema } from "@quorate/contracts/adapter-kit";
 import { getTasks, type ScheduledTask } from "node-cron";
 
@@ -66,12 +65,9 @@ export function findTask(
 export function settingsOf(task: Task, { maxAttempts = 1 }: { maxAttempts?: number | undefined }) {
   if (task.runner !== undefined) return task.runner;
   const settings = task.options ?? {};
+  const hint = "Remove the option, or schedule a function instead of a file.";
   const reject = (option: string, reason: string) =>
-    new QuorateError({
-      code: "QUORATE_OPTIONS_INVALID",
-      message: `background task "${task.name}" can't use \`${option}\`: ${reason}`,
-      hint: "Remove the option, or schedule a function instead of a file.",
-    });
+    invalidOption(`background task "${task.name}" can't use \`${option}\`: ${reason}`, hint);
   if ((settings.maxRandomDelay ?? 0) > 0) {
     throw reject(
       "maxRandomDelay",
