@@ -1,7 +1,6 @@
 // Renders a counterexample as an HTML timeline, with a lane for each process and a bar for each
 // operation. Markers show the longest valid order and where it gets stuck.
 
-import { checkArgument } from "./arguments.ts";
 import type { Counterexample } from "./counterexample.ts";
 import { describeCall, describeCounterexample } from "./describe.ts";
 
@@ -15,10 +14,8 @@ const top = 40;
  * resources.
  */
 export function drawCounterexample(counterexample: Counterexample): string {
-  checkArgument(
-    Array.isArray(counterexample?.operations),
-    "expected the `counterexample` from a `checkHistory()` result",
-  );
+  // This comes first because it also validates the argument.
+  const description = describeCounterexample(counterexample);
   const { key, model, operations, order, stuckAt } = counterexample;
   const ofKey = key === undefined ? "" : `, key ${JSON.stringify(key)}`;
   const title = `Not linearizable: ${model}${ofKey}`;
@@ -67,7 +64,7 @@ export function drawCounterexample(counterexample: Counterexample): string {
 ${[...processes.map((process, lane) => drawLane(process, lane, width)), ...bars].join("\n")}
 ${stuck === undefined ? "" : drawStuck(xOf(stuck), height)}
 </svg></div>
-<pre>${escape(describeCounterexample(counterexample))}</pre>
+<pre>${escape(description)}</pre>
 </body></html>
 `;
 }

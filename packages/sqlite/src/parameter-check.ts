@@ -111,3 +111,8 @@ function counted(count: number, noun: string): string {
 function invalid(message: string, hint: string): QuorateError {
   return new QuorateError({ code: "QUORATE_ARGUMENT_INVALID", message, hint });
 }
+
+/** Unlike `Array.isArray`, this narrows a union that includes a readonly array. */
+export function isList(value: unknown): value is readonly unknown[] {
+  return Array.isArray(value);
+}

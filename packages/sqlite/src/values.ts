@@ -2,7 +2,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { checkValueCount, checkValueNames } from "./parameter-check.ts";
+import { checkValueCount, checkValueNames, isList } from "./parameter-check.ts";
 import type { Result, Statement, Value } from "./sql/statement.ts";
 import { toValue } from "./sql/to-value.ts";
 
@@ -100,8 +100,4 @@ function setColumn(row: SqlRow, name: string, value: SqlValue): void {
   const property = { value, enumerable: true, writable: true, configurable: true };
   if (name === "__proto__") Object.defineProperty(row, name, property);
   else row[name] = value;
-}
-
-function isList(args: SqlArguments): args is readonly SqlInput[] {
-  return Array.isArray(args);
 }

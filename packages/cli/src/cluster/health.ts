@@ -8,8 +8,8 @@ import type { Cli } from "../program/cli.ts";
 import { exitCodes } from "../program/exit-codes.ts";
 import { bytesText, countText, durationText, membersText } from "../program/table.ts";
 import {
+  type Evidence,
   fetchLeaderReport,
-  type LeaderReport,
   type Liveness,
   livenessOf,
   stateOf,
@@ -24,8 +24,7 @@ export const ADDRESS_HINT =
   "it, start the node with `advertise: { http }`, or use `{ peer, http }` as its entry in " +
   "`members`.";
 
-export type ClusterHealth = {
-  readonly reports: readonly NodeReport[];
+export type ClusterHealth = Evidence & {
   /** The ID of the cluster being described, or undefined if it's unknown or the nodes disagree. */
   readonly clusterId: string | undefined;
   /**
@@ -33,19 +32,8 @@ export type ClusterHealth = {
    * a majority.
    */
   readonly dispute: string | undefined;
-  /** The status of every node that responded, excluding nodes from other clusters. */
-  readonly statuses: readonly NodeStatus[];
-  /**
-   * Members that don't advertise an HTTP address and didn't report their status. They may still be
-   * running.
-   */
-  readonly unlocated: readonly string[];
-  /** The ID of the leader, if a majority has just confirmed it. */
-  readonly leaderId: string | undefined;
   /** The leader's status if available, or else the status with the highest commit index. */
   readonly view: NodeStatus | undefined;
-  /** The confirmed leader's report, or undefined if the leader didn't send one. */
-  readonly leader: LeaderReport | undefined;
   readonly voters: readonly string[];
   readonly quorum: number;
   /** The largest group of healthy voters that can all reach each other. */

@@ -14,11 +14,18 @@ export type Liveness = "up" | "down" | "unknown";
 export type LeaderReport = Health & { readonly id: string };
 
 /** The parts of `ClusterHealth` that show whether a member is running. */
-type Evidence = {
+export type Evidence = {
   readonly reports: readonly NodeReport[];
+  /** The status of every node that responded, excluding nodes from other clusters. */
   readonly statuses: readonly NodeStatus[];
+  /**
+   * Members that don't advertise an HTTP address and didn't report their status. They may still be
+   * running.
+   */
   readonly unlocated: readonly string[];
+  /** The ID of the leader, if a majority has just confirmed it. */
   readonly leaderId: string | undefined;
+  /** The confirmed leader's report, or undefined if the leader didn't send one. */
   readonly leader: LeaderReport | undefined;
 };
 

@@ -22,13 +22,8 @@ export function addJobCommands(cli: Cli): void {
         after = page.next;
       } while (after !== undefined);
       const head = ["JOB", "STATE", "LAST RUN", "LATEST DUE TIME", "RUNS ON", "INCOMPLETE"];
-      cli.report(
-        { jobs },
-        tableText(
-          head,
-          jobs.map((job) => rowOf(cli, job)),
-        ),
-      );
+      const rows = jobs.map((job) => rowOf(cli, job));
+      cli.report({ jobs }, tableText(head, rows));
     });
 
   addClusterOptions(group.command("show <name>"))

@@ -22,13 +22,8 @@ export function addLockCommands(cli: Cli): void {
         after = page.next;
       } while (after !== undefined);
       const head = ["LOCK", "OWNER", "TOKEN", "REMAINING", "WAITING"];
-      cli.report(
-        { locks },
-        tableText(
-          head,
-          locks.map((lock) => rowOf(cli, lock)),
-        ),
-      );
+      const rows = locks.map((lock) => rowOf(cli, lock));
+      cli.report({ locks }, tableText(head, rows));
     });
 
   addClusterOptions(group.command("show <name>"))

@@ -2,6 +2,7 @@
 
 import { isDate } from "node:util/types";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { isList } from "../parameter-check.ts";
 import { bind } from "../sessions/parameters.ts";
 import type { Statement, Value } from "../sql/statement.ts";
 import { toValue } from "../sql/to-value.ts";
@@ -40,7 +41,7 @@ export function statementOf(statement: InStatement, separateArgs?: InArgs): Stat
 export function statementsOf(statements: readonly Listed[]): Statement[] {
   checkArgument(list, "statements", statements);
   return Array.from(statements, (listed) => {
-    return isTuple(listed) ? statementOf(listed[0], listed[1]) : statementOf(listed);
+    return isList(listed) ? statementOf(listed[0], listed[1]) : statementOf(listed);
   });
 }
 
@@ -69,8 +70,4 @@ function checked(arg: unknown, key: number | string): Value {
 function toLibsqlValue(arg: unknown): Value | undefined {
   if (arg === Infinity || arg === -Infinity) return undefined;
   return toValue(isDate(arg) ? arg.getTime() : arg);
-}
-
-function isTuple(listed: Listed): listed is readonly [string, InArgs?] {
-  return Array.isArray(listed);
 }

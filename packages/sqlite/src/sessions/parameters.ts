@@ -2,7 +2,7 @@
 // array can supply named parameters such as `$1`, and an object can contain values that the
 // statement doesn't use.
 
-import { noValue, parametersOf } from "../parameter-check.ts";
+import { isList, noValue, parametersOf } from "../parameter-check.ts";
 import type { Statement, Value } from "../sql/statement.ts";
 
 type Args = NonNullable<Statement["args"]>;
@@ -32,8 +32,4 @@ function lookUp(args: Readonly<Record<string, Value>>, name: string): Value | un
   const keys = [name, bare, `:${bare}`, `@${bare}`, `$${bare}`];
   const key = keys.find((candidate) => Object.hasOwn(args, candidate));
   return key === undefined ? undefined : args[key];
-}
-
-function isList(args: Args): args is readonly Value[] {
-  return Array.isArray(args);
 }

@@ -4,7 +4,7 @@
 import type { JSX } from "preact";
 import { translated } from "../../language.ts";
 import { nameOf } from "../requests.ts";
-import { type Freshness, Listing } from "./listing.tsx";
+import { type DefinitionProps, Listing } from "./listing.tsx";
 import { formatDate } from "./parts.tsx";
 import { tabTexts } from "./tabs.tsx";
 
@@ -62,10 +62,7 @@ const texts = translated(
   },
 );
 
-export function Jobs({
-  definition,
-  isCurrent,
-}: Freshness & { readonly definition: string }): JSX.Element {
+export function Jobs({ definition, isCurrent }: DefinitionProps): JSX.Element {
   return (
     <Listing<JobPage>
       query={`${encodeURIComponent(definition)}/listJobs`}

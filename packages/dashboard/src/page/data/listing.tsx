@@ -36,6 +36,8 @@ export type Freshness = {
   readonly isCurrent: boolean;
 };
 
+export type DefinitionProps = Freshness & { readonly definition: string };
+
 type Props<Page> = Freshness & {
   /** The definition name and query name, such as `locks/list`. */
   readonly query: string;

@@ -4,7 +4,7 @@ import type { JSX } from "preact";
 import { formatDuration, formatNumber } from "../../format.ts";
 import { translated } from "../../language.ts";
 import { nameOf } from "../requests.ts";
-import { type Freshness, Listing } from "./listing.tsx";
+import { type DefinitionProps, Listing } from "./listing.tsx";
 import { tabTexts } from "./tabs.tsx";
 
 /** The result of the `list` query in `@quorate/locks`. */
@@ -37,10 +37,7 @@ const texts = translated(
   },
 );
 
-export function Locks({
-  definition,
-  isCurrent,
-}: Freshness & { readonly definition: string }): JSX.Element {
+export function Locks({ definition, isCurrent }: DefinitionProps): JSX.Element {
   return (
     <Listing<LockPage>
       query={`${encodeURIComponent(definition)}/list`}

@@ -49,12 +49,9 @@ export async function listArchive(
   archive: Archive,
   options: ArchiveOptions = {},
 ): Promise<readonly ArchivedCluster[]> {
-  const bounded = await openArchive(archive, options);
-  const all = { archive: bounded, clusters: await clustersIn(bounded) };
+  const { all, outlines } = await outlineArchive(archive, options);
   const clusters: ArchivedCluster[] = [];
-  for (const outline of await outlinesOf(all, options)) {
-    clusters.push(await describeCluster(all, outline));
-  }
+  for (const outline of outlines) clusters.push(await describeCluster(all, outline));
   return clusters;
 }
 
@@ -67,9 +64,7 @@ export async function verifyArchive(
   archive: Archive,
   options: ArchiveOptions = {},
 ): Promise<readonly ArchivedCluster[]> {
-  const bounded = await openArchive(archive, options);
-  const all = { archive: bounded, clusters: await clustersIn(bounded) };
-  const outlines = await outlinesOf(all, options);
+  const { all, outlines } = await outlineArchive(archive, options);
   if (outlines.length === 0) throw await noCluster(all, options.clusterId);
   const totalBytes = sizeOf(outlines.flatMap(({ ranges }) => ranges));
   let doneBytes = 0;
@@ -83,13 +78,15 @@ export async function verifyArchive(
   return clusters;
 }
 
-async function outlinesOf(all: Scope, options: ArchiveOptions): Promise<readonly Outline[]> {
+async function outlineArchive(archive: Archive, options: ArchiveOptions) {
+  const bounded = await openArchive(archive, options);
+  const all: Scope = { archive: bounded, clusters: await clustersIn(bounded) };
   const outlines: Outline[] = [];
   for (const { clusterId } of all.clusters) {
     const isSelected = clusterId === (options.clusterId ?? clusterId);
     if (isSelected) outlines.push(await outlineOf(all.archive, clusterId));
   }
-  return outlines;
+  return { all, outlines };
 }
 
 async function verifyCluster(all: Scope, outline: Outline, onBytes: (bytes: number) => void) {
