@@ -61,10 +61,6 @@ export async function openMachine(machine: Machine): Promise<OpenStore<MachineCa
   };
 }
 
-export function describeMachineCall({ type, stage }: MachineCall): string {
-  return `${type} up to batch ${stage}`;
-}
-
 export async function machineScripts(session: DurableSession): Promise<Scripts<MachineCall>> {
   const { log } = session;
   const own = (type: "apply" | "persist", stage: number) => [{ type, stage, log }];

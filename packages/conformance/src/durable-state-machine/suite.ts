@@ -17,7 +17,7 @@ import {
   type TestFramework,
 } from "../harness.ts";
 import { crashAtEveryStep } from "./crashes.ts";
-import { describeMachineCall, KILLED_STAGES, machineScripts, openMachine } from "./kills.ts";
+import { KILLED_STAGES, machineScripts, openMachine } from "./kills.ts";
 import {
   DurableSession,
   type DurableStateMachineConformance,
@@ -88,7 +88,7 @@ function declareKills(suite: Suite<Setup, DurableSession>): void {
         await session.close();
       }
     },
-    describe: describeMachineCall,
+    describe: ({ type, stage }) => `${type} up to batch ${stage}`,
     isDurable: ({ type }) => type !== "apply",
   });
 }

@@ -14,7 +14,8 @@ import { finishResponse } from "./middleware/finish-response.ts";
 import type { HostRules } from "./middleware/other-sites.ts";
 import { defaultHttpLimits, type HttpLimits } from "./listener/limits.ts";
 import { type ListedRoute, listRoutes, type Routes } from "./route-list.ts";
-import { errorResponse, methodProblem, routeProblem } from "./responses/errors.ts";
+import { errorResponse, methodProblem, routeError } from "./responses/errors.ts";
+import { problemResponse } from "./responses/problem.ts";
 import { callRoutes } from "./routes/calls.ts";
 import { changeRoutes } from "./routes/changes.ts";
 import { leadershipRoutes } from "./routes/leadership.ts";
@@ -117,7 +118,7 @@ function isApi(group: Hono): boolean {
 function appWithProblems(service: Service): Hono {
   return new Hono({ getPath: routedPath })
     .onError((error, c) => errorResponse(c, service, error))
-    .notFound((c) => routeProblem(c, service));
+    .notFound((c) => problemResponse(c, service, routeError()));
 }
 
 /**

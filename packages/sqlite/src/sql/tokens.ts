@@ -10,12 +10,8 @@ const TOKEN =
 /** Yields each token in lower case, skipping comments. */
 export function* tokensOf(sql: string): Generator<{ text: string; index: number }> {
   for (const { 0: token, index } of sql.matchAll(TOKEN)) {
-    const isComment = token.startsWith("--") || token.startsWith("/*");
-    if (!isComment) yield { text: token.replaceAll(/[A-Z]+/g, lowerCase), index };
+    if (token.startsWith("--") || token.startsWith("/*")) continue;
+    // Only lowercase ASCII letters, because other characters could change the token's length.
+    yield { text: token.replaceAll(/[A-Z]+/g, (letters) => letters.toLowerCase()), index };
   }
-}
-
-/** Only pass ASCII letters, because lowercasing other characters can change a token's length. */
-function lowerCase(letters: string): string {
-  return letters.toLowerCase();
 }

@@ -56,10 +56,6 @@ export function settleOutcome(c: Context, service: Service): void {
   replaceResponse(c, errorResponse(c, service, scope.errorWithoutEffect));
 }
 
-export function routeProblem(c: Context, service: Service): Response {
-  return problemResponse(c, service, routeError());
-}
-
 export function routeError(): Error {
   return requestError("QUORATE_REQUEST_INVALID", "No route matches this request.", {
     reason: "route",
