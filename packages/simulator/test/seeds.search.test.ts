@@ -110,6 +110,14 @@ describe("every property holds, and the cluster recovers", () => {
       const options = { seed, nodes: 3, faults: { isolate: 120 }, clients: 12, thinkMs: 500 };
       everything.push(await simulate({ ...options, snapshots, ...registers() }));
     }
+    // Chunks from two snapshots mainly get mixed if leadership moves during a long transfer.
+    for (const seed of pinnedSeeds(12)) {
+      if (everything.some(({ reached }) => reached.chunksMixed > 0)) break;
+      const snapshots = { everyEntries: 5, retainEntries: 0, ballastBytes: 160_000 };
+      const faults = { crash: 60, transfer: 120, loss: 0.2 };
+      const options = { seed, faults, snapshots, maxMessageBytes: 8192 };
+      everything.push(await simulate({ ...options, ...registers() }));
+    }
     // A snapshot overtakes a forwarded proposal mainly if the follower's entries are lost.
     for (const seed of pinnedSeeds(4)) {
       const snapshots = { everyEntries: 2, retainEntries: 0 };

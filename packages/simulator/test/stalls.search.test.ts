@@ -1,45 +1,85 @@
-// Tests state machines and disks that hang or slow down while clients are writing. See
-// `src/faults/stall.ts` for the assertions.
+// Tests nodes that are half broken while clients are writing. Every run checks latency, readiness
+// and the number of elections (see `src/run/during-stall.ts`).
 import { byDepth } from "@quorate/repo/depth";
 import { seedsOf } from "@quorate/repo/seeds";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { registers, simulate, type Stall } from "../src/index.ts";
+import { paddedRegisters } from "./support/large-commands.ts";
 import { expectLinearizable } from "./support/linearizable.ts";
+import { calm, simulateStall } from "./support/stalled-run.ts";
 
 const seeds = seedsOf(byDepth({ normal: 2, deep: 10, deepest: 50 }));
 
-function run(stall: Stall, seed: number) {
-  const calm = { faults: "none", durationMs: 1000, shrinkRuns: 0 } as const;
-  const varied = { nodes: seed % 2 === 0 ? 3 : 5, forwardsProposals: seed % 3 === 0 };
-  return simulate({ seed, stall, ...calm, ...varied, ...registers() });
-}
+const faults: readonly Omit<Stall, "members">[] = [
+  { of: "apply" },
+  { of: "apply", delayMs: 7000 },
+  { of: "apply", isIntermittent: true },
+  { of: "disk" },
+  { of: "disk", delayMs: 300 },
+  { of: "disk", delayMs: 2500 },
+  { of: "disk", delayMs: 7000 },
+  { of: "disk", isIntermittent: true },
+  { of: "diskSpace" },
+  { of: "diskSpace", isIntermittent: true },
+  { of: "appendLane" },
+  { of: "appendLane", delayMs: 2000 },
+  // The first entries arrive just before the leader resigns, and the rest keep coming afterwards.
+  { of: "appendLane", delayMs: 5300 },
+  { of: "appendLane", isIntermittent: true },
+  { of: "controlLane" },
+  // A preferred node that was deposed is considered again after 30 seconds.
+  { of: "controlLane", delayMs: 1500, deadlineMs: 25_000 },
+  { of: "controlLane", isIntermittent: true },
+  { of: "largeMessages" },
+  { of: "bandwidth" },
+  // Large entries get some extra time, so these delays take longer to add up.
+  { of: "largeMessages", isIntermittent: true, deadlineMs: 25_000 },
+  { of: "bandwidth", isIntermittent: true, deadlineMs: 25_000 },
+];
 
-test.each<Stall>([
-  { of: "apply", members: "leader" },
-  { of: "apply", members: "minority" },
-  { of: "apply", members: "minority", delayMs: 6000 },
-  { of: "disk", members: "leader" },
-  { of: "disk", members: "minority" },
-])("a healthy node takes over and writes resume: %j", async (stall) => {
-  for (const seed of seeds) {
-    const result = await run(stall, seed);
-    expectLinearizable(result);
-    expect(result.reached.leaderships, `seed ${seed}`).toBe(2);
-  }
+describe.each(faults)("%j", (fault) => {
+  test.each<[string, Stall["members"]]>([
+    ["a healthy node takes over from the leader", "leader"],
+    ["a healthy node takes over from two of five", "minority"],
+    ["a follower doesn't affect the others", "follower"],
+    ["leadership settles if every node is affected", "all"],
+  ])("%s", async (_title, members) => {
+    for (const seed of seeds) expectLinearizable(await simulateStall({ ...fault, members }, seed));
+  });
 });
 
 test.each<Stall>([
-  { of: "apply", members: "follower" },
-  { of: "apply", members: "all" },
-  { of: "apply", members: "all", delayMs: 7000 },
-  { of: "disk", members: "follower" },
-  { of: "disk", members: "all" },
-  { of: "disk", members: "all", delayMs: 2500 },
-  { of: "disk", members: "all", delayMs: 7000 },
-])("leadership stays put if no other node would do better: %j", async (stall) => {
+  { of: "apply", members: "minority" },
+  { of: "apply", members: "minority", delayMs: 6000 },
+  { of: "disk", members: "minority" },
+])("the first successor is a healthy node: %j", async (stall) => {
   for (const seed of seeds) {
-    const result = await run(stall, seed);
-    expectLinearizable(result);
-    expect(result.reached.leaderships, `seed ${seed}`).toBe(1);
+    const { reached } = await simulateStall({ ...stall, prefersLeader: false }, seed);
+    expect(reached.leaderships, `seed ${seed}`).toBe(2);
   }
+});
+
+test.each(["leader", "all"] as const)(
+  "a leader stays while it sends 900 KB at 1 Mbit/s (slow links: %s)",
+  async (members) => {
+    for (const seed of seeds) {
+      // By operation 70, the stall has begun and the client has found the leader.
+      const workload = paddedRegisters((operation) => (operation === 70 ? 900_000 : 0), {
+        reads: 0,
+      });
+      const stall = { of: "bandwidth", members, kbitPerSecond: 1000, deadlineMs: 25_000 } as const;
+      // Frequent snapshots would keep such a slow link busy long after the entry has arrived.
+      const limits = { maxMessageBytes: 2 ** 24, clients: 1, snapshots: false } as const;
+      const options = { ...calm, ...workload, ...limits, seed, stall };
+      const { reached, operations } = await simulate(options);
+      expect(reached.leaderships, `seed ${seed}`).toBe(1);
+      expect(operations.unknown, `writes held up with seed ${seed}`).toBeGreaterThan(5);
+    }
+  },
+);
+
+test("a run fails if its stall has no effect", async () => {
+  const stall = { of: "largeMessages", members: "leader" } as const;
+  const run = simulate({ ...calm, ...registers(), seed: 1, snapshots: false, stall });
+  await expect(run).rejects.toMatchObject({ property: "effective stalls" });
 });

@@ -61,7 +61,9 @@ export class Fitness {
   }
 
   #fadedMs(now: number): number {
-    return this.#longestWait.ms * Math.max(0, 1 - (now - this.#longestWait.at) / FADE_MS);
+    const { ms, at } = this.#longestWait;
+    // Fade slowly at first, because followers have nothing to time while their leader is waiting.
+    return ms * Math.max(0, 1 - ((now - at) / FADE_MS) ** 2);
   }
 }
 

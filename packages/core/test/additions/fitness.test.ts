@@ -22,7 +22,7 @@ test("lag fades over 20 seconds, and isn't replaced by a shorter wait", () => {
   server.fitness.onWait(0, 2000);
   server.fitness.onWait(100, 50);
   const reports = [10_000, 20_000].map((now) => reportAt(server, now));
-  expect(reports).toStrictEqual([{ lagMs: 1000 }, {}]);
+  expect(reports).toStrictEqual([{ lagMs: 1500 }, {}]);
 });
 
 test("a failed leader keeps its lag for 100 times as long as it held up the cluster", () => {
@@ -31,7 +31,7 @@ test("a failed leader keeps its lag for 100 times as long as it held up the clus
   server.fitness.onFailedAsLeader(10_000, 5000);
   server.fitness.onFailedAsLeader(20_000, 300);
   expect([509_999, 510_000].map((now) => reportAt(server, now))).toStrictEqual([
-    { lagMs: 1000, unfitReason: "failedAsLeader" },
+    { lagMs: 1500, unfitReason: "failedAsLeader" },
     {},
   ]);
 });

@@ -42,6 +42,16 @@ test.each([
   expect(offersOf(leader.run(4000))).toHaveLength(count);
 });
 
+test.each([
+  [300, 0, 1],
+  [600, 0, 0],
+  [600, 200, 1],
+])("a voter that's %i ms away, when another is %i ms away, gets %i offers", (n2, n3, count) => {
+  const leader = preferring({ heartbeatMs: n2 });
+  leader.followers["n3"] = { heartbeatMs: n3 };
+  expect(offersOf(leader.run(5000))).toHaveLength(count);
+});
+
 test("a voter that comes back has ten timeouts to measure its lag", () => {
   const leader = preferring({ heartbeatMs: Infinity }).run(5000);
   leader.followers["n2"] = {};

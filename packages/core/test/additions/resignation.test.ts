@@ -39,6 +39,11 @@ describe("a resigning leader", () => {
     );
   });
 
+  test("tells a voter to start an election when it steps down, although none has caught up", () => {
+    const { sent } = faulty(deadAppendLane).run(9000);
+    expect(sent.filter(({ type }) => type === "timeoutNow")).toHaveLength(1);
+  });
+
   test("tells the next leader that it has failed", () => {
     const { raft } = faulty(deadAppendLane).run(9000);
     const header = { from: "n2", to: "n1", term: 2 };
@@ -62,6 +67,16 @@ describe("a resigning leader", () => {
     expect(leader.eventsOf("transferStarted")).toHaveLength(2);
     expect(leader.raft.isLeader).toBe(true);
   });
+});
+
+test.each([
+  [{ unfitReason: "diskLow" }, {}, "n3"],
+  [{ unfitReason: "diskLow" }, { unfitReason: "diskLow" }, undefined],
+])("a leader with a full disk promptly chooses between %j and %j: %s", (n2, n3, target) => {
+  const leader = faulty((each) => each.raft.reportHost({ isDiskLow: true, sendingBytes: 0 }));
+  Object.assign(leader.followers, { n2, n3 });
+  expect(leader.run(200).eventsOf("transferStarted")[0]?.to).toBe(target);
+  expect(leader.raft.isLeader).toBe(true);
 });
 
 test("an intermittent fault adds up", () => {

@@ -22,6 +22,7 @@ export class ScriptedLeader {
   readonly followers: Record<string, Follower> = {};
   /** The leader's events, each with the time since its election. */
   readonly events: (RaftEvent & { readonly atMs: number })[] = [];
+  readonly sent: Message[] = [];
   writeMs = 0;
   applyMs = 0;
   /** The size of the command that's proposed every 100 ms, or 0 for no commands. */
@@ -73,6 +74,7 @@ export class ScriptedLeader {
     if (write) this.#after(this.writeMs, () => this.raft.persisted(write.sequence, this.#now));
     const last = committed.at(-1);
     if (last) this.#after(this.applyMs, () => this.raft.applied(last.index));
+    this.sent.push(...messages);
     for (const message of messages) this.#respond(message);
   }
 

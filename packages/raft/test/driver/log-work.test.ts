@@ -1,6 +1,5 @@
 // Tests how the driver compacts and reads its log, including when the log's files have been lost.
 import { QuorateError } from "@quorate/contracts";
-import { Raft } from "@quorate/core";
 import { memorySnapshotStore } from "@quorate/memory";
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { NodeEvent } from "../../src/index.ts";
@@ -69,20 +68,4 @@ test("a node with enough disk space doesn't report a change when it starts", asy
   await restart();
   await clock.run(100);
   expect(events.map(({ type }) => type)).not.toContain("spaceChanged");
-});
-
-test("a leader that stays low on disk space tries to hand over once a minute", async () => {
-  const { clock, restart } = await setUp();
-  const node = await restart();
-  await clock.settle(node.ready());
-  const transfer = vi.spyOn(Raft.prototype, "transferLeadership");
-  onTestFinished(() => transfer.mockRestore());
-  const attempts = [];
-  for (const ms of [0, 59_999, 1]) {
-    clock.skip(ms);
-    node.reportSpace({ isDiskLow: true });
-    await clock.run(0);
-    attempts.push(transfer.mock.calls.length);
-  }
-  expect(attempts).toEqual([1, 1, 2]);
 });

@@ -181,7 +181,7 @@ export function checkApplication(options: unknown): AnyApplication {
   }
   if (Object.is(given.faults, null)) throw optionError("`faults` can't be null; omit it instead");
   if (given.stall !== false && given.stall?.of === "apply") {
-    throw optionError('`stall.of` must be "disk", because tables apply entries synchronously');
+    throw optionError('`stall.of` can\'t be "apply", because tables apply entries synchronously');
   }
   const [first = state, ...later] = given.releases ?? [];
   if (first === undefined) {

@@ -5,7 +5,7 @@
 import { messageOf } from "@quorate/contracts";
 import type { State } from "@quorate/state";
 import type { Machine } from "../cluster/machine.ts";
-import { serveDuringStall } from "../faults/stall.ts";
+import { serveDuringStall } from "../run/during-stall.ts";
 import { membersOf, serveDuringOutage } from "../run/run.ts";
 import type { RunUntil } from "../run/until.ts";
 import type { Application, Program } from "./application.ts";

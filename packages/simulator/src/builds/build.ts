@@ -36,6 +36,7 @@ export type SimulatedNode<Query, QueryResult, Result> = Pick<
   RaftNode<Query, QueryResult, Result>,
   | "propose"
   | "query"
+  | "ready"
   | "changeMembership"
   | "transferLeadership"
   | "currentStatus"

@@ -73,9 +73,10 @@ export const faultClasses: readonly FaultClass[] = [
     "a write fails, or finds no space": ["diskError", "diskFull", "failStops"],
     "a disk is slow, hangs, or reports late": ["slowFlush", "diskStall", "lateReport"],
     "disks, links or event loops stay slow while a leader is elected": ["lastingDelays"],
-    "a state machine or disk stalls while its node answers heartbeats": [
+    "a state machine, disk or connection stalls while its node keeps running": [
       "stalledApplies",
       "stalledDisks",
+      "stalledLinks",
     ],
     "a snapshot is missing": ["lostSnapshot"],
     "an older copy takes the place of a store": ["oldCopy", "oldCopiesRejected"],

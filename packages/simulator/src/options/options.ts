@@ -84,9 +84,9 @@ export type SimulationOptions<Query, QueryResult, Result> = {
    */
   readonly lastingDelay?: LastingDelay | false;
   /**
-   * A state machine or disk stall to inject once the cluster has recovered from the other faults,
-   * or `false` for none. By default, `simulate` chooses this from the seed if `faults` is `swarm`,
-   * and it's false otherwise.
+   * A stall to inject once the cluster has recovered from the other faults, or `false` for none. By
+   * default, `simulate` chooses this from the seed if `faults` is `swarm`, and it's false
+   * otherwise.
    */
   readonly stall?: Stall | false;
   /**

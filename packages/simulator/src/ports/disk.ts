@@ -42,6 +42,10 @@ export class Disk {
   stalledUntilMs = 0;
   /** Extra latency added to every flush, in milliseconds. */
   flushDelayMs = 0;
+  /** If set, every flush waits until this function calls `resume`. */
+  holdFlush: ((resume: () => void) => void) | undefined;
+  /** True if the disk is nearly full, although writes still succeed. */
+  isLow = false;
   readonly #world: World;
   readonly #random: SeededRandom;
   /** Operations that haven't been flushed yet, oldest first. */
@@ -160,7 +164,15 @@ export class Disk {
     const durationMs = this.#world.strikes("slowFlush", this.#random)
       ? this.#random.between(MAX_FLUSH_MS, MAX_SLOW_FLUSH_MS)
       : this.#random.between(MIN_FLUSH_MS, MAX_FLUSH_MS);
-    this.#flush = this.#world.after(durationMs + this.flushDelayMs, () => this.#onFlushed(count));
+    const flush = this.#world.after(durationMs + this.flushDelayMs, () => {
+      // The process may crash while the flush is being held.
+      const finish = (): void => {
+        if (!flush.isCancelled) this.#onFlushed(count);
+      };
+      if (this.holdFlush === undefined) finish();
+      else this.holdFlush(finish);
+    });
+    this.#flush = flush;
   }
 
   /** Finishes a flush that covers the first `count` pending operations. */

@@ -49,6 +49,9 @@ type Link = {
  */
 type Hold = ActionOf<"hold"> & { arrive?: () => void };
 
+/** Decides when an outgoing message leaves its node, by calling `send`. */
+type Interceptor = (message: Message, send: () => void) => void;
+
 export class Network {
   readonly #world: World;
   readonly #random: SeededRandom;
@@ -75,6 +78,7 @@ export class Network {
   readonly #holds = new Set<Hold>();
   /** Extra latency for all messages to or from each node, in milliseconds. */
   readonly #latenciesMs = new Map<NodeId, number>();
+  readonly #interceptors = new Map<NodeId, Interceptor | undefined>();
   #sent = 0;
   #failures = 0;
 
@@ -109,12 +113,11 @@ export class Network {
         if (identity === undefined || message.to === nodeId || !book.allows(message.to)) return;
         if (!process.mayAct()) return;
         onSend(message);
-        this.#send({
-          message,
-          incarnation: identity.incarnation,
-          clusterName: identity.clusterName,
-          codec,
-        });
+        const { incarnation, clusterName } = identity;
+        const sent = { message, incarnation, clusterName, codec };
+        const intercept = this.#interceptors.get(nodeId);
+        if (intercept === undefined) this.#send(sent);
+        else intercept(message, () => this.#send(sent));
       },
       close: async () => {
         identity = undefined;
@@ -167,6 +170,11 @@ export class Network {
   /** Adds `delayMs` of latency to every message to or from a node, without limiting throughput. */
   setLatency(nodeId: NodeId, delayMs: number): void {
     this.#latenciesMs.set(nodeId, delayMs);
+  }
+
+  /** Passes every message that a node sends through `interceptor`, or stops doing so. */
+  intercept(nodeId: NodeId, interceptor: Interceptor | undefined): void {
+    this.#interceptors.set(nodeId, interceptor);
   }
 
   /**

@@ -50,6 +50,9 @@ export function simulatedStorage(handle: Handle): LogStorage {
   };
   return {
     supports: { durable: true },
+    get isDiskLow() {
+      return disk.isLow;
+    },
     load: () =>
       whileOpen(() => {
         rejectCorrupted(disk.corruptedEntries[0]);

@@ -52,6 +52,13 @@ function withSameData(read: Message, sent: Message): Message {
   return { ...read, entries };
 }
 
+/** Estimates a message's encoded size in bytes. */
+export function sizeOf(message: Message): number {
+  const parts = message.type === "appendRequest" ? message.entries : [];
+  const dataBytes = "data" in message ? message.data.byteLength : 0;
+  return parts.reduce((sum, { data }) => sum + 20 + data.byteLength, 60 + dataBytes);
+}
+
 /**
  * Returns the bundle of commands that a message is forwarding to the leader, if any. The commands
  * are views into the message's buffer.

@@ -12,11 +12,11 @@ import type { FaultKind } from "../faults/fault-options.ts";
 import { beginLastingDelay, SLOW_ELECTION_MS } from "../faults/lasting-delay.ts";
 import type { Nemesis } from "../faults/nemesis.ts";
 import { beginOutage, isReadyForOutage } from "../faults/outage.ts";
-import { serveDuringStall } from "../faults/stall.ts";
 import type { Settings } from "../options/options.ts";
 import type { Clients } from "../workload/clients.ts";
 import type { HistoryEvent } from "../workload/history.ts";
 import { faultEffectsIn, type ReachedCounters } from "../world/reached.ts";
+import { serveDuringStall } from "./during-stall.ts";
 import { SimulationFailure } from "./failure.ts";
 import type { Limit, RunUntil } from "./until.ts";
 

@@ -13,6 +13,7 @@ import { FORWARDING_HOPS } from "../cluster/forwarding.ts";
 import type { Machine } from "../cluster/machine.ts";
 import { getOrInsert } from "../world/get-or-insert.ts";
 import type { SeededRandom } from "../world/random.ts";
+import type { CallLog } from "./call-log.ts";
 import type { HistoryEvent } from "./history.ts";
 import { LeaseReaders } from "./lease-readers.ts";
 import type { Json, Operation, Workload } from "./operation.ts";
@@ -83,6 +84,8 @@ export class Clients {
   readonly counts = { invoked: 0, ok: 0, failed: 0, unknown: 0 };
   /** Set this to stop clients from starting new operations. */
   isClosing = false;
+  /** If set, every attempt that reaches a node is added to this log. */
+  log: CallLog | undefined;
   readonly #cluster: Cluster;
   readonly #workload: Workload<unknown, unknown, unknown>;
   readonly #clients: readonly Client[];
@@ -100,8 +103,6 @@ export class Clients {
   /** The highest index returned to any client, keyed by cluster ID. */
   #knownIndexes: Readonly<Record<string, number>> = {};
   #latestSuccessBegunMs = -1;
-  /** The start times of the most recent write and the most recent successful write. */
-  readonly #latestWrite = { begunMs: -1, servedBegunMs: -1 };
   /** The target node and arrival time for the next batch of forwarded writes. */
   #gathering: { readonly target: Machine; readonly atMs: number } | undefined;
 
@@ -147,12 +148,6 @@ export class Clients {
     return this.#clients.length === 0 || this.#latestSuccessBegunMs >= atMs;
   }
 
-  /** Like `wereServedSince`, but only counts writes. Also true if no write is waiting. */
-  wereWritesServedSince(atMs: number): boolean {
-    const { begunMs, servedBegunMs } = this.#latestWrite;
-    return servedBegunMs >= Math.min(atMs, begunMs);
-  }
-
   start(): void {
     const { settings, world } = this.#cluster;
     if (settings.forwardsProposals) world.settleAfterEveryEvent(FORWARDING_HOPS);
@@ -193,7 +188,6 @@ export class Clients {
     this.#events.set(invocation, call);
     this.#open.add(call);
     if ("query" in operation) this.#leaseReaders.repeat(operation.query);
-    else this.#latestWrite.begunMs = nowMs;
     trace.note("invoke", client.target.id, number, `${operation.f} ${operation.key ?? ""}`);
     this.#attempt(call);
   }
@@ -263,6 +257,7 @@ export class Clients {
     }
     const { node, process } = target.running;
     const onError = (error: unknown): void => this.#onError(attempt, error);
+    const kind = this.#mayForward(call) ? "forwarded" : "direct";
     if ("command" in operation) {
       if (!target.log.hasData || !joinCluster(call, target.clusterId)) {
         this.#reject(attempt);
@@ -277,6 +272,7 @@ export class Clients {
       const proposed = this.#mayForward(call)
         ? forwarding.propose({ node, data: command.data, timeoutMs: CALL_TIMEOUT_MS })
         : node.propose(command.data, { timeoutMs: CALL_TIMEOUT_MS });
+      this.log?.add({ node: target, kind, isWrite: true }, proposed);
       process.reply(proposed, onResult, onError);
       return;
     }
@@ -289,7 +285,9 @@ export class Clients {
     };
     const consistency = this.#isLeaseRead(call) ? "lease" : "linearizable";
     const options = { consistency, forward: isForwarded, timeoutMs: CALL_TIMEOUT_MS } as const;
-    process.reply(node.query(operation.query, options), onQueried, onError);
+    const queried = node.query(operation.query, options);
+    this.log?.add({ node: target, kind, isWrite: false }, queried);
+    process.reply(queried, onQueried, onError);
   }
 
   /**
@@ -396,9 +394,6 @@ export class Clients {
       this.#events.set(this.#eventOf(call, type, value), call);
       this.#learnIndex(call.clusterId ?? "", index ?? 0);
       this.#latestSuccessBegunMs = Math.max(this.#latestSuccessBegunMs, call.begunMs);
-      const write = this.#latestWrite;
-      const isWrite = "command" in call.operation;
-      if (isWrite) write.servedBegunMs = Math.max(write.servedBegunMs, call.begunMs);
     }
     client.clusterId = call.clusterId;
     if (call.hasMetOtherCluster) this.#replace(client);

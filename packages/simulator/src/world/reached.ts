@@ -147,8 +147,10 @@ export const nothingReached = {
   lastingDelays: 0,
   /** State machines hung or stayed slow while clients were writing. */
   stalledApplies: 0,
-  /** Disks hung or stayed slow while clients were writing. */
+  /** Disks hung, stayed slow or were nearly full while clients were writing. */
   stalledDisks: 0,
+  /** Some of a node's outgoing messages hung or stayed slow while clients were writing. */
+  stalledLinks: 0,
   /** The leader was kept down until the remaining nodes had served client requests. */
   leaderOutages: 0,
   /** A follower was kept down until the remaining nodes had served client requests. */

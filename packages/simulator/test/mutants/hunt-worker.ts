@@ -3,11 +3,18 @@
 //
 // Arguments: the first seed, and the number of seeds.
 import { registers, simulate, simulateDeploys } from "../../src/index.ts";
+import { simulateStall } from "../support/stalled-run.ts";
 import type { Finding } from "./hunt.ts";
 import { plantedMutant } from "./plant.ts";
 
 const [firstSeed = "1", seeds = "100"] = process.argv.slice(2);
-const { workload = "registers", faults = "swarm", leaseReaders = 0, deploys } = plantedMutant;
+const {
+  workload = "registers",
+  faults = "swarm",
+  leaseReaders = 0,
+  deploys,
+  stall,
+} = plantedMutant;
 
 async function run(seed: number): Promise<void> {
   if (workload === "ledger") {
@@ -19,10 +26,14 @@ async function run(seed: number): Promise<void> {
     await simulateDeploys({ ...deploys, seed });
     return;
   }
+  if (stall !== undefined) {
+    await simulateStall(stall, seed);
+    return;
+  }
   const cluster = workload === "pair" ? { witness: true } : { nodes: seed % 2 === 0 ? 3 : 5 };
   const forwardsProposals = workload === "forwarding";
   const options = { seed, ...cluster, forwardsProposals, leaseReaders, shrinkRuns: 0 };
-  await simulate({ ...options, faults, stall: plantedMutant.stall ?? false, ...registers() });
+  await simulate({ ...options, faults, stall: false, ...registers() });
 }
 
 let finding: Finding = { found: false, seeds: Number(seeds) };

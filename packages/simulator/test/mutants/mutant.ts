@@ -19,7 +19,7 @@ export type Mutant = {
   readonly faults?: Partial<FaultOptions>;
   /** Default: 0, because lease reads make a run slower, and help only with mistakes in leases. */
   readonly leaseReaders?: number;
-  /** Default: none, because a stall makes a run much longer. */
+  /** If set, this is the only fault. By default there's no stall, because it slows a run down. */
   readonly stall?: Stall;
 };
 

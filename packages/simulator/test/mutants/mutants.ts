@@ -8,6 +8,7 @@ import { leaseMutants } from "./lease-mutants.ts";
 import { membershipMutants } from "./membership-mutants.ts";
 import type { Mutant } from "./mutant.ts";
 import { restartMutants } from "./restart-mutants.ts";
+import { stallMutants } from "./stall-mutants.ts";
 import { stateMutants } from "./state-mutants.ts";
 import { timingMutants } from "./timing-mutants.ts";
 import { witnessMutants } from "./witness-mutants.ts";
@@ -16,6 +17,7 @@ export const mutants: readonly Mutant[] = [
   ...coreMutants,
   ...leaseMutants,
   ...timingMutants,
+  ...stallMutants,
   ...identityMutants,
   ...deployMutants,
   ...membershipMutants,

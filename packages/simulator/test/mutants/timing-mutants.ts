@@ -1,4 +1,4 @@
-// Deliberate bugs in election timing (thesis 3.9 and 4.2.3) and stall handling.
+// Deliberate bugs in election timing (thesis 3.9 and 4.2.3).
 import type { Mutant } from "./mutant.ts";
 
 export const timingMutants: readonly Mutant[] = [
@@ -21,58 +21,6 @@ export const timingMutants: readonly Mutant[] = [
         file: "additions/election-backoff.ts",
         find: "const MAX_BACKOFF_MS = 30_000;",
         replace: "const MAX_BACKOFF_MS = 0;",
-      },
-    ],
-  },
-  {
-    name: "keeps leading while its state machine is stuck",
-    isFast: true,
-    faults: {},
-    stall: { of: "apply", members: "leader" },
-    edits: [
-      {
-        file: "additions/resignation.ts",
-        find: "options.handsOverIfStalled ? stallTimer.wait : stallTimer.diskWait",
-        replace: "stallTimer.diskWait",
-      },
-    ],
-  },
-  {
-    name: "hands over to a voter whose state machine is just as slow",
-    isFast: true,
-    faults: {},
-    stall: { of: "apply", members: "all", delayMs: 7000 },
-    edits: [
-      {
-        file: "additions/fitness.ts",
-        find: "lagMs > negligibleMs(server) && { lagMs }",
-        replace: "{}",
-      },
-    ],
-  },
-  {
-    name: "steps down although every disk is just as slow",
-    isFast: true,
-    faults: {},
-    stall: { of: "disk", members: "all", delayMs: 2500 },
-    edits: [
-      {
-        file: "rules/heartbeats.ts",
-        find: "return ownDeadline + SLOWER_FACTOR * sharedLagMs(server, leader.peers);",
-        replace: "return ownDeadline;",
-      },
-    ],
-  },
-  {
-    name: "doesn't report its hung disk",
-    isFast: true,
-    faults: {},
-    stall: { of: "disk", members: "follower" },
-    edits: [
-      {
-        file: "additions/stalls.ts",
-        find: "return wait.ms < STALL_MS ? undefined : wait;",
-        replace: "return undefined;",
       },
     ],
   },
