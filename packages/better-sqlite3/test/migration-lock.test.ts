@@ -2,19 +2,26 @@
 
 import { QuorateError } from "@quorate/contracts";
 import type { Lock, Locks } from "@quorate/locks";
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { MigrationLock } from "../src/node-thread/migration-lock.ts";
+import type { CallOrigin } from "../src/protocol.ts";
 
 const CREATE = ["create table if not exists t (a)"];
 
-beforeEach(() => void vi.useFakeTimers());
+const print = vi.fn<(notice: string) => void>();
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  print.mockClear();
+});
 afterEach(() => void vi.useRealTimers());
 
 /** Returns the migration locks of two nodes, and the state that they share. */
-function twoNodes() {
+function twoNodes(timeoutMs = 15_000) {
   const shared = {
     isLocked: false,
     isWanted: false,
+    turns: 0,
     lease: new AbortController(),
     schemaVersion: 0,
     localReadEndsAtMs: -Infinity,
@@ -32,6 +39,7 @@ function twoNodes() {
     if (shared.outage) throw new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", message: "" });
     if (shared.isLocked) return undefined;
     shared.isLocked = true;
+    shared.turns += 1;
     return { release, signal: shared.lease.signal, name: "migration", token: 1 } as Lock;
   };
   async function* lead() {
@@ -40,6 +48,7 @@ function twoNodes() {
   }
   const inspect = async (name: string) => {
     if (name === "migration") return shared.isLocked ? { token: 1 } : undefined;
+    if (name === "better-sqlite3/migration") return { token: shared.turns };
     return shared.isWanted ? {} : undefined;
   };
   const acquire = () => new Promise(() => {});
@@ -51,9 +60,15 @@ function twoNodes() {
     mayStillRespond: (silentMs: number) => silentMs < 1000 || shared.outage === "longStatement",
     msSinceLocalRead: () => Math.max(0, performance.now() - shared.localReadEndsAtMs),
     schemaVersion: async () => shared.schemaVersion,
-    timeoutMs: 15_000,
+    timeoutMs,
+    print,
   };
-  return { shared, first: new MigrationLock(parts), second: new MigrationLock(parts) };
+  const [first, second, third] = [
+    new MigrationLock(parts),
+    new MigrationLock(parts),
+    new MigrationLock(parts),
+  ];
+  return { shared, first, second, third };
 }
 
 /** Runs a statement in each of 20 seconds, so the node is never quiet. */
@@ -194,4 +209,89 @@ test.each([
   await Promise.all([first.acquireFor(CREATE), vi.advanceTimersByTimeAsync(200)]);
 
   expect(shared.isLocked).toBe(true);
+});
+
+describe("a process that keeps writing", () => {
+  const INSPECT = "select name from kysely_migration";
+  const UPDATE = "update products set price = price * 100 where id = ?";
+  const starting = { id: 0, isRequest: false };
+  const listening = { id: 1, isRequest: false };
+  const request = (id: number) => ({ id, isRequest: true });
+  type Step = readonly [CallOrigin, string];
+
+  async function run(migrationLock: MigrationLock, [origin, sql]: Step): Promise<void> {
+    migrationLock.backfill.origin = origin;
+    await migrationLock.acquireFor([sql]);
+    await migrationLock.during(async () => {}, [sql]);
+  }
+
+  /** Runs the steps for each second, and returns for how many seconds the turn lasted. */
+  async function secondsOf(migrationLock: MigrationLock, steps: (second: number) => Step[]) {
+    for (let second = 0; ; second += 1) {
+      for (const step of steps(second)) await run(migrationLock, step);
+      if (migrationLock.isOver) return second;
+      await vi.advanceTimersByTimeAsync(1000);
+    }
+  }
+
+  test.each<[string, Step[], (second: number) => Step[]]>([
+    ["before it listens", [[starting, INSPECT]], () => [[starting, UPDATE]]],
+    [
+      "after it listens, between health checks",
+      [
+        [starting, "create table if not exists t (a)"],
+        [listening, INSPECT],
+      ],
+      (second) => [
+        [listening, UPDATE],
+        [request(second + 2), "select 1"],
+      ],
+    ],
+    [
+      "although it has started listening meanwhile",
+      [
+        [starting, INSPECT],
+        [starting, UPDATE],
+      ],
+      () => [[listening, UPDATE]],
+    ],
+    ["in the request that began to migrate", [[request(2), INSPECT]], () => [[request(2), UPDATE]]],
+  ])("keeps its turn %s, for most of the others' wait", async (_, opening, steps) => {
+    const { first } = twoNodes(60_000);
+    for (const step of opening) await run(first, step);
+    expect(await secondsOf(first, steps)).toBe(47);
+    expect(print.mock.calls).toEqual([[expect.stringContaining("still writing")]]);
+  });
+
+  test.each<[string, CallOrigin, (second: number) => Step[]]>([
+    ["in a timer, once it listens", starting, () => [[listening, UPDATE]]],
+    ["for requests", listening, (second) => [[request(second + 2), UPDATE]]],
+    [
+      "for requests that inspect the schema",
+      listening,
+      (second) => [
+        [request(second + 2), INSPECT],
+        [request(second + 2), UPDATE],
+      ],
+    ],
+  ])("gives up its turn after 10 s if it writes %s", async (_, origin, steps) => {
+    const { first } = twoNodes(60_000);
+    await run(first, [origin, INSPECT]);
+    expect(await secondsOf(first, steps)).toBe(10);
+    expect(print).not.toHaveBeenCalled();
+  });
+
+  test("doesn't stop two others from starting, and they say why they're waiting", async () => {
+    const { first, second, third } = twoNodes(60_000);
+    const work = async (migrationLock: MigrationLock) => {
+      await run(migrationLock, [starting, INSPECT]);
+      while (!migrationLock.isOver) {
+        await run(migrationLock, [starting, UPDATE]);
+        await new Promise((resolve) => setTimeout(resolve, 1000));
+      }
+    };
+    await Promise.all([...[first, second, third].map(work), vi.advanceTimersByTimeAsync(150_000)]);
+    const notices = print.mock.calls.filter(([text]) => /waiting/.test(text));
+    expect(notices).toHaveLength(2);
+  });
 });

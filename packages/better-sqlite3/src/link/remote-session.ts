@@ -4,6 +4,7 @@
 // didn't get a response is retried with `mayHaveRun` set, and the node then decides from the SQL
 // whether it's safe to run again.
 
+import { currentOrigin } from "../origin.ts";
 import type { SavedSession } from "@quorate/sqlite/internal";
 import { waitUntilActive } from "../activation.ts";
 import type {
@@ -63,7 +64,8 @@ export class RemoteSession {
       const { link } = this.#node;
       const opened = link === this.#link ? undefined : this.#openOn(link);
       if (opened?.failure !== undefined) return opened;
-      const reply = link.call({ type: "call", id: this.#id, ...call, mayHaveRun }, onCallback);
+      const details = { id: this.#id, mayHaveRun, origin: currentOrigin() };
+      const reply = link.call({ type: "call", ...call, ...details }, onCallback);
       hasResponse = reply.type === "response";
       if (reply.type === "response") this.#saveState(reply);
       else mayHaveRun ||= !link.hasStoppedCleanly;

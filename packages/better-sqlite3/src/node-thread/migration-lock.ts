@@ -11,6 +11,7 @@ import { copyError, isAnyQuorateError, isTemporary } from "@quorate/contracts/in
 import type { Lock, Locks } from "@quorate/locks";
 import { rejection } from "../failures.ts";
 import { concernsSchema } from "../sql-text.ts";
+import { BackfillDetector } from "./backfill.ts";
 import { KeptLock } from "./kept-lock.ts";
 
 const LOCK_NAME = "better-sqlite3/migration";
@@ -22,11 +23,23 @@ const WAITING_LOCK_NAME = "better-sqlite3/migration-waiting";
 /** The lock is released once no statements have run for this long. */
 const QUIET_MS = 2000;
 /**
- * A busy process never goes idle, so the lock is also released once the schema hasn't changed for
- * this long.
+ * A busy process never goes idle, so the lock is also released after this long without a schema
+ * change or a write that could be a backfill.
  */
 const WITHOUT_CHANGE_MS = 10_000;
+/**
+ * A busy worker looks like an endless backfill, so writes can only extend a turn to this share of
+ * the time that the other processes will wait.
+ */
+const BACKFILL_SHARE = 0.8;
 const POLL_MS = 100;
+
+const WAITING_NOTICE =
+  "quorate: waiting for another process that may still be migrating, because it keeps changing " +
+  "the database. If it's a busy worker, this can take a few minutes";
+const GIVING_UP_NOTICE =
+  "quorate: letting other processes migrate, although this one is still writing. If it's running " +
+  "a backfill, they may repeat it, so use a transaction or raise `statementHangMs`";
 
 type Parts = {
   readonly locks: Locks;
@@ -46,14 +59,16 @@ type Parts = {
   readonly msSinceLocalRead: () => number;
   /** Returns a value that changes whenever a schema change commits. */
   readonly schemaVersion: () => Promise<unknown>;
-  /** How long to wait for the lock before giving up. */
+  /** How long to wait for one holder of the lock before giving up. */
   readonly timeoutMs: number;
+  readonly print?: (notice: string) => void;
 };
 
 export class MigrationLock {
-  /** Stays true after the lock is released, because each link only takes the lock once. */
-  wasAcquired = false;
+  readonly backfill: BackfillDetector = new BackfillDetector();
   readonly #parts: Parts;
+  /** Stays true after the lock is released, because each link only takes the lock once. */
+  #wasAcquired = false;
   #schemaVersion: unknown;
   #lock: KeptLock | undefined;
   /**
@@ -63,6 +78,7 @@ export class MigrationLock {
    */
   #nowMs = 0;
   #changedAtMs = 0;
+  #wroteAtMs = -Infinity;
   #lastStatementAtMs = 0;
   #statementCount = 0;
   /** When to check whether this process has finished migrating. */
@@ -73,15 +89,21 @@ export class MigrationLock {
     this.#parts = parts;
   }
 
+  /** True once this link has had its turn. Until then, we need to see all of its schema reads. */
+  get isOver(): boolean {
+    return this.#wasAcquired && this.#lock === undefined;
+  }
+
   /**
    * Takes the lock if these are the link's first schema-related statements, waiting for any other
    * node to finish migrating.
    */
   async acquireFor(statements: readonly string[]): Promise<void> {
-    if (this.wasAcquired || !statements.some(concernsSchema)) return;
+    if (this.#wasAcquired || !statements.some(concernsSchema)) return;
     const lock = await this.#acquire();
     this.#lock = lock && new KeptLock(this.#parts.locks, lock);
-    this.wasAcquired = true;
+    this.#wasAcquired = true;
+    this.backfill.onMigrating();
     this.#schemaVersion = await this.#parts.schemaVersion();
     if (this.#lock !== undefined) this.#timer = setInterval(() => this.#tick(), POLL_MS).unref();
     this.#releaseWhenQuiet();
@@ -101,7 +123,10 @@ export class MigrationLock {
   }
 
   /** Calls `run` to execute statements, making sure that the lock isn't released while they run. */
-  async during<Value>(run: () => Promise<Value>): Promise<Value> {
+  async during<Value>(
+    run: () => Promise<Value>,
+    statements: readonly string[] = [],
+  ): Promise<Value> {
     if (this.#lock === undefined) return run();
     this.#checkAtMs = Infinity;
     this.#statementCount += 1;
@@ -117,8 +142,13 @@ export class MigrationLock {
       // Count at most `QUIET_MS` of each statement's running time. Otherwise a migration that
       // rewrites a large table would lose the lock before it could record that it had finished.
       this.#changedAtMs += Math.max(0, nowMs - startMs - QUIET_MS);
-      if (schemaVersion !== this.#schemaVersion) this.#changedAtMs = nowMs;
+      const hasNewSchema = schemaVersion !== this.#schemaVersion;
       this.#schemaVersion = schemaVersion;
+      if (hasNewSchema) this.backfill.onMigrating();
+      const writes = statements.filter((sql) => this.backfill.onStatement(sql));
+      const mayExtend = nowMs + WITHOUT_CHANGE_MS < BACKFILL_SHARE * this.#parts.timeoutMs;
+      if (hasNewSchema || (writes.length > 0 && mayExtend)) this.#changedAtMs = nowMs;
+      if (writes.length > 0) this.#wroteAtMs = nowMs;
       if (nowMs - this.#changedAtMs >= WITHOUT_CHANGE_MS) this.#releaseUnlessInTransaction();
       else this.#releaseWhenQuiet();
     }
@@ -147,6 +177,8 @@ export class MigrationLock {
   #releaseUnlessInTransaction(): void {
     const { isInTransaction, holdsWriteLock } = this.#parts;
     const isIdle = this.#nowMs - this.#lastStatementAtMs > WITHOUT_CHANGE_MS;
+    const isStillWriting = this.#nowMs - this.#wroteAtMs < QUIET_MS;
+    if (isStillWriting && !isInTransaction()) this.#parts.print?.(GIVING_UP_NOTICE);
     if (!isInTransaction()) void this.release();
     else if (!isIdle) this.#releaseWhenQuiet();
     else if (holdsWriteLock()) void this.#giveWayIfWanted();
@@ -192,17 +224,24 @@ export class MigrationLock {
    */
   async #poll(): Promise<Lock> {
     const { locks, mayStillRespond, timeoutMs } = this.#parts;
-    const deadlineMs = performance.now() + timeoutMs;
+    let holder: { token?: number | undefined; sinceMs: number } = { sinceMs: performance.now() };
+    let hasExplained = false;
     const waiting = new AbortController();
     let announcing: Promise<void> | undefined;
     let respondedAtMs = performance.now();
     try {
-      while (performance.now() < deadlineMs) {
+      while (performance.now() < holder.sinceMs + timeoutMs) {
         try {
           const lock = await locks.tryAcquire(LOCK_NAME);
           if (lock !== undefined) return lock;
           respondedAtMs = performance.now();
           announcing ??= announceWaiting(locks, waiting.signal);
+          // Several processes may be ahead of this one, so time each of their turns separately.
+          const { token } = (await locks.inspect(LOCK_NAME)) ?? holder;
+          if (token !== holder.token) holder = { token, sinceMs: respondedAtMs };
+          const isLong = respondedAtMs - holder.sinceMs > WITHOUT_CHANGE_MS + QUIET_MS;
+          if (isLong && !hasExplained) this.#parts.print?.(WAITING_NOTICE);
+          hasExplained ||= isLong;
         } catch (error) {
           const silentMs = performance.now() - respondedAtMs;
           if (!isTemporary(error) || !mayStillRespond(silentMs)) throw error;

@@ -103,7 +103,7 @@ export class OpenConnection implements Methods {
   get readPolicy(): ReadPolicy | undefined {
     const { isGuest, functions, migrationLock } = this.#parts;
     if (isGuest || this.#hasOwnSchema || functions.steps === undefined) return undefined;
-    const needsMigrationLock = this.#session.mayWrite && migrationLock?.wasAcquired === false;
+    const needsMigrationLock = this.#session.mayWrite && migrationLock?.isOver === false;
     return { consistency: this.#consistency, needsMigrationLock };
   }
 
@@ -210,7 +210,7 @@ export class OpenConnection implements Methods {
     const wasInTransaction = this.#session.isInTransaction;
     const callCount = callbacks.count;
     try {
-      return await (migrationLock?.during(run) ?? run());
+      return await (migrationLock?.during(run, statements) ?? run());
     } catch (error) {
       if (wasInTransaction && this.#hasRolledBackAnyway(statements, error)) return undefined;
       if (codeOf(error) !== "SQLITE_BUSY_SNAPSHOT" || Object(error).outcome !== "none") {

@@ -1,0 +1,27 @@
+// Tracks what the application is doing when it runs a statement, which helps the node to tell a
+// migration from ordinary work (see node-thread/backfill.ts).
+
+import { AsyncLocalStorage } from "node:async_hooks";
+import { subscribe } from "node:diagnostics_channel";
+import type { IncomingMessage } from "node:http";
+import type { CallOrigin } from "./protocol.ts";
+
+const request = new AsyncLocalStorage<CallOrigin>();
+let lastId = 0;
+let background: CallOrigin = { id: lastId, isRequest: false };
+
+subscribe("http.server.request.start", (message) => {
+  const origin = { id: ++lastId, isRequest: true };
+  request.enterWith(origin);
+  // The body's events don't inherit the handler's context. Node.js documents the message's shape.
+  const { request: incoming } = message as { request: IncomingMessage };
+  incoming.once("end", () => request.enterWith(origin));
+});
+// An application usually starts listening once it has finished migrating.
+subscribe("tracing:net.server.listen:asyncStart", () => {
+  background = { id: ++lastId, isRequest: false };
+});
+
+export function currentOrigin(): CallOrigin {
+  return request.getStore() ?? background;
+}
