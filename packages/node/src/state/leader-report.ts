@@ -25,7 +25,7 @@ export type LeaderView = {
   readonly tolerates: number;
   /** A node is reported as `silent` if it hasn't responded for this long. */
   readonly contactTimeoutMs: number;
-  readonly members: readonly Omit<MemberHealth, "lastError">[];
+  readonly members: readonly Omit<MemberHealth, "lastError" | "version">[];
   readonly conditions: readonly Condition[];
   readonly replication: Replication;
 };
@@ -197,7 +197,7 @@ export class LeaderReports {
     const status = raft.currentStatus();
     const { id, term, commitIndex, contactTimeoutMs } = status;
     const { conditions, tolerates, ...health } = healthOf(this.#parts);
-    const members = health.members.map(({ lastError: _lastError, ...member }) => member);
+    const members = health.members.map(({ lastError: _error, version: _version, ...rest }) => rest);
     const replication = replicationOf(status, monitor);
     const view = { id, term, commitIndex, contactTimeoutMs, members, conditions, replication };
     return {

@@ -28,6 +28,8 @@ export class DisplayNames {
    */
   own: Label = {};
   ownId: NodeId | undefined;
+  /** Returns the label that a peer last sent to this node directly, if it has sent one. */
+  announcedBy: ((id: NodeId) => Label | undefined) | undefined;
   readonly #labels = new Map<NodeId, Label>();
 
   /**
@@ -46,8 +48,13 @@ export class DisplayNames {
     return this.#labels.get(id)?.name ?? ownName ?? id;
   }
 
+  /** Returns the application version that a node last reported. */
   versionOf(id: NodeId): string | undefined {
-    return id === this.ownId ? this.own.version : this.#labels.get(id)?.version;
+    if (id === this.ownId) return this.own.version;
+    // Prefer the announcement, because after a rollback the log still has the newer version until
+    // the leader updates it. The log doesn't have the versions of named members at all.
+    const label = this.announcedBy?.(id) ?? this.#labels.get(id);
+    return label?.version;
   }
 
   /** Replaces the random node IDs in a string with display names. */

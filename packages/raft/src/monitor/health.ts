@@ -16,6 +16,8 @@ import { slowConditions } from "./slowness.ts";
 export type MemberHealth = {
   readonly id: NodeId;
   readonly voter: boolean;
+  /** The `advertise.version` that the member last reported. It may be outdated while `silent`. */
+  readonly version?: string | undefined;
   /**
    * - `behind`: the member is missing entries that were committed at least a second ago.
    * - `silent`: the member isn't responding, or the connection to it is down.
@@ -120,7 +122,8 @@ function failureTolerance(voters: readonly NodeId[], members: readonly MemberHea
 
 function memberHealth(id: NodeId, status: NodeStatus, monitor: NodeMonitor): MemberHealth {
   const { lastError } = monitor.links.peers.get(id) ?? {};
-  const member = { id, voter: !status.configuration.learners.includes(id), lastError };
+  const version = monitor.names.versionOf(id);
+  const member = { id, voter: !status.configuration.learners.includes(id), version, lastError };
   if (id === status.id) {
     const state = status.incomingSnapshot === undefined ? "ok" : "behind";
     if (status.role !== "leader") return { ...member, state };

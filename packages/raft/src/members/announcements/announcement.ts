@@ -11,6 +11,7 @@ import {
   type StoreHistory,
   type StoreVersion,
 } from "../identity/store-history.ts";
+import { labelFields } from "../peers/addresses.ts";
 
 /**
  * - `bootstrap`: the store is empty and the node is taking part in a cluster's first election.
@@ -67,6 +68,8 @@ export type Announcement = Introduction & {
   /** The sequence number of the announcement being replied to. */
   readonly replyTo?: number | undefined;
   readonly isLeader: boolean;
+  /** The sender's `advertise.version` option. */
+  readonly version?: string | undefined;
   /** The number of voters in the sender's cluster. Only set if the sender is a voter. */
   readonly voterCount?: number | undefined;
   /** False if the sender's log can't contain any acknowledged writes yet. */
@@ -137,6 +140,7 @@ const announcementSchema = object<Announcement>({
   wantsReply: flag,
   replyTo: optional(count),
   isLeader: flag,
+  version: labelFields.version,
   voterCount: optional(count),
   mayHaveCommitted: flag,
   isOlderCopy: flag,

@@ -31,6 +31,8 @@ import type { Received } from "./waiting-messages.ts";
 type Dependencies = {
   readonly loop: Loop;
   readonly incarnation: string;
+  /** The `advertise.version` option. */
+  readonly version: string | undefined;
   readonly random: Random;
   readonly identity: Identity;
   readonly metadataStore: MetadataStore;
@@ -286,6 +288,7 @@ export class AnnouncementExchange {
       wantsReply: nowMs >= announcementTimer.dueAtMs,
       replyTo: this.#owedReplies.get(to),
       isLeader: raft.isLeader,
+      version: this.#dependencies.version,
       voterCount: identity.voterCount,
       mayHaveCommitted: identity.mayHaveCommitted,
       isOlderCopy: this.#isOlderCopy,

@@ -36,6 +36,9 @@ export type PeersOptions = {
    * The addresses that clients use to reach this node, in the same format as a `members` entry.
    * `{host}` is replaced with the host from the node's own address, or 127.0.0.1 if `peers` isn't
    * set. For example: `{ http: "http://{host}:8100", client: "{host}:8200" }`.
+   *
+   * `version` is your application's release, which every node reports in `healthOf`. It's the only
+   * field that you can combine with named members.
    */
   readonly advertise?: Advertised | undefined;
 };

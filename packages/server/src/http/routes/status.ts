@@ -34,7 +34,6 @@ import { leaderOf } from "../responses/problem.ts";
 export type MemberStatus = MemberHealth & {
   /** The member's display name, which is unique within the cluster. */
   readonly name: string;
-  readonly version?: string | undefined;
   readonly http: string | null;
 };
 
@@ -252,7 +251,6 @@ export function statusOf(service: Service): NodeStatus {
     members: members.map((member) => ({
       ...member,
       name: monitor.names.of(member.id),
-      version: monitor.names.versionOf(member.id),
       http: service.node.addresses.of(member.id)?.http ?? null,
     })),
     ...health,
