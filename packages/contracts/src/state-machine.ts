@@ -21,8 +21,9 @@ export type SnapshotContent = Uint8Array | Iterable<Uint8Array>;
  * end up in the same state. No other method is called while `apply` or `restore` is running.
  *
  * Return expected errors, such as "no such key", as results rather than throwing them. If `apply`
- * throws, the node stops, as will every other node that applies the same command. You can throw a
- * `QuorateError` to give the failure its own code and hint.
+ * throws, the node stops, as will every other node that applies the same command. Do throw on an
+ * unknown command, because it comes from a newer release and skipping it would lose a write. You
+ * can throw a `QuorateError` to give the failure its own code and hint.
  *
  * The state machine is free to retain, modify or reuse any bytes that it receives or returns.
  * Results must be plain data or errors; anything else fails the call with

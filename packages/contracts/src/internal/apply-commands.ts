@@ -12,9 +12,11 @@ const MAX_QUOTED = 3;
 const MAX_QUOTED_BYTES = 60;
 
 const HINT =
-  "every node applies this command, so they will all stop here, even after a restart; fix the " +
-  "state machine so that it returns a result for this command (such as an error value), and " +
-  "deploy it to all nodes";
+  "if this command comes from a newer release, run that release on this node, and call " +
+  "`takeSnapshot()` on every node before you roll back. Don't skip the command or return an " +
+  "error for it, because that would lose the write. If no release can apply it, every node will " +
+  "stop here, even after a restart; fix the state machine so that it returns a result for this " +
+  "command, and deploy it to all nodes";
 
 /**
  * Errors that `apply` could get from calling a node. Their default hints suggest retrying, which

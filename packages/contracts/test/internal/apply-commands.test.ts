@@ -33,7 +33,7 @@ test("a machine that throws is reported with the command, its index and the erro
     expect.objectContaining({
       code: "QUORATE_APPLY_FAILED",
       message: expect.stringMatching(/threw: cannot count.* command at index 7 \("\{bad"\)/),
-      hint: expect.stringContaining("they will all stop"),
+      hint: expect.stringMatching(/newer release.*every node will stop here/),
       details: { firstIndex: 7, lastIndex: 7 },
       cause,
     }),

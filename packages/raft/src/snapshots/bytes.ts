@@ -109,7 +109,9 @@ function wrapSnapshotErrors<Value>(work: () => Value): Value {
 export function restoreFailed(cause: unknown): unknown {
   if (isQuorateError(cause)) return cause;
   const message = `the state machine failed to restore a snapshot: ${messageOf(cause)}`;
-  const hint = "start the node with a state machine that can read this cluster's snapshots";
+  const hint =
+    "start the node with a state machine that can read this cluster's snapshots. If a newer " +
+    "release changed their format, run that release on this node";
   return new QuorateError({ code: "QUORATE_SNAPSHOT_FAILED", message, hint, cause });
 }
 

@@ -134,6 +134,7 @@ function snapshotsDiffer(index: number, groups: ReadonlyMap<string, readonly Nod
       "Either the states have diverged, or `snapshot()` serializes the same state in different " +
       "ways",
     hint:
+      "If the nodes run different releases, each must apply every command identically or throw. " +
       "Make sure that `apply()` only depends on its commands, not on the clock, random numbers " +
       "or other input, and that `snapshot()` and `restore()` cover the entire state. Without a " +
       "snapshot store, the state machine must start out empty. Before restarting any node, " +
