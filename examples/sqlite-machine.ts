@@ -29,7 +29,8 @@ const SCHEMA = "create table counters (name text primary key, value integer)";
 
 /**
  * Increments the counter that the command names. Throwing stops the node, so return expected errors
- * as results instead.
+ * as results instead. If you add command types, do throw on a type that you don't know, because
+ * skipping a newer release's command would lose the write.
  */
 function runCommand(database: DatabaseSync, command: Uint8Array): number {
   const name = new TextDecoder().decode(command);

@@ -98,6 +98,25 @@ test("key-value.ts exits cleanly on SIGTERM, and the other nodes carry on", asyn
   }
 });
 
+test("key-value.ts stops at a command from a newer release, and says what to do", async () => {
+  const { directory, start, line } = processes();
+  const ports = await findFreePorts(6);
+  const env = { HTTP_PORTS: ports.slice(0, 3).join(), RAFT_PORTS: ports.slice(3).join() };
+  const newer = readFileSync(join(folder, "key-value.ts"), "utf8")
+    .replaceAll('"put"', '"set"')
+    .replace("data/", `${directory}/`);
+  start("a", [join(folder, "key-value.ts"), "a"], env, directory);
+  for (const id of ["b", "c"]) {
+    start(id, ["--input-type=module-typescript", "--eval", newer, "key-value.ts", id], env);
+  }
+  for (const id of ids) await line((words) => words[0] === id && words.includes("listening"));
+  const put = () => fetch(`http://127.0.0.1:${ports[1]}/key`, { method: "PUT", body: "value" });
+  await vi.waitFor(async () => expect((await put()).ok).toBe(true), 120_000);
+
+  const error = await line((words) => words.join(" ").includes("QUORATE_APPLY_FAILED"));
+  expect(error.join(" ")).toMatch(/unknown command type "set".*run that release on this node/);
+});
+
 test.each(["performance.now()", "Math.random()"])(
   "key-value.ts prints a warning if its apply uses %s",
   async (impure) => {
