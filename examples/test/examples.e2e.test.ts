@@ -95,6 +95,7 @@ test("every example has a test", () => {
     "key-value.ts",
     "map.ts",
     "recipes/flags-page.ts",
+    "safe-retries.ts",
     "serve-shop.ts",
     "shop-cli.ts",
     "shop.ts",
