@@ -145,6 +145,14 @@ describe.each(wires)("over %s", (wire) => {
     expect(rejected).toMatchObject({ code: "QUORATE_TRANSFER_REJECTED" });
   });
 
+  test("a client that can only reach a follower can transfer leadership", async () => {
+    cluster = await Cluster.start();
+    const [follower = "none", next = "none"] = cluster.followers;
+    cluster.route = () => follower;
+    const client = cluster.connect(wire, [follower]);
+    expect(await cluster.settle(client.transferLeadership(next))).toMatchObject({ leaderId: next });
+  });
+
   test("an aborted call and those of a closed client reject at once", async () => {
     cluster = await Cluster.start();
     const client = cluster.connect(wire);

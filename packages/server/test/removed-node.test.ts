@@ -10,7 +10,7 @@ const hint = expect.stringContaining("add it back");
 test("the methods and the routes of a node name its removal", async () => {
   await using cluster = await VirtualCluster.start();
   const { raft } = cluster.service("n1").node;
-  await cluster.settle(raft.changeMembership([{ type: "remove", id: "n2" }]));
+  await cluster.settle(raft.changeMembership([{ type: "remove", id: "n2" }], { forward: true }));
   await cluster.clock.run(3000);
   const service = cluster.service("n2");
   const { node } = service;

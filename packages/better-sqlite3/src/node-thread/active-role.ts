@@ -124,7 +124,7 @@ export class ActiveRole {
     if (this.#parts.isBusy()) return;
     this.#nextTransferMs = router.clock.now() + TRANSFER_EVERY_MS;
     // A failed transfer is harmless, because the application still works on a follower.
-    node.raft.transferLeadership(node.id).catch(() => {});
+    node.raft.transferLeadership(node.id, { forward: true }).catch(() => {});
   }
 }
 

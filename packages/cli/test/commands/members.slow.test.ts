@@ -85,7 +85,7 @@ test.each([
   expect(service.changes).toHaveLength(1);
   expect(service.changes[0]?.changes).toEqual([expect.objectContaining({ type, ...more })]);
   expect(service.changes[0]?.options).toEqual(
-    argv.includes("--if-match") ? { expectedIndex: 17 } : {},
+    argv.includes("--if-match") ? { expectedIndex: 17, forward: true } : { forward: true },
   );
 });
 
@@ -114,7 +114,9 @@ test("change asks for several changes in one step, and for at least one", async 
     { type: "remove", id: "n1" },
     { type: "remove", id: "n3" },
   ];
-  expect(service.changes).toEqual([{ changes, options: { expectedIndex: 17, force: true } }]);
+  expect(service.changes).toEqual([
+    { changes, options: { expectedIndex: 17, force: true, forward: true } },
+  ]);
   expect(await run(["members", "change"], nodes)).toMatchObject({ exitCode: 2, stdout: "" });
 });
 
@@ -242,7 +244,7 @@ test("replace reports its progress if the removal is rejected, and a second run 
   );
   service.failure = undefined;
   expect(await run(argv, nodes)).toMatchObject({ exitCode: 0 });
-  const removal = { changes: [{ type: "remove", id: "n2" }], options: {} };
+  const removal = { changes: [{ type: "remove", id: "n2" }], options: { forward: true } };
   expect(service.changes).toEqual([removal, removal]);
 });
 

@@ -51,9 +51,7 @@ async function transferLeadership(parts: NodeParts): Promise<void> {
   const offer = async (voter: NodeId): Promise<void> => {
     const known = await stepsOf(parts, voter);
     if (!required.every((step) => known?.includes(step))) return;
-    // Another voter may have replied first and already taken over. Since this node is now a
-    // follower, its request would be forwarded to the new leader and trigger a second transfer.
-    if (raft.currentStatus().role !== "leader") return;
+    // This fails harmlessly if another voter replied first and has already taken over.
     await raft.transferLeadership(voter).catch(() => undefined);
   };
   const { configuration, peers, commitIndex } = raft.currentStatus();

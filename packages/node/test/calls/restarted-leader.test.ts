@@ -58,7 +58,7 @@ test.each(["kept", "lost"] as const)(
   "a restarted leader does not deny a change that it has committed: its disk is %s",
   async (disk) => {
     const { error, follower } = await duplicated(
-      ({ raft }) => raft.changeMembership([{ type: "addLearner", id: "d" }]),
+      ({ raft }) => raft.changeMembership([{ type: "addLearner", id: "d" }], { forward: true }),
       disk,
     );
     expect(follower.raft.currentStatus().configuration.learners).toContain("d");

@@ -107,19 +107,26 @@ describe("beforeClose", () => {
 describe("a follower", () => {
   test("forwards a change of members, even its own removal", async () => {
     const [a, b] = await site.bootstrap(0);
-    const changed = await site.settle(b.raft.changeMembership([{ type: "remove", id: "b" }]));
+    const changed = await site.settle(
+      b.raft.changeMembership([{ type: "remove", id: "b" }], { forward: true }),
+    );
     expect(changed.configuration.voters).toEqual(["a", "c"]);
     expect(votersOf(a)).toBe("ac");
   });
 
   test("forwards a transfer, even to itself", async () => {
     const [, b] = await site.bootstrap(0);
-    expect(await site.settle(b.raft.transferLeadership("b"))).toMatchObject({ leaderId: "b" });
+    expect(await site.settle(b.raft.transferLeadership("b", { forward: true }))).toMatchObject({
+      leaderId: "b",
+    });
   });
 
   test("passes on the conditions and the leader's rejection", async () => {
     const [, b] = await site.bootstrap(0);
-    const change = b.raft.changeMembership([{ type: "demote", id: "c" }], { expectedIndex: 99 });
+    const change = b.raft.changeMembership([{ type: "demote", id: "c" }], {
+      expectedIndex: 99,
+      forward: true,
+    });
     await expect(site.settle(change)).rejects.toMatchObject({
       code: "QUORATE_CHANGE_REJECTED",
       outcome: "none",
@@ -130,7 +137,7 @@ describe("a follower", () => {
   test("reports an unknown outcome if the response is lost", async () => {
     const [, b] = await site.bootstrap(0);
     site.tamper = (sent) => (sent.type === "callResponse" ? undefined : sent);
-    const change = b.raft.changeMembership([{ type: "demote", id: "c" }]);
+    const change = b.raft.changeMembership([{ type: "demote", id: "c" }], { forward: true });
     await expect(site.settle(change)).rejects.toMatchObject({ outcome: "unknown" });
   });
 });

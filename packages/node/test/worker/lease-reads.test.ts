@@ -53,7 +53,7 @@ test.each(roles)("a $role's thread sees that it lacks a committed entry", async 
   application.block();
   if (node.id === leader) {
     // Only the leader's application runs commands, so its worker gets an entry of its own.
-    await cluster.settle(cluster.node(writer).raft.changeMembership([learner]));
+    await cluster.settle(cluster.node(writer).raft.changeMembership([learner], { forward: true }));
   } else {
     await cluster.settle(cluster.node(writer).call.counters.add(hit));
   }

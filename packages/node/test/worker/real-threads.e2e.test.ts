@@ -46,7 +46,7 @@ test("the worker transfers leadership while the application's thread is blocked"
   await a.ready();
   await expect
     .poll(async () => {
-      await a.raft.transferLeadership("a").catch(() => {});
+      await a.raft.transferLeadership("a", { forward: true }).catch(() => {});
       return a.raft.currentStatus().role;
     })
     .toBe("leader");

@@ -119,7 +119,7 @@ test("the rejection of a follower keeps its code, hint and details", async () =>
 test("a follower forwards a transfer", async () => {
   const cluster = await ThreadedCluster.start();
   const [, follower, other] = cluster.roles;
-  await cluster.settle(cluster.node(follower).raft.transferLeadership(other));
+  await cluster.settle(cluster.node(follower).raft.transferLeadership(other, { forward: true }));
   expect(cluster.leader).toBe(other);
 });
 

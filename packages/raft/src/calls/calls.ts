@@ -6,7 +6,7 @@
 import type { CommittedCommand, Outcome, QuorateError } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import type { Entry, Message, NodeId, Ready } from "@quorate/core";
-import type { NodeStatus, Proposed, ProposeOptions } from "../api.ts";
+import type { NodeStatus, Proposed, ProposeOptions, TransferOptions } from "../api.ts";
 import { storageFull } from "../errors.ts";
 import type { LogWork } from "../loop/log-work.ts";
 import type { Loop } from "../loop/loop.ts";
@@ -43,8 +43,6 @@ type Host<Query, QueryResult, Result> = {
   readonly input: (proposal: Proposal<Result>) => void;
   /** True if reads should wait out a leader change instead of failing. */
   readonly retriesReads: boolean;
-  /** True if a follower should send membership changes and transfers to the leader. */
-  readonly forwardsChanges: boolean;
 };
 
 type NewProposal = {
@@ -65,7 +63,7 @@ export class Calls<Query, QueryResult, Result> {
   readonly #proposalOrder: ProposalOrder;
   readonly #retriedProposals: Retries<Proposed<Result>>;
   readonly #changes: PendingChanges;
-  readonly #forwardedChanges: ForwardedChanges | undefined;
+  readonly #forwardedChanges: ForwardedChanges;
   #nextExpiryMs = 0;
   #isExpiryPlanned = false;
 
@@ -82,6 +80,7 @@ export class Calls<Query, QueryResult, Result> {
       expectsLeader: () => host.retriesReads && isLeaderExpected(),
     });
     this.#changes = new PendingChanges(loop);
+    this.#forwardedChanges = new ForwardedChanges(loop.raft, this.#changes, peerCalls);
     serveBundles<Result>(loop, {
       peerCalls,
       propose: (proposal) => this.#proposeHere(proposal),
@@ -100,9 +99,6 @@ export class Calls<Query, QueryResult, Result> {
     this.#retriedProposals = new Retries(loop, { expectsLeader: isLeaderExpected, order });
     const isForwardingTo = (peer: NodeId) => this.#isForwardingTo(peer);
     this.lastCall = new LastCall(loop, { peerCalls, isForwardingTo, isLeaving });
-    if (host.forwardsChanges) {
-      this.#forwardedChanges = new ForwardedChanges(loop.raft, this.#changes, peerCalls);
-    }
   }
 
   // The stages of a turn, in the order that they run
@@ -186,8 +182,8 @@ export class Calls<Query, QueryResult, Result> {
   }
 
   /** Returns where to send a membership change or a leadership transfer. */
-  routeOfChanges(): PendingChanges | ForwardedChanges {
-    return this.#loop.raft.isLeader ? this.#changes : (this.#forwardedChanges ?? this.#changes);
+  routeOfChanges({ forward }: TransferOptions): PendingChanges | ForwardedChanges {
+    return forward === true && !this.#loop.raft.isLeader ? this.#forwardedChanges : this.#changes;
   }
 
   /** Passes a proposal to the core, whether it was made locally or forwarded by a follower. */
@@ -230,7 +226,7 @@ export class Calls<Query, QueryResult, Result> {
   /** True if any call other than `ready` is waiting for its outcome. */
   get hasPending(): boolean {
     const inFlight = this.proposals.size + this.#forwardedProposals.size + this.reads.size;
-    const isChanging = this.#changes.isPending || this.#forwardedChanges?.isPending === true;
+    const isChanging = this.#changes.isPending || this.#forwardedChanges.isPending;
     return inFlight + this.#retriedProposals.size > 0 || isChanging;
   }
 
@@ -244,7 +240,7 @@ export class Calls<Query, QueryResult, Result> {
   }
 
   #isForwardingTo(peer: NodeId): boolean {
-    const hasChange = this.#forwardedChanges?.isForwardingTo(peer) === true;
+    const hasChange = this.#forwardedChanges.isForwardingTo(peer);
     return hasChange || this.#forwardedProposals.isForwardingTo(peer);
   }
 }

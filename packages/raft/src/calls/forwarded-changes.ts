@@ -3,7 +3,7 @@
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { MembershipChange, NodeId, Raft } from "@quorate/core";
-import type { CallOptions, Changed, ChangeOptions, Transferred } from "../api.ts";
+import type { CallOptions, Changed, ChangeOptions, TransferOptions, Transferred } from "../api.ts";
 import { mayHaveRun, notLeader } from "../errors.ts";
 import { changesSchema, configurationSchema } from "../loop/arguments.ts";
 import { decodeJson, encodeJson } from "../loop/json.ts";
@@ -13,7 +13,7 @@ import type { PendingChanges } from "./changes.ts";
 import { respondWith, resultOf } from "./leader-response.ts";
 
 /** A membership change if `changes` is set, or a leadership transfer otherwise. */
-type Task = Omit<ChangeOptions, keyof CallOptions> & {
+type Task = Omit<ChangeOptions, keyof TransferOptions> & {
   readonly changes?: readonly MembershipChange[];
   readonly to?: NodeId | undefined;
 };

@@ -82,9 +82,9 @@ test("a closing leader appends the proposals that were queued behind a disk writ
 });
 
 test("a closing follower waits for the membership change that it forwarded", async () => {
-  const { cluster, follower } = await HoldingCluster.ready({ forwardsChanges: true });
+  const { cluster, follower } = await HoldingCluster.ready();
   cluster.latencyMs = 5;
-  const changed = follower.changeMembership([{ type: "addLearner", id: "n4" }]);
+  const changed = follower.changeMembership([{ type: "addLearner", id: "n4" }], { forward: true });
   await cluster.clock.settle(Promise.all([follower.close(), changed]));
   expect(await changed).toMatchObject({ configuration: { learners: ["n4"] } });
 });

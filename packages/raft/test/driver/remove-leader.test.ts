@@ -14,7 +14,7 @@ async function started() {
   network.set({}, { delayMs: [1, 1] });
   for (const id of cluster.ids) {
     const transport = network.wrap(cluster.network.transport(id));
-    await cluster.start(id, { transport, forwardsChanges: true, onEvent() {} });
+    await cluster.start(id, { transport, onEvent() {} });
   }
   const old = await cluster.elect();
   await cluster.clock.run(100);
@@ -31,8 +31,8 @@ test.each(["old", "next", "third"] as const)(
     network.set({ from: ids.next, to: ids.third }, { delayMs: [40, 40] });
     const node = cluster.node(ids[name]);
     const remove = async () => {
-      await node.transferLeadership(ids.next);
-      return await node.changeMembership([{ type: "remove", id: ids.old }]);
+      await node.transferLeadership(ids.next, { forward: true });
+      return await node.changeMembership([{ type: "remove", id: ids.old }], { forward: true });
     };
     const { configuration } = await cluster.clock.settle(remove());
     expect(configuration.voters).toEqual([ids.next, ids.third]);
@@ -44,7 +44,7 @@ test("a change that's still too early at half its timeout is rejected with no ef
   network.set({ from: third, to: next }, { delayMs: [100, 100] });
   const node = cluster.node(next);
   const remove = async () => {
-    await node.transferLeadership(next);
+    await node.transferLeadership(next, { forward: true });
     return await node.changeMembership([{ type: "remove", id: old }], { timeoutMs: 100 });
   };
   expect(await cluster.clock.settle(rejectionOf(remove()))).toMatchObject({
@@ -54,4 +54,14 @@ test("a change that's still too early at half its timeout is rejected with no ef
   });
   await cluster.clock.run(500);
   expect(node.currentStatus().configuration.voters).toContain(old);
+});
+
+test.each([{}, { forward: false }])("a follower rejects both calls with %j", async (options) => {
+  const { old, next, third } = await started();
+  const node = cluster.node(third);
+  const rejection = { code: "QUORATE_NOT_LEADER", outcome: "none", details: { leaderId: old } };
+  const transfer = rejectionOf(node.transferLeadership(next, options));
+  const change = rejectionOf(node.changeMembership([{ type: "remove", id: next }], options));
+  expect(await cluster.clock.settle(transfer)).toMatchObject(rejection);
+  expect(await cluster.clock.settle(change)).toMatchObject(rejection);
 });

@@ -19,13 +19,16 @@ const calls: Readonly<Record<string, (node: TestNode) => Promise<unknown>>> = {
   query: (node) => node.query("all"),
   "a forwarded query": (node) => node.query("all", { forward: true }),
   changeMembership: (node) => node.changeMembership([{ type: "remove", id: "b" }]),
+  "a forwarded change": (node) =>
+    node.changeMembership([{ type: "remove", id: "b" }], { forward: true }),
   transferLeadership: (node) => node.transferLeadership(),
+  "a forwarded transfer": (node) => node.transferLeadership(undefined, { forward: true }),
   ready: (node) => node.ready({ timeoutMs: 100 }),
 };
 
 describe.each(Object.entries(calls))("%s", (_name, call) => {
-  test.each([true, false])("names silent voters (forwardsChanges: %s)", async (forwardsChanges) => {
-    const [a, b, c] = await site.bootstrap(0, { forwardsChanges });
+  test("names silent voters", async () => {
+    const [a, b, c] = await site.bootstrap(0);
     await closeAll([b, c]);
     await site.run(7000);
     await expect(site.settle(call(a.raft))).rejects.toMatchObject({

@@ -229,7 +229,7 @@ export class RequestHandler {
     request: Exclude<SingleRequest, { type: "write" | "query" }>,
   ): Promise<CallResult> {
     if (request.type === "status") return okResult(noEntry, statusReport(this.#node));
-    const transferred = await this.#node.raft.transferLeadership(request.to);
+    const transferred = await this.#node.raft.transferLeadership(request.to, { forward: true });
     return okResult(noEntry, { ...transferred });
   }
 }

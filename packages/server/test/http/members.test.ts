@@ -89,7 +89,7 @@ test("a voter is added as a learner that is promoted, with its addresses for the
   expect(service.changes).toEqual([
     {
       changes: [{ type: "addLearner", id: "n4", address, promotes: true }],
-      options: { expectedIndex: 17 },
+      options: { expectedIndex: 17, forward: true },
     },
   ]);
 });
@@ -139,7 +139,7 @@ test.each([-1, 101, 1.5, "7", null])("%j is no priority", async (priority) => {
 test("force is passed on with a removal", async () => {
   await service.request("DELETE", `${members}/n2?force=true`);
   expect(service.changes).toEqual([
-    { changes: [{ type: "remove", id: "n2" }], options: { force: true } },
+    { changes: [{ type: "remove", id: "n2" }], options: { force: true, forward: true } },
   ]);
 });
 

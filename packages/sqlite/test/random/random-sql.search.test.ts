@@ -58,8 +58,9 @@ class Comparison {
     if (dice < 72) await cluster.settle(this.#compare(db, this.#generator.statement()));
     else if (dice < 84) await cluster.settle(this.#batch(db));
     else if (dice < 97) await cluster.settle(this.#transaction(db));
-    else if (dice < 99) await cluster.settle(db.node.raft.transferLeadership());
-    else await cluster.crash(db.node.id).then(() => cluster.settle(cluster.start(db.node.id)));
+    else if (dice < 99) {
+      await cluster.settle(db.node.raft.transferLeadership(undefined, { forward: true }));
+    } else await cluster.crash(db.node.id).then(() => cluster.settle(cluster.start(db.node.id)));
   }
 
   async compareDumps(): Promise<void> {

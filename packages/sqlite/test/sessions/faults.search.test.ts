@@ -27,7 +27,11 @@ async function disturb({ cluster, random, endMs }: World): Promise<void> {
     const id = members[Math.floor(random() * members.length)] ?? "";
     if (random() < 0.3) cluster.isolate(id);
     else if (random() < 0.5) cluster.network.heal();
-    else void Promise.allSettled([cluster.nodes.get(id)?.raft.transferLeadership()]);
+    else {
+      void Promise.allSettled([
+        cluster.nodes.get(id)?.raft.transferLeadership(undefined, { forward: true }),
+      ]);
+    }
   }
   cluster.isLost = () => false;
   cluster.network.heal();

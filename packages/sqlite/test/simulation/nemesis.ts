@@ -99,7 +99,9 @@ export class Nemesis {
         // A read can only be old if the others have had the time to elect a leader and to write.
         return void this.#suspend(victim, 2000 + ms);
       case "transfer":
-        return void life.node?.raft.transferLeadership(this.#other(victim)).catch(() => {});
+        return void life.node?.raft
+          .transferLeadership(this.#other(victim), { forward: true })
+          .catch(() => {});
     }
   }
 

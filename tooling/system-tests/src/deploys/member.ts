@@ -54,7 +54,7 @@ const methods = {
     invoke(node.read.app, name)(input ?? null, { timeoutMs: 60_000 }),
   migrate: (timeoutMs = 60_000) => node.migrate({ timeoutMs }),
   takeSnapshot: () => node.takeSnapshot(),
-  transferTo: (target: string) => node.raft.transferLeadership(target),
+  transferTo: (target: string) => node.raft.transferLeadership(target, { forward: true }),
   // The cast is safe because the parent only runs floods against the `store` release.
   flood: (plan: Flood) => flood(node as unknown as StateNode<{ app: typeof store }>, plan),
   status: () => ({

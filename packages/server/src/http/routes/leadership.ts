@@ -61,7 +61,8 @@ export function leadershipRoutes(service: Service): Hono {
 async function transfer(c: Context, service: Service, to: string | undefined): Promise<Response> {
   const { raft, monitor } = service.node;
   const target = to === undefined ? undefined : memberIdOf(service.node, to);
-  const { leaderId, term } = await scopeOf(c).writes.track(() => raft.transferLeadership(target));
+  const send = () => raft.transferLeadership(target, { forward: true });
+  const { leaderId, term } = await scopeOf(c).writes.track(send);
   // The transfer succeeded, so don't fail just because the new leader has no HTTP address.
   const place = leaderOf(service, leaderId) ?? { id: leaderId, http: null };
   const name = monitor.names.of(leaderId);

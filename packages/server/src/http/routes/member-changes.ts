@@ -46,7 +46,7 @@ export async function commitChanges(
     const changes = await planChanges();
     const expected = checkConditions(service, conditions);
     if (changes.length > 0) {
-      const options = force === true ? { ...expected, force } : expected;
+      const options = { ...expected, ...(force === true && { force }), forward: true };
       const { index } = await writes.track(() => raft.changeMembership(changes, options));
       await untilApplied(service, index);
     }

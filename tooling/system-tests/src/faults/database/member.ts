@@ -109,7 +109,7 @@ const methods = {
   },
   async handOver(to: string) {
     const { raft } = await started.promise;
-    await raft.transferLeadership(to);
+    await raft.transferLeadership(to, { forward: true });
   },
   async order(order: Order) {
     await started.promise;
