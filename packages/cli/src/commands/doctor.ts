@@ -3,7 +3,7 @@
 
 import type { MemberDiagnostics, ServiceEvent } from "@quorate/server/http";
 import { exitCodes } from "../program/exit-codes.ts";
-import { writeOutputFile } from "../files/output-file.ts";
+import { rejectOtherFile, writeOutputFile } from "../files/output-file.ts";
 import type { Cli } from "../program/cli.ts";
 import { archiveLinesOf } from "../cluster/archive.ts";
 import {
@@ -27,6 +27,8 @@ import { memberStatusPath, type NodeReport } from "../cluster/node-reports.ts";
 import { addClusterOptions } from "../program/options.ts";
 import { askNode } from "../cluster/requests.ts";
 
+const bundleFile = { name: "a diagnostic bundle", pattern: /^\{\s*"format": "quorate-bundle"/ };
+
 const RECENT_MS = 600_000;
 const MAX_RECENT_EVENTS = 10;
 /** Events that aren't warnings in themselves, but help to explain a failure. */
@@ -45,6 +47,7 @@ export function addDoctorCommand(cli: Cli): void {
       "also save every node's status, events and metrics to a file (excludes secrets and data)",
     )
     .action(async ({ bundle }: { readonly bundle?: string }) => {
+      if (bundle !== undefined) await rejectOtherFile(bundle, bundleFile);
       const health = await checkHealth(cli);
       const diagnostics = await downloadDiagnostics(cli, health);
       const metrics = Object.fromEntries(diagnostics.map((each) => [each.id, each.metrics]));
@@ -57,12 +60,7 @@ export function addDoctorCommand(cli: Cli): void {
       const hasOnlyFindings = health.exitCode === exitCodes.ok && findings.some(needsAttention);
       cli.exitCode = hasOnlyFindings ? exitCodes.failure : health.exitCode;
       if (bundle === undefined) return;
-      const contents = {
-        ...result,
-        time: new Date(),
-        events,
-        metrics,
-      };
+      const contents = { format: "quorate-bundle", ...result, time: new Date(), events, metrics };
       await writeOutputFile(bundle, [`${JSON.stringify(contents, undefined, 2)}\n`], 0o600);
       cli.io.stderr(`wrote "${bundle}"\n`);
     });

@@ -3,10 +3,12 @@
 
 import type { Command } from "commander";
 import type { Backup, Retention } from "../files/backups.ts";
-import { isStandardOutput } from "../files/output-file.ts";
+import { isStandardOutput, rejectOtherFile } from "../files/output-file.ts";
 import type { Cli } from "../program/cli.ts";
 import { addClusterOptions, wholeNumber } from "../program/options.ts";
 import { saveSnapshot, takeSnapshots } from "../cluster/snapshots.ts";
+
+const backupFile = { name: "a backup file", pattern: /^\{"format":"quorate-snapshot"/ };
 
 export function addSnapshotCommands(cli: Cli, snapshot: Command): void {
   addClusterOptions(snapshot.command("take"))
@@ -25,6 +27,7 @@ export function addSnapshotCommands(cli: Cli, snapshot: Command): void {
     .description("save the entire state to a file, including every acknowledged write")
     .option("--stale", "save one node's local state; works without a leader, but may miss writes")
     .action(async (file: string, { stale }: { readonly stale?: true }) => {
+      await rejectOtherFile(file, backupFile);
       const saved = await saveSnapshot(cli, file, { isStale: stale === true });
       const text = `${describeSaved({ file, ...saved })}, downloaded from ${saved.from}\n`;
       cli.report({ file, ...saved }, text, isStandardOutput(file) ? "stderr" : "stdout");

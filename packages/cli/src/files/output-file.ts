@@ -1,16 +1,38 @@
 // Writes output files at paths given on the command line. A path might be a device, pipe or
 // symlink, so we have to be careful not to replace it with a regular file.
 
-import { createReadStream, fstatSync, fsyncSync, type Stats, statSync } from "node:fs";
+import { createReadStream, existsSync, fstatSync, fsyncSync, type Stats, statSync } from "node:fs";
 import { chmod, chown, mkdtemp, open, readlink, rename, rm } from "node:fs/promises";
 import { dirname, isAbsolute } from "node:path";
 import { codeOf } from "@quorate/contracts";
+import { invalidOption } from "@quorate/contracts/adapter-kit";
 import { nodeFileSystem } from "@quorate/storage-file/internal";
 import { withPath } from "./system-errors.ts";
 
 type Content = Iterable<string | Uint8Array> | AsyncIterable<string | Uint8Array>;
 
+/** A kind of output file, and a pattern that matches within the first `HEAD_BYTES` of one. */
+type FileKind = { readonly name: string; readonly pattern: RegExp };
+
 const MAX_LINKS = 40;
+const HEAD_BYTES = 65_536;
+
+/**
+ * Rejects if writing to `path` would destroy anything other than an earlier file of the given kind.
+ * Empty files are allowed, because scripts often create one with `mktemp` first.
+ */
+export async function rejectOtherFile(path: string, { name, pattern }: FileKind): Promise<void> {
+  if (!wouldReplace(path)) return;
+  const head = Buffer.concat(await createReadStream(path, { end: HEAD_BYTES - 1 }).toArray());
+  if (head.length === 0 || pattern.test(head.toString())) return;
+  const hint = "Move it aside, or use a different path.";
+  throw invalidOption(`"${path}" already exists and isn't ${name}, so it wasn't replaced`, hint);
+}
+
+/** Returns true if `writeOutputFile` would replace an existing file. */
+export function wouldReplace(path: string): boolean {
+  return existsSync(path) && !isStream(path);
+}
 
 /**
  * Writes `content` to `path`.

@@ -35,6 +35,14 @@ describe("quorate tls init", () => {
     expect(Date.parse(n1.validTo) - Date.now()).toBeGreaterThan(364 * dayMs);
   });
 
+  test.each(["n1-key.pem", "client-app.pem"])("keeps an unrelated file named %s", async (name) => {
+    writeFileSync(join(directory, name), "notes");
+    const { exitCode, stderr } = await forDemo("--clients", "app", "--renew");
+    expect(stderr).toContain(`${name}" already exists`);
+    expect(exitCode).toBe(2);
+    expect(readFileSync(join(directory, name), "utf8")).toBe("notes");
+  });
+
   test("finds its authority after other authorities in ca.pem", async () => {
     await forDemo();
     const own = certificate("ca.pem");
