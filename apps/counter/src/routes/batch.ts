@@ -75,7 +75,7 @@ const result = v.looseObject({
     "The counter's new value after an increment, or the register's current value if a " +
       "comparison failed.",
   ),
-  revision: v.nullish(v.number()),
+  revision: v.nullish(v.pipe(v.number(), v.integer())),
   code: optional(
     v.string(),
     "The error code. Only present if this write was rejected and had no effect.",

@@ -19,7 +19,10 @@ const { read } = callersOf(serviceState);
 const lock = v.object({
   name: v.string(),
   owner: v.string(),
-  token: optional(v.number(), "Omitted while the lock is passing from one holder to the next."),
+  token: optional(
+    v.pipe(v.number(), v.integer()),
+    "Omitted while the lock is passing from one holder to the next.",
+  ),
   ttlMs: v.number(),
   remainingMs: v.number(),
   isRevoked: v.boolean(),

@@ -17,7 +17,7 @@ import { counterEvents, counterPage } from "./counters.ts";
 import { registerEvents, registerPage } from "./registers.ts";
 
 const events = [...counterEvents, ...registerEvents].map((members) =>
-  v.object({ ...members, index: v.number() }),
+  v.object({ ...members, index: v.pipe(v.number(), v.integer()) }),
 );
 export const watchRoutes: Hono = new Hono();
 

@@ -17,11 +17,23 @@ test("every route declares an operation", () => {
   expect(undeclared).toEqual([]);
 });
 
+test("every number is 64 bits wide, and revisions are integers", () => {
+  const formats = new Set<string>();
+  const revisions = new Set<string>();
+  JSON.parse(text, (key, part) => {
+    if (["integer", "number"].includes(part?.type)) formats.add(`${part.type} ${part.format}`);
+    if (key === "revision" || key === "ifMatch") revisions.add((part.anyOf?.[0] ?? part).type);
+    return part;
+  });
+  expect(formats).toEqual(new Set(["integer int64", "number double"]));
+  expect(revisions).toEqual(new Set(["integer"]));
+});
+
 test("parameters have the bounds that the node enforces", () => {
   const limit = {
     name: "limit",
     required: false,
-    schema: { type: "integer", minimum: 1, maximum: 1000 },
+    schema: { type: "integer", format: "int64", minimum: 1, maximum: 1000 },
   };
   expect(paths["/v1/counters"].get.parameters).toContainEqual(expect.objectContaining(limit));
 });

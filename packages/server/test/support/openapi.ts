@@ -16,7 +16,7 @@ export async function documentOf(cluster: MemoryCluster) {
       ? { additionalProperties: false, ...value }
       : value,
   );
-  const ajv = new Ajv2020();
+  const ajv = new Ajv2020({ formats: { int64: true, double: true } });
   const operations = Object.values<Record<string, { summary?: string }>>(paths).flatMap((methods) =>
     Object.values(methods),
   );

@@ -11,7 +11,7 @@ import { jsonInQuery, readJson } from "../requests/body.ts";
 import { nameParam } from "../requests/names.ts";
 import { optional } from "../requests/schemas.ts";
 import { validateQuery } from "../requests/validators.ts";
-import { responseSchema } from "../responses/schemas.ts";
+import { responseSchema, whole } from "../responses/schemas.ts";
 import { respond, callCommand, readQuery, streamWatch } from "../state.ts";
 
 /** `result` is omitted if the command or query returned undefined. */
@@ -58,7 +58,7 @@ export function callRoutes(): Hono {
     operation({
       summary: "Watch any query",
       kind: "watch",
-      responses: { 200: v.object({ ...resultField, index: v.number() }) },
+      responses: { 200: v.object({ ...resultField, index: whole }) },
     }),
     validateQuery(inputQuery),
     (c) => streamWatch(c, queryInUrl(c), resultOf),

@@ -127,5 +127,15 @@ function convert(schema: StandardSchema, typeMode: Side): JsonSchema {
     standard.vendor === "valibot"
       ? toJsonSchema(valibotSchema, { target, typeMode, errorMode: "ignore" })
       : (standard.jsonSchema?.[typeMode]({ target }) ?? {});
-  return converted;
+  return JSON.parse(JSON.stringify(converted), (_key, part) => withNumberFormat(part));
+}
+
+/**
+ * Declares a numeric schema as 64 bits wide. Client generators otherwise assume 32 bits, which
+ * can't hold a timestamp, or a revision after a restore.
+ */
+function withNumberFormat(part: { readonly type?: unknown } | null): unknown {
+  const types = [part?.type].flat();
+  if (types.includes("number")) return { format: "double", ...part };
+  return types.includes("integer") ? { format: "int64", ...part } : part;
 }
