@@ -21,8 +21,21 @@ const demo = "node_modules/@quorate/demo/dist/main.js";
 const withDatabase = ["sqlite", "better-sqlite3"];
 const rejection = /QUORATE_RUNTIME_UNSUPPORTED/;
 
+/** Each runtime has its own HTTP server, and they differ in how they stop. */
+const adminProgram = `
+  import { start } from "quorate";
+  const node = await start({ state: {}, data: ":memory:", admin: 0 });
+  await node.ready();
+  const url = node.adminUrl + "/v1/status";
+  const call = () => fetch(url).then(({ status }) => status, () => "refused");
+  const before = await call();
+  await node.close();
+  console.log("before close: " + before + ", after close: " + (await call()));
+`;
+
 export async function checkRuntimes(rehearsal: Rehearsal): Promise<void> {
   const project = await install(rehearsal, npm);
+  writeFiles(project.cwd, { "admin-port.js": adminProgram });
   for (const [name, runtime] of runtimes) {
     await check(`the first example of every README runs in ${name}`, () =>
       runExamples(
@@ -31,6 +44,10 @@ export async function checkRuntimes(rehearsal: Rehearsal): Promise<void> {
         withDatabase.map((each) => `${each}.js`),
       ),
     );
+    await check(`a node with an admin port starts, responds and closes in ${name}`, async () => {
+      const output = await run([...runtime, "admin-port.js"], { ...project, deadlineMs: 120_000 });
+      assert.match(output, /^before close: 200, after close: refused$/m);
+    });
     for (const each of withDatabase) {
       await check(`@quorate/${each} refuses to run in ${name} and explains why`, () =>
         assert.rejects(runExample(runtime, project, `${each}.js`), rejection),

@@ -21,8 +21,10 @@ export async function stopGracefully(server: Server, graceMs: number): Promise<v
   if (server.listening && graceMs > 0) await acceptBacklog(server);
   if (!server.listening) return;
   // Stop listening without calling the HTTP server's `close`, which would also drop idle
-  // connections that a proxy may be about to reuse.
-  const closed = new Promise((resolve) => NetServer.prototype.close.call(server, resolve));
+  // connections that a proxy may be about to reuse. On Bun, only the HTTP server's own `close`
+  // stops the listener.
+  const closer = "bun" in process.versions ? server : NetServer.prototype;
+  const closed = new Promise((resolve) => closer.close.call(server, resolve));
   server.prependListener("request", (_incoming, outgoing) => (outgoing.shouldKeepAlive = false));
   const timer = setTimeout(() => server.closeAllConnections(), graceMs);
   // Wait until after the event loop has polled the sockets. Before that, a connection with an
