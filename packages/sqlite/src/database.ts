@@ -116,10 +116,10 @@ export class Database<S extends State = State>
   /**
    * Like `sql`, but takes a fragment or a string, and also returns the number of changed rows.
    *
-   * If you pass a finite `timeoutMs` or a `signal`, reads run in a child process so that they can
-   * be interrupted. An interrupted read rejects with `QUORATE_READ_TIMEOUT` or `QUORATE_ABORTED`,
-   * or with `QUORATE_BUSY` if all the child processes were busy with other reads. This also applies
-   * to `stale.execute` and `batch`.
+   * If you pass a finite `timeoutMs`, reads run in a child process so that they can be interrupted.
+   * An interrupted read rejects with `QUORATE_READ_TIMEOUT` or `QUORATE_ABORTED`, or with
+   * `QUORATE_BUSY` if all the child processes were busy with other reads. A `signal` alone only
+   * cancels a read that hasn't started running. This also applies to `stale.execute` and `batch`.
    */
   readonly execute: Queries<StateCallOptions>["execute"];
   /**
@@ -140,13 +140,13 @@ export class Database<S extends State = State>
     const queries = queriesOf<StateCallOptions>((statement, options) => {
       checkArgument(writeOptions, "options", options);
       if (this.#isBuildingBatch) throw outsideOfBatch();
-      return router.run({ place: "alone", statements: [statement] }, killableIfBounded(options));
+      return router.run({ place: "alone", statements: [statement] }, killableIfTimed(options));
     });
     this.sql = queries.sql;
     this.execute = queries.execute;
     this.stale = queriesOf<CallOptions>((statement, options) => {
       checkArgument(bounds, "options", options);
-      return router.readStale([statement], killableIfBounded(options));
+      return router.readStale([statement], killableIfTimed(options));
     });
     this.node = node;
     this.router = router;
@@ -199,7 +199,7 @@ export class Database<S extends State = State>
     checkArgument(batchStatements, "the return value of build", built);
     const statements = built.map((statement, index) => fromBatch(statement, index));
     const work = { place: "transaction", statements } as const;
-    const results = await this.router.run(work, killableIfBounded(options)).catch(rethrowAtCaller);
+    const results = await this.router.run(work, killableIfTimed(options)).catch(rethrowAtCaller);
     return results.map((result) => executedOf(result));
   }
 
@@ -365,12 +365,12 @@ function queriesIn(open: OpenTransaction, pending: PendingStatements): Transacti
 }
 
 /**
- * Makes a read killable only if the caller passed a timeout or signal. If the default timeout
- * counted too, every read would pay the cost of running in a child process.
+ * Makes a read killable only if the caller passed a timeout. If the default timeout or a request's
+ * signal counted too, almost every read would pay the cost of running in a child process.
  */
-function killableIfBounded(options: StateCallOptions = {}): StateCallOptions & ReadOptions {
-  const { timeoutMs = Infinity, signal } = options;
-  return timeoutMs < Infinity || signal !== undefined ? { ...options, isKillable: true } : options;
+function killableIfTimed(options: StateCallOptions = {}): StateCallOptions & ReadOptions {
+  const { timeoutMs = Infinity } = options;
+  return timeoutMs < Infinity ? { ...options, isKillable: true } : options;
 }
 
 function outsideOfBatch(): QuorateError {

@@ -33,7 +33,7 @@ type OwnOptions<S extends State> = {
   readonly consistency?: SqlConsistency | undefined;
   /**
    * How long a SQL call waits for the cluster, in milliseconds. This doesn't interrupt a slow read;
-   * for that, pass `timeoutMs` or `signal` to the call itself. Defaults to 30,000.
+   * for that, pass `timeoutMs` to the call itself. Defaults to 30,000.
    */
   readonly timeoutMs?: number | undefined;
   /**

@@ -3,7 +3,7 @@
 
 import { AsyncLocalStorage } from "node:async_hooks";
 import { type Clock, codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
-import { TimeSlicer } from "@quorate/contracts/internal";
+import { aborted, TimeSlicer } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
 import { measure, stopped } from "@quorate/raft/internal";
 import { encodePayload, ticketId, type Work } from "../engine/requests.ts";
@@ -238,6 +238,7 @@ export class StatementRouter {
     const { node } = this.link;
     checkNotWithdrawn(statements);
     if (node.signal.aborted) throw stopped(node.id, "none", node.signal.reason);
+    if (options.signal?.aborted === true) throw aborted(options.signal.reason, "none");
     const bounds = this.link.boundsOf(options);
     const readHere = () => this.#repair.whenIntact(() => this.#engine.read(statements), bounds);
     if (options.isKillable !== true || this.#killable === undefined) return readHere();

@@ -271,6 +271,7 @@ describe("the options of a call", () => {
     const calls = Promise.allSettled([
       db.execute(insert, ["x"], options),
       db.execute("select 1", [], options),
+      db.stale.execute("select 1", [], options),
       db.batch((sql) => [sql`insert into t values (1, 1)`], options),
       db.transaction((tx) => tx.execute(insert, ["x"]), options),
       db.migrate([...schema, "insert into t values (1, 1)"], options),
@@ -279,7 +280,7 @@ describe("the options of a call", () => {
 
     const reason = { code: "QUORATE_ABORTED", outcome: "none" };
     expect(await cluster.settle(calls)).toMatchObject(
-      Array.from({ length: 6 }, () => ({ reason })),
+      Array.from({ length: 7 }, () => ({ reason })),
     );
     await expectEverywhere(cluster, "select id from t", []);
   });

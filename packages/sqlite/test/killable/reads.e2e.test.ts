@@ -19,11 +19,21 @@ test("an endless read ends at its timeout, and the node serves other calls meanw
   expect((await db.stale.execute("select * from notes", [], patient)).rows).toEqual([]);
 });
 
-test("a signal ends a read, and so does close, which leaves no process or file", async () => {
+test("a signal alone doesn't move a read into a child process", async () => {
+  const { db, processes } = await opened();
+  const { signal } = new AbortController();
+  await db.execute("select 1", [], { signal });
+  await db.stale.execute("select 1", [], { signal, timeoutMs: Infinity });
+  await db.batch(() => [{ sql: "select 1" }], { signal });
+  expect(processes).toEqual([]);
+});
+
+test("a signal ends a timed read, and so does close, which leaves no process or file", async () => {
   const { setup, began } = announcing();
   const { db, processes } = await opened({ setup });
   const caller = new AbortController();
-  const aborted = db.execute(announced, [], { signal: caller.signal }).catch((error) => error);
+  const options = { ...patient, signal: caller.signal };
+  const aborted = db.execute(announced, [], options).catch((error) => error);
   await began();
   const closed = db.batch(() => [{ sql: announced }], patient).catch((error) => error);
   await began();
