@@ -3,20 +3,22 @@
 
 import { AsyncLocalStorage } from "node:async_hooks";
 import { subscribe } from "node:diagnostics_channel";
-import type { IncomingMessage } from "node:http";
+import type { EventEmitter } from "node:events";
 import type { CallOrigin } from "./protocol.ts";
 
 const request = new AsyncLocalStorage<CallOrigin>();
 let lastId = 0;
 let background: CallOrigin = { id: lastId, isRequest: false };
 
-subscribe("http.server.request.start", (message) => {
-  const origin = { id: ++lastId, isRequest: true };
-  request.enterWith(origin);
-  // The body's events don't inherit the handler's context. Node.js documents the message's shape.
-  const { request: incoming } = message as { request: IncomingMessage };
-  incoming.once("end", () => request.enterWith(origin));
-});
+for (const channel of ["http.server.request.start", "http2.server.stream.start"]) {
+  subscribe(channel, (message) => {
+    const origin = { id: ++lastId, isRequest: true };
+    request.enterWith(origin);
+    // The body's events don't inherit the handler's context. Node.js documents the message's shape.
+    const { request: incoming, stream = incoming } = message as Record<string, EventEmitter>;
+    stream?.once("end", () => request.enterWith(origin));
+  });
+}
 // An application usually starts listening once it has finished migrating.
 subscribe("tracing:net.server.listen:asyncStart", () => {
   background = { id: ++lastId, isRequest: false };

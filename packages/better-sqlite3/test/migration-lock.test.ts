@@ -253,7 +253,7 @@ describe("a process that keeps writing", () => {
         [starting, INSPECT],
         [starting, UPDATE],
       ],
-      () => [[listening, UPDATE]],
+      (second) => [[listening, `update products set price = 500 where id = ${second}`]],
     ],
     ["in the request that began to migrate", [[request(2), INSPECT]], () => [[request(2), UPDATE]]],
   ])("keeps its turn %s, for most of the others' wait", async (_, opening, steps) => {
@@ -279,6 +279,23 @@ describe("a process that keeps writing", () => {
     await run(first, [origin, INSPECT]);
     expect(await secondsOf(first, steps)).toBe(10);
     expect(print).not.toHaveBeenCalled();
+  });
+
+  test("gives up its turn after 10 s if it only writes a heartbeat besides serving", async () => {
+    const { first } = twoNodes(60_000);
+    await run(first, [starting, INSPECT]);
+    await run(first, [starting, UPDATE]);
+    const originAt = (second: number) => (second % 5 === 4 ? listening : request(second + 2));
+    expect(await secondsOf(first, (second) => [[originAt(second), UPDATE]])).toBe(10);
+  });
+
+  test("gives up its turn in time, even if its statements block its timers", async () => {
+    const { first } = twoNodes(60_000);
+    await run(first, [starting, INSPECT]);
+    const now = performance.now.bind(performance);
+    const clock = vi.spyOn(performance, "now").mockImplementation(() => now() + 30_000);
+    expect(await secondsOf(first, () => [[starting, UPDATE]])).toBe(17);
+    clock.mockRestore();
   });
 
   test("doesn't stop two others from starting, and they say why they're waiting", async () => {

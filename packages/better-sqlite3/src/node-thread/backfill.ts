@@ -9,11 +9,15 @@ import { categoryOf } from "@quorate/sqlite/internal";
 import type { CallOrigin } from "../protocol.ts";
 import { changesSchema, concernsSchema, isReadonly } from "../sql-text.ts";
 
+/** A migration is assumed to have finished once it has paused for this long. */
+export const QUIET_MS = 2000;
+
 export class BackfillDetector {
   /** The origin of the statements that are running now. */
   origin: CallOrigin = { id: 0, isRequest: false };
   readonly #migratingIds = new Set<number>();
-  #lastWrite: string | undefined;
+  /** Until this time, a write continues the current run of writes, even from a new origin. */
+  #continuesUntilMs = 0;
 
   /** Records that the current origin has started a migration turn or changed the schema. */
   onMigrating(): void {
@@ -21,13 +25,15 @@ export class BackfillDetector {
   }
 
   /** Records a statement, and returns true if it's a write that could be part of a migration. */
-  onStatement(sql: string): boolean {
+  onStatement(sql: string, { startMs, endMs }: { startMs: number; endMs: number }): boolean {
     if (changesSchema(sql) || categoryOf(sql) === "transaction") return false;
-    // A backfill that's already under way keeps repeating itself after the server starts listening.
-    const isSign = concernsSchema(sql) || sql === this.#lastWrite;
-    if (isSign && !this.origin.isRequest) this.onMigrating();
-    if (isReadonly(sql) || !this.#migratingIds.has(this.origin.id)) return false;
-    this.#lastWrite = sql;
+    const { id, isRequest } = this.origin;
+    if (concernsSchema(sql) && !isRequest) this.onMigrating();
+    // A server may start listening while its backfill is under way.
+    const continues = !isRequest && startMs < this.#continuesUntilMs;
+    if (isReadonly(sql) || !(continues || this.#migratingIds.has(id))) return false;
+    // A write that concerns the schema is the tool recording that a migration has finished.
+    this.#continuesUntilMs = concernsSchema(sql) ? 0 : endMs + QUIET_MS;
     return true;
   }
 }

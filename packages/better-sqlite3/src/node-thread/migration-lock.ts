@@ -11,7 +11,7 @@ import { copyError, isAnyQuorateError, isTemporary } from "@quorate/contracts/in
 import type { Lock, Locks } from "@quorate/locks";
 import { rejection } from "../failures.ts";
 import { concernsSchema } from "../sql-text.ts";
-import { BackfillDetector } from "./backfill.ts";
+import { BackfillDetector, QUIET_MS } from "./backfill.ts";
 import { KeptLock } from "./kept-lock.ts";
 
 const LOCK_NAME = "better-sqlite3/migration";
@@ -20,8 +20,6 @@ const LOCK_NAME = "better-sqlite3/migration";
  * that someone is waiting.
  */
 const WAITING_LOCK_NAME = "better-sqlite3/migration-waiting";
-/** The lock is released once no statements have run for this long. */
-const QUIET_MS = 2000;
 /**
  * A busy process never goes idle, so the lock is also released after this long without a schema
  * change or a write that could be a backfill.
@@ -69,6 +67,8 @@ export class MigrationLock {
   readonly #parts: Parts;
   /** Stays true after the lock is released, because each link only takes the lock once. */
   #wasAcquired = false;
+  /** Unlike the times below, this is on the real clock, because that's what the others wait by. */
+  #backfillEndsAtMs = 0;
   #schemaVersion: unknown;
   #lock: KeptLock | undefined;
   /**
@@ -103,6 +103,7 @@ export class MigrationLock {
     const lock = await this.#acquire();
     this.#lock = lock && new KeptLock(this.#parts.locks, lock);
     this.#wasAcquired = true;
+    this.#backfillEndsAtMs = performance.now() + BACKFILL_SHARE * this.#parts.timeoutMs;
     this.backfill.onMigrating();
     this.#schemaVersion = await this.#parts.schemaVersion();
     if (this.#lock !== undefined) this.#timer = setInterval(() => this.#tick(), POLL_MS).unref();
@@ -145,10 +146,12 @@ export class MigrationLock {
       const hasNewSchema = schemaVersion !== this.#schemaVersion;
       this.#schemaVersion = schemaVersion;
       if (hasNewSchema) this.backfill.onMigrating();
-      const writes = statements.filter((sql) => this.backfill.onStatement(sql));
-      const mayExtend = nowMs + WITHOUT_CHANGE_MS < BACKFILL_SHARE * this.#parts.timeoutMs;
-      if (hasNewSchema || (writes.length > 0 && mayExtend)) this.#changedAtMs = nowMs;
-      if (writes.length > 0) this.#wroteAtMs = nowMs;
+      const times = { startMs, endMs: nowMs };
+      const hasWritten =
+        statements.filter((sql) => this.backfill.onStatement(sql, times)).length > 0;
+      const mayExtend = performance.now() + WITHOUT_CHANGE_MS < this.#backfillEndsAtMs;
+      if (hasNewSchema || (hasWritten && mayExtend)) this.#changedAtMs = nowMs;
+      if (hasWritten) this.#wroteAtMs = nowMs;
       if (nowMs - this.#changedAtMs >= WITHOUT_CHANGE_MS) this.#releaseUnlessInTransaction();
       else this.#releaseWhenQuiet();
     }
