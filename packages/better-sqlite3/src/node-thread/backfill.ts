@@ -15,9 +15,9 @@ export const QUIET_MS = 2000;
 export class BackfillDetector {
   /** The origin of the statements that are running now. */
   origin: CallOrigin = { id: 0, isRequest: false };
-  readonly #migratingIds = new Set<number>();
   /** Until this time, a write continues the current run of writes, even from a new origin. */
-  #continuesUntilMs = 0;
+  continuesUntilMs = 0;
+  readonly #migratingIds = new Set<number>();
 
   /** Records that the current origin has started a migration turn or changed the schema. */
   onMigrating(): void {
@@ -25,15 +25,15 @@ export class BackfillDetector {
   }
 
   /** Records a statement, and returns true if it's a write that could be part of a migration. */
-  onStatement(sql: string, { startMs, endMs }: { startMs: number; endMs: number }): boolean {
+  onStatement(sql: string, { startMs, nowMs }: { startMs: number; nowMs: number }): boolean {
     if (changesSchema(sql) || categoryOf(sql) === "transaction") return false;
     const { id, isRequest } = this.origin;
     if (concernsSchema(sql) && !isRequest) this.onMigrating();
     // A server may start listening while its backfill is under way.
-    const continues = !isRequest && startMs < this.#continuesUntilMs;
+    const continues = !isRequest && startMs < this.continuesUntilMs;
     if (isReadonly(sql) || !(continues || this.#migratingIds.has(id))) return false;
     // A write that concerns the schema is the tool recording that a migration has finished.
-    this.#continuesUntilMs = concernsSchema(sql) ? 0 : endMs + QUIET_MS;
+    this.continuesUntilMs = concernsSchema(sql) ? 0 : nowMs + QUIET_MS;
     return true;
   }
 }

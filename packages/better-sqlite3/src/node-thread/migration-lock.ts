@@ -25,10 +25,7 @@ const WAITING_LOCK_NAME = "better-sqlite3/migration-waiting";
  * change or a write that could be a backfill.
  */
 const WITHOUT_CHANGE_MS = 10_000;
-/**
- * A busy worker looks like an endless backfill, so writes can only extend a turn to this share of
- * the time that the other processes will wait.
- */
+/** A busy worker looks like an endless backfill, so a backfill gets this share of `timeoutMs`. */
 const BACKFILL_SHARE = 0.8;
 const POLL_MS = 100;
 
@@ -78,7 +75,6 @@ export class MigrationLock {
    */
   #nowMs = 0;
   #changedAtMs = 0;
-  #wroteAtMs = -Infinity;
   #lastStatementAtMs = 0;
   #statementCount = 0;
   /** When to check whether this process has finished migrating. */
@@ -124,10 +120,7 @@ export class MigrationLock {
   }
 
   /** Calls `run` to execute statements, making sure that the lock isn't released while they run. */
-  async during<Value>(
-    run: () => Promise<Value>,
-    statements: readonly string[] = [],
-  ): Promise<Value> {
+  async during<Value>(run: () => Promise<Value>, script: readonly string[] = []): Promise<Value> {
     if (this.#lock === undefined) return run();
     this.#checkAtMs = Infinity;
     this.#statementCount += 1;
@@ -146,12 +139,9 @@ export class MigrationLock {
       const hasNewSchema = schemaVersion !== this.#schemaVersion;
       this.#schemaVersion = schemaVersion;
       if (hasNewSchema) this.backfill.onMigrating();
-      const times = { startMs, endMs: nowMs };
-      const hasWritten =
-        statements.filter((sql) => this.backfill.onStatement(sql, times)).length > 0;
+      const writes = script.filter((sql) => this.backfill.onStatement(sql, { startMs, nowMs }));
       const mayExtend = performance.now() + WITHOUT_CHANGE_MS < this.#backfillEndsAtMs;
-      if (hasNewSchema || (hasWritten && mayExtend)) this.#changedAtMs = nowMs;
-      if (hasWritten) this.#wroteAtMs = nowMs;
+      if (hasNewSchema || (writes.length > 0 && mayExtend)) this.#changedAtMs = nowMs;
       if (nowMs - this.#changedAtMs >= WITHOUT_CHANGE_MS) this.#releaseUnlessInTransaction();
       else this.#releaseWhenQuiet();
     }
@@ -180,7 +170,7 @@ export class MigrationLock {
   #releaseUnlessInTransaction(): void {
     const { isInTransaction, holdsWriteLock } = this.#parts;
     const isIdle = this.#nowMs - this.#lastStatementAtMs > WITHOUT_CHANGE_MS;
-    const isStillWriting = this.#nowMs - this.#wroteAtMs < QUIET_MS;
+    const isStillWriting = this.#nowMs < this.backfill.continuesUntilMs;
     if (isStillWriting && !isInTransaction()) this.#parts.print?.(GIVING_UP_NOTICE);
     if (!isInTransaction()) void this.release();
     else if (!isIdle) this.#releaseWhenQuiet();

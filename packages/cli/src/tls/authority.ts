@@ -118,10 +118,7 @@ export function filesOf(directory: string, name: string): Pair {
  * the two writes, during which a running node keeps using its previous certificate.
  */
 export async function writePair(paths: Pair, pair: Pair): Promise<void> {
-  await rejectOtherFile(paths.key, {
-    name: "a private key",
-    pattern: /-BEGIN [A-Z ]*PRIVATE KEY-/,
-  });
+  await rejectOtherFile(paths.key, { name: "a private key", pattern: /-BEGIN .*PRIVATE KEY-/ });
   await rejectOtherFile(paths.cert, { name: "a certificate", pattern: /-BEGIN CERTIFICATE-/ });
   await writeOutputFile(paths.key, [pair.key], 0o600);
   await writeOutputFile(paths.cert, [pair.cert], 0o644);
