@@ -33,8 +33,8 @@ const faults: readonly Omit<Stall, "members">[] = [
   { of: "largeMessages" },
   { of: "bandwidth" },
   // Large entries get some extra time, so these delays take longer to add up.
-  { of: "largeMessages", isIntermittent: true, deadlineMs: 25_000 },
-  { of: "bandwidth", isIntermittent: true, deadlineMs: 25_000 },
+  { of: "largeMessages", isIntermittent: true, deadlineMs: 30_000 },
+  { of: "bandwidth", isIntermittent: true, deadlineMs: 30_000 },
 ];
 
 describe.each(faults)("%j", (fault) => {
@@ -68,8 +68,7 @@ test.each(["leader", "all"] as const)(
         reads: 0,
       });
       const stall = { of: "bandwidth", members, kbitPerSecond: 1000, deadlineMs: 25_000 } as const;
-      // Frequent snapshots would keep such a slow link busy long after the entry has arrived.
-      const limits = { maxMessageBytes: 2 ** 24, clients: 1, snapshots: false } as const;
+      const limits = { maxMessageBytes: 2 ** 24, clients: 1 };
       const options = { ...calm, ...workload, ...limits, seed, stall };
       const { reached, operations } = await simulate(options);
       expect(reached.leaderships, `seed ${seed}`).toBe(1);

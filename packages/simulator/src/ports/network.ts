@@ -290,10 +290,12 @@ export class Network {
       return;
     }
     if (link.messageMs !== 0) link.busyUntilMs = freeMs;
+    const { from, to } = sent.message;
+    // Keep intercepted messages in order, as TCP would, so that large entries aren't sent twice.
+    const maxMs = this.#interceptors.get(from) === undefined ? MAX_DELAY_MS : MIN_DELAY_MS;
     const delayMs = this.#world.strikes("delay", this.#random)
       ? this.#random.heavyTail(20, this.#longestDelayMs)
-      : this.#random.between(MIN_DELAY_MS, MAX_DELAY_MS);
-    const { from, to } = sent.message;
+      : this.#random.between(MIN_DELAY_MS, maxMs);
     const latencyMs = Math.max(this.#latenciesMs.get(from) ?? 0, this.#latenciesMs.get(to) ?? 0);
     this.#world.after(delayMs + queueMs + latencyMs, () => this.#arrive(sent, link, nowMs));
   }

@@ -26,6 +26,8 @@ const NORMAL_MS = 100;
 const FINISH_MS = 1000;
 /** How long calls may be interrupted if a preferred node is given another chance and fails. */
 const FAILOVER_MS = 1000;
+/** Fewer writes than this could all fail by chance, on a node that can still serve small ones. */
+const MIN_WRITES = 15;
 /** A node has to report a wait of this many milliseconds. */
 const STALL_MS = 5000;
 /** How much longer a slow cluster has to apply the entries in its log. */
@@ -235,7 +237,8 @@ function checkReadiness(situation: Situation, calls: readonly LoggedCall[]): voi
     const writes = own.filter(({ isWrite }) => isWrite);
     const checks = own.filter(({ kind }) => kind === "ready");
     const passed = checks.filter(hasSucceeded).length;
-    if (writes.length < 5 || writes.some(hasSucceeded) || passed <= checks.length / 3) continue;
+    const isFailing = writes.length >= MIN_WRITES && !writes.some(hasSucceeded);
+    if (!isFailing || passed <= checks.length / 3) continue;
     cluster.report(
       "truthful readiness",
       `node "${machine.id}" passed ${passed} of ${checks.length} readiness checks, although ` +

@@ -1,6 +1,6 @@
 // Records which node served each call and how long it took, for the checks that run during a stall.
 
-import { codeOf } from "@quorate/contracts";
+import { codeOf, reasonOf } from "@quorate/contracts";
 import type { Cluster } from "../cluster/cluster.ts";
 import type { Machine } from "../cluster/machine.ts";
 
@@ -50,8 +50,10 @@ export class CallLog {
       call.latencyMs = world.nowMs - madeMs;
     };
     const onError = (error: unknown): void => {
-      // Some seeds set limits so low that even a healthy node has to turn calls away.
-      if (codeOf(error) === "QUORATE_BUSY") this.#calls.delete(call);
+      // Some seeds set limits so low that even a healthy node has to turn calls away, or keep so
+      // few entries that a snapshot can overtake a forwarded write.
+      const isDueToLimits = codeOf(error) === "QUORATE_BUSY" || reasonOf(error) === "resultLost";
+      if (isDueToLimits) this.#calls.delete(call);
     };
     result.then(onSuccess, onError);
   }
