@@ -13,6 +13,7 @@ import {
   type Statement,
 } from "@quorate/sqlite/internal";
 import { duringSql } from "./hangs/pulse.ts";
+import { currentOrigin } from "./origin.ts";
 import type { Column, Executed, Execution, Methods, Prepared } from "./protocol.ts";
 import { analyse, type Analysis, columnsOf } from "./sql-text.ts";
 
@@ -109,6 +110,8 @@ export class LocalReads {
     // Check this after `#borrow`, which may have reconnected to a new node where the migration lock
     // has to be taken again.
     if (analysis.concernsSchema && caller.needsMigrationLock()) return undefined;
+    // The node doesn't see local reads, but it needs to know if a migration may be starting.
+    if (analysis.concernsSchema) currentOrigin().hasInspected = true;
     const { functionCalls } = borrower;
     const result = duringSql(() => borrower.read(statement));
     if (borrower.functionCalls > functionCalls) analysis.skippedRuns = SKIPPED_AFTER_FUNCTION;

@@ -217,6 +217,7 @@ describe("a process that keeps writing", () => {
   const starting = { id: 0, isRequest: false };
   const listening = { id: 1, isRequest: false };
   const request = (id: number) => ({ id, isRequest: true });
+  type Nodes = ReturnType<typeof twoNodes>;
   type Step = readonly [CallOrigin, string];
 
   async function run(migrationLock: MigrationLock, [origin, sql]: Step): Promise<void> {
@@ -226,10 +227,10 @@ describe("a process that keeps writing", () => {
   }
 
   /** Runs the steps for each second, and returns for how many seconds the turn lasted. */
-  async function secondsOf(migrationLock: MigrationLock, steps: (second: number) => Step[]) {
+  async function secondsOf({ shared, first }: Nodes, steps: (second: number) => Step[]) {
     for (let second = 0; ; second += 1) {
-      for (const step of steps(second)) await run(migrationLock, step);
-      if (migrationLock.isOver) return second;
+      for (const step of steps(second)) await run(first, step);
+      if (!shared.isLocked) return second;
       await vi.advanceTimersByTimeAsync(1000);
     }
   }
@@ -255,11 +256,17 @@ describe("a process that keeps writing", () => {
       ],
       (second) => [[listening, `update products set price = 500 where id = ${second}`]],
     ],
+    [
+      "after it listens and then inspects the schema locally",
+      [[starting, "create table if not exists t (a)"]],
+      () => [[{ ...listening, hasInspected: true }, UPDATE]],
+    ],
     ["in the request that began to migrate", [[request(2), INSPECT]], () => [[request(2), UPDATE]]],
   ])("keeps its turn %s, for most of the others' wait", async (_, opening, steps) => {
-    const { first } = twoNodes(60_000);
+    const nodes = twoNodes(60_000);
+    const { first } = nodes;
     for (const step of opening) await run(first, step);
-    expect(await secondsOf(first, steps)).toBe(47);
+    expect(await secondsOf(nodes, steps)).toBe(47);
     expect(print.mock.calls).toEqual([[expect.stringContaining("still writing")]]);
   });
 
@@ -275,34 +282,37 @@ describe("a process that keeps writing", () => {
       ],
     ],
   ])("gives up its turn after 10 s if it writes %s", async (_, origin, steps) => {
-    const { first } = twoNodes(60_000);
+    const nodes = twoNodes(60_000);
+    const { first } = nodes;
     await run(first, [origin, INSPECT]);
-    expect(await secondsOf(first, steps)).toBe(10);
+    expect(await secondsOf(nodes, steps)).toBe(10);
     expect(print).not.toHaveBeenCalled();
   });
 
   test("gives up its turn after 10 s if it only writes a heartbeat besides serving", async () => {
-    const { first } = twoNodes(60_000);
+    const nodes = twoNodes(60_000);
+    const { first } = nodes;
     await run(first, [starting, INSPECT]);
     await run(first, [starting, UPDATE]);
     const originAt = (second: number) => (second % 5 === 4 ? listening : request(second + 2));
-    expect(await secondsOf(first, (second) => [[originAt(second), UPDATE]])).toBe(10);
+    expect(await secondsOf(nodes, (second) => [[originAt(second), UPDATE]])).toBe(10);
   });
 
   test("gives up its turn in time, even if its statements block its timers", async () => {
-    const { first } = twoNodes(60_000);
+    const nodes = twoNodes(60_000);
+    const { first } = nodes;
     await run(first, [starting, INSPECT]);
     const now = performance.now.bind(performance);
     const clock = vi.spyOn(performance, "now").mockImplementation(() => now() + 30_000);
-    expect(await secondsOf(first, () => [[starting, UPDATE]])).toBe(17);
+    expect(await secondsOf(nodes, () => [[starting, UPDATE]])).toBe(17);
     clock.mockRestore();
   });
 
   test("doesn't stop two others from starting, and they say why they're waiting", async () => {
-    const { first, second, third } = twoNodes(60_000);
+    const { shared, first, second, third } = twoNodes(60_000);
     const work = async (migrationLock: MigrationLock) => {
       await run(migrationLock, [starting, INSPECT]);
-      while (!migrationLock.isOver) {
+      for (const turn = shared.turns; shared.isLocked && shared.turns === turn; ) {
         await run(migrationLock, [starting, UPDATE]);
         await new Promise((resolve) => setTimeout(resolve, 1000));
       }

@@ -27,8 +27,8 @@ export class BackfillDetector {
   /** Records a statement, and returns true if it's a write that could be part of a migration. */
   onStatement(sql: string, { startMs, nowMs }: { startMs: number; nowMs: number }): boolean {
     if (changesSchema(sql) || categoryOf(sql) === "transaction") return false;
-    const { id, isRequest } = this.origin;
-    if (concernsSchema(sql) && !isRequest) this.onMigrating();
+    const { id, isRequest, hasInspected } = this.origin;
+    if ((hasInspected ?? concernsSchema(sql)) && !isRequest) this.onMigrating();
     // A server may start listening while its backfill is under way.
     const continues = !isRequest && startMs < this.continuesUntilMs;
     if (isReadonly(sql) || !(continues || this.#migratingIds.has(id))) return false;

@@ -60,10 +60,10 @@ type Parts = {
 };
 
 export class MigrationLock {
+  /** Stays true after the lock is released, because each link only takes the lock once. */
+  wasAcquired = false;
   readonly backfill: BackfillDetector = new BackfillDetector();
   readonly #parts: Parts;
-  /** Stays true after the lock is released, because each link only takes the lock once. */
-  #wasAcquired = false;
   /** Unlike the times below, this is on the real clock, because that's what the others wait by. */
   #backfillEndsAtMs = 0;
   #schemaVersion: unknown;
@@ -85,20 +85,15 @@ export class MigrationLock {
     this.#parts = parts;
   }
 
-  /** True once this link has had its turn. Until then, we need to see all of its schema reads. */
-  get isOver(): boolean {
-    return this.#wasAcquired && this.#lock === undefined;
-  }
-
   /**
    * Takes the lock if these are the link's first schema-related statements, waiting for any other
    * node to finish migrating.
    */
   async acquireFor(statements: readonly string[]): Promise<void> {
-    if (this.#wasAcquired || !statements.some(concernsSchema)) return;
+    if (this.wasAcquired || !statements.some(concernsSchema)) return;
     const lock = await this.#acquire();
     this.#lock = lock && new KeptLock(this.#parts.locks, lock);
-    this.#wasAcquired = true;
+    this.wasAcquired = true;
     this.#backfillEndsAtMs = performance.now() + BACKFILL_SHARE * this.#parts.timeoutMs;
     this.backfill.onMigrating();
     this.#schemaVersion = await this.#parts.schemaVersion();

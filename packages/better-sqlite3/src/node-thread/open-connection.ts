@@ -103,7 +103,7 @@ export class OpenConnection implements Methods {
   get readPolicy(): ReadPolicy | undefined {
     const { isGuest, functions, migrationLock } = this.#parts;
     if (isGuest || this.#hasOwnSchema || functions.steps === undefined) return undefined;
-    const needsMigrationLock = this.#session.mayWrite && migrationLock?.isOver === false;
+    const needsMigrationLock = this.#session.mayWrite && migrationLock?.wasAcquired === false;
     return { consistency: this.#consistency, needsMigrationLock };
   }
 
