@@ -106,7 +106,8 @@ export function toMessage({ sender, receiver, term, incarnation, body }: Spec.Me
 
 // Values are compared as canonical strings, which ignore ordering and these advisory fields.
 
-const ADVICE = new Set(["reason", "backoffMs", "slowWriteMs", "hintIndex", "hintTerm"]);
+const FITNESS = ["slowWriteMs", "lagMs", "unfitReason", "sendingBytes"];
+const ADVICE = new Set(["reason", "backoffMs", "hintIndex", "hintTerm", ...FITNESS]);
 
 export function describeMessage(message: Message): string {
   const entries = message.type === "appendRequest" && message.entries.map(describeEntry);
