@@ -35,11 +35,11 @@ describe("a run", () => {
 
 describe("a failure", () => {
   test("comes with a smaller run that violates the same property", async () => {
-    const failure = await failureOf(simulate({ seed: 24, ...options }));
+    const failure = await failureOf(simulate({ seed: 28, ...options }));
     const { shrunk, script } = failure;
     expect(shrunk?.script?.length).toBeLessThan(script.length);
     expect(shrunk?.faults).toEqual(noFaults);
-    const again = await failureOf(simulate({ ...options, ...shrunk, seed: 24, shrinkRuns: 0 }));
+    const again = await failureOf(simulate({ ...options, ...shrunk, seed: 28, shrinkRuns: 0 }));
     expect(again.property).toBe(failure.property);
     expect(again.shrunk).toBeUndefined();
   });

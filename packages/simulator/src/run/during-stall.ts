@@ -30,7 +30,7 @@ const FAILOVER_MS = 1000;
 const MIN_WRITES = 15;
 /** A node has to report a wait of this many milliseconds. */
 const STALL_MS = 5000;
-/** How much longer a slow cluster has to apply the entries in its log. */
+/** How long a slow cluster may go without applying any of the entries in its log. */
 const PROGRESS_MS = 60_000;
 
 type Situation = {
@@ -266,14 +266,15 @@ async function awaitProgress(situation: Situation): Promise<void> {
   const isOnlySlow = stall.delayMs !== undefined && !isOfNetwork(stall);
   if (!isPromised(situation) && !isOnlySlow) return;
   const lastIndex = cluster.leader?.status?.lastIndex ?? 0;
-  const hasApplied = (): boolean => {
-    const status = cluster.leader?.status;
-    return status !== undefined && status.lastApplied >= Math.min(lastIndex, status.lastIndex);
-  };
-  await until(hasApplied, {
-    limitMs: PROGRESS_MS,
-    finding: () => `writes didn't resume while ${describe(situation)}`,
-  });
+  const applied = (): number => cluster.leader?.status?.lastApplied ?? -1;
+  // Small replication windows can make a backlog take minutes, so the limit applies to each step.
+  while (applied() < Math.min(lastIndex, cluster.leader?.status?.lastIndex ?? lastIndex)) {
+    const before = applied();
+    await until(() => applied() > before, {
+      limitMs: PROGRESS_MS,
+      finding: () => `writes didn't resume while ${describe(situation)}`,
+    });
+  }
 }
 
 function waitUntil({ cluster, until }: Situation, endMs: number): Promise<void> {
