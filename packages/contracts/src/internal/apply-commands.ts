@@ -12,11 +12,11 @@ const MAX_QUOTED = 3;
 const MAX_QUOTED_BYTES = 60;
 
 const HINT =
-  "if this command comes from a newer release, run that release on this node. To roll back, stop " +
-  "proposing it, then await `ready()` and `takeSnapshot()` on every node. Don't skip it or return " +
-  "an error, because that would lose the write. If no release can apply it, every node will " +
-  "stop here, even after a restart; fix the state machine so that it returns a result for this " +
-  "command, and deploy it to all nodes";
+  "if this command comes from a newer release, run that release on this node. To roll back, " +
+  "stop proposing it, then await `ready()` and `takeSnapshot()` on every node. Don't skip it or " +
+  "return an error, because that would lose the write. If no release can apply it, every node " +
+  "will stop here, even after a restart; fix the state machine so that it returns a result for " +
+  "this command, and deploy it to all nodes";
 
 /**
  * Errors that `apply` could get from calling a node. Their default hints suggest retrying, which

@@ -219,7 +219,7 @@ export function onAppendResponse(
   progress: Progress,
   message: AppendResponse,
 ): IgnoredReason | undefined {
-  progress.checkedAt = undefined;
+  progress.probedAt = undefined;
   if (message.accepted) {
     if (message.matchIndex > server.log.lastIndex) return "malformed";
     leader.leases.onAcknowledged(message);

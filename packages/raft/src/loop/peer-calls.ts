@@ -141,7 +141,7 @@ export class PeerCalls {
   }
 }
 
-/** Resolves with true if a peer answers a ping, which shows that forwarded writes can get through. */
+/** Resolves with true if a peer answers a ping, which shows that calls can reach it. */
 export async function ping(
   peers: Pick<PeerCalls, "call">,
   to: NodeId,
