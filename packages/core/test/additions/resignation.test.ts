@@ -154,6 +154,14 @@ describe("a leader stays", () => {
     expect(leader.raft.isLeader).toBe(true);
   });
 
+  test("if every disk fills up just after some reads", () => {
+    const leader = faulty((each) => each.run(10).raft.readIndex());
+    leader.run(10).raft.readIndex();
+    leader.run(20).setFollowers({ unfitReason: "diskLow" });
+    leader.raft.reportHost({ isDiskLow: true, sendingBytes: 0 });
+    expect(resignationsOf(leader)).toEqual([]);
+  });
+
   test("during an announced pause", () => {
     const leader = faulty(deadAppendLane);
     leader.raft.expectPause(20_000, 0);
