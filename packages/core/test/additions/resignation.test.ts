@@ -56,6 +56,7 @@ describe("a resigning leader", () => {
     [{ unfitReason: "failedAsLeader" }, {}, "n3"],
     [{ unfitReason: "failedAsLeader" }, { lagMs: 4000 }, "n2"],
     [{ unfitReason: "diskLow" }, { lagMs: 4000 }, undefined],
+    [{ lagMs: 1000, slowWriteMs: 3000 }, { lagMs: 4000 }, undefined],
   ])("chooses between %j and %j: %s", (n2, n3, target) => {
     const leader = faulty(stuckApply);
     Object.assign(leader.followers, { n2, n3 });

@@ -8,6 +8,7 @@ export type Follower = {
   appendMs?: number;
   heartbeatMs?: number;
   lagMs?: number;
+  slowWriteMs?: number;
   unfitReason?: string;
   sendingBytes?: number;
 };
