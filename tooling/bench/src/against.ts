@@ -11,10 +11,7 @@ import { join } from "node:path";
 import { root } from "@quorate/repo/workspace";
 import { temporaryFolder } from "@quorate/testkit/clean-up";
 import type { Command, Ended } from "./processes.ts";
-import { type Result, rounded, spreadOf } from "./measure.ts";
-
-/** Thrown when the two versions can't be compared. The message explains why. */
-export class CannotCompare extends Error {}
+import { CannotMeasure, type Result, rounded, spreadOf } from "./measure.ts";
 
 export interface Against {
   /** The commit to compare against, in any form that git accepts. */
@@ -59,7 +56,7 @@ const benchmarkSources = [
 ];
 
 /**
- * Installs the other commit and benchmarks both versions. Rejects with {@link CannotCompare} if the
+ * Installs the other commit and benchmarks both versions. Rejects with {@link CannotMeasure} if the
  * commit can't be installed or a run fails.
  */
 export async function compareAgainst(against: Against): Promise<Comparison[]> {
@@ -145,14 +142,14 @@ async function installCommit(
 
   const revParse = ["rev-parse", "--verify", "--quiet", "--end-of-options", `${commit}^{commit}`];
   const { exitCode, stdout } = await execute({ program: "git", args: revParse, cwd: root });
-  if (exitCode !== 0) throw new CannotCompare(`unknown commit "${commit}"`);
+  if (exitCode !== 0) throw new CannotMeasure(`unknown commit "${commit}"`);
   const hash = stdout.trim();
 
   onProgress(`installing ${commit} (${hash.slice(0, 10)})`);
   await run("git", ["clone", "--quiet", "--shared", "--no-checkout", root, workspace], root);
   await run("git", ["checkout", "--quiet", "--detach", hash], workspace);
   if (!existsSync(join(workspace, requiredFile))) {
-    throw new CannotCompare(
+    throw new CannotMeasure(
       `commit "${commit}" is too old to compare against: it doesn't contain "${requiredFile}"`,
     );
   }
@@ -169,7 +166,7 @@ function copyBenchmarks(workspace: string): void {
 function checkSuccess({ exitCode, stdout, stderr }: Ended, title: string): void {
   if (exitCode === 0) return;
   const lastLines = `${stdout}${stderr}`.trimEnd().split("\n").slice(-20);
-  throw new CannotCompare(`${title} failed:\n${lastLines.join("\n")}`);
+  throw new CannotMeasure(`${title} failed:\n${lastLines.join("\n")}`);
 }
 
 function valuesOf(readings: readonly Reading[], name: string): readonly number[] {

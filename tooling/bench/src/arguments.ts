@@ -2,7 +2,8 @@
 import assert from "node:assert";
 import { parseArgs } from "node:util";
 import { loadBenchmarks } from "./all-benchmarks.ts";
-import { type Benchmark, MIN_PUBLISHED_MS, SAMPLE_LENGTH, select } from "./measure.ts";
+import { chartedSeries } from "./figures.ts";
+import { type Benchmark, MIN_PUBLISHED_MS, producersOf, SAMPLE_LENGTH, select } from "./measure.ts";
 
 export interface Options {
   /** The benchmark names exactly as they were given on the command line. */
@@ -20,22 +21,29 @@ export interface Options {
   readonly json: string | undefined;
   /** Whether to update the matching rows in the documentation with the new results. */
   readonly readme: boolean;
+  /** Whether to delay every fsync and packet, to simulate a real deployment. */
+  readonly hasDelays: boolean;
   /** The commit to compare the working tree against. */
   readonly against: string | undefined;
   /** How many times `--against` runs each version. */
   readonly pairs: number;
 }
 
-const usage = `usage: bench [NAME...] [OPTION...] [--readme]
+const usage = `usage: bench [NAME...] [OPTION...] [--delays] [--readme]
        bench --against COMMIT [--pairs N] [NAME...] [OPTION...]
 options: --json FILE, --runs N, --keys N (for large-state),
          --sample-ms MS (server workloads run for at least ${SAMPLE_LENGTH} times as long),
          --database-mib N (for sqlite-large, archive-large and archive-snapshot),
-         --only-quorate (skips hashicorp/raft, etcd, Redis and PostgreSQL)`;
+         --only-quorate (skips hashicorp/raft, etcd, Redis and PostgreSQL),
+         --delays (simulates separate hosts with cloud disks; needs Linux and root)`;
+
+/** The name that selects every benchmark in the README's table and chart. */
+const CHART = "chart";
 
 const flags = {
   json: { type: "string" },
   readme: { type: "boolean", default: false },
+  delays: { type: "boolean", default: false },
   runs: { type: "string", default: "5" },
   "sample-ms": { type: "string", default: "300" },
   keys: { type: "string", default: "1000000" },
@@ -54,7 +62,7 @@ export async function readArguments(): Promise<Options> {
   let known: readonly Benchmark[] = [];
   try {
     const { values, positionals: names } = parseArgs({ allowPositionals: true, options: flags });
-    const { json, against, readme, "only-quorate": onlyQuorate } = values;
+    const { json, against, readme, delays: hasDelays, "only-quorate": onlyQuorate } = values;
     const runs = parseCount("--runs", values.runs);
     const keys = parseCount("--keys", values.keys);
     const databaseMiB = parseCount("--database-mib", values["database-mib"]);
@@ -71,12 +79,13 @@ export async function readArguments(): Promise<Options> {
       values.pairs === undefined || against !== undefined,
       "`--pairs` requires `--against COMMIT`",
     );
+    assert(!hasDelays || against === undefined, "`--delays` can't be combined with `--against`");
     if (readme) {
-      const isPublished = (name: string) => /^(library|service|sqlite)/.test(name);
+      const isPublished = (name: string) => /^(chart|library|service|sqlite)/.test(name);
       const hasFigures = names.length === 0 || names.some(isPublished);
       assert(
         hasFigures,
-        "`--readme` requires at least one `library`, `service` or `sqlite` benchmark",
+        "`--readme` requires at least one `chart`, `library`, `service` or `sqlite` benchmark",
       );
       assert(against === undefined, "`--readme` can't be combined with `--against`");
       assert(
@@ -90,13 +99,14 @@ export async function readArguments(): Promise<Options> {
       assert(sampleMs >= MIN_PUBLISHED_MS, tooShort);
     }
 
-    const selected = select(known, names);
+    const selected = selectWithChart(known, names);
     const benchmarks = onlyQuorate ? selected.filter(measuresQuorateAlone) : selected;
     assert(
       benchmarks.length > 0,
       "nothing to run: `--only-quorate` excludes all of the selected benchmarks",
     );
-    return { names, benchmarks, runs, sampleMs, keys, databaseMiB, json, readme, against, pairs };
+    const sizes = { runs, sampleMs, keys, databaseMiB };
+    return { names, benchmarks, ...sizes, json, readme, hasDelays, against, pairs };
   } catch (error) {
     console.error(error instanceof Error ? error.message : String(error));
     console.error(describeUsage(known));
@@ -104,9 +114,20 @@ export async function readArguments(): Promise<Options> {
   }
 }
 
+function selectWithChart(
+  known: readonly Benchmark[],
+  names: readonly string[],
+): readonly Benchmark[] {
+  if (!names.includes(CHART)) return select(known, names);
+  const others = names.filter((name) => name !== CHART);
+  const charted = producersOf(known, chartedSeries());
+  const named = others.length === 0 ? [] : select(known, others);
+  return known.filter((benchmark) => charted.includes(benchmark) || named.includes(benchmark));
+}
+
 function describeUsage(known: readonly Benchmark[]): string {
   if (known.length === 0) return usage;
-  return `${usage}\nnames: ${known.map(({ name }) => name).join(", ")}`;
+  return `${usage}\nnames: ${CHART}, ${known.map(({ name }) => name).join(", ")}`;
 }
 
 function parseCount(flag: string, value: string): number {

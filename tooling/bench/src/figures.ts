@@ -260,6 +260,21 @@ export const sections = [
   { heading: "better-sqlite3 driver", prefix: "sqlite", rows: driverRows },
 ] as const;
 
+/** Returns true if a baseline is a competing system, rather than another Quorate configuration. */
+export function isOtherSystem(label = ""): boolean {
+  return /^(hashicorp|etcd|Redis|PostgreSQL)/.test(label);
+}
+
+/** Returns the names of the series that the chart shows: every comparison with another system. */
+export function chartedSeries(): readonly string[] {
+  return sections.flatMap(({ prefix, rows }) =>
+    rows.flatMap(({ of, against }) => {
+      const [label, theirs] = against ?? [];
+      return isOtherSystem(label) ? [`${prefix}-${of}`, `${prefix}-${theirs}`] : [];
+    }),
+  );
+}
+
 /** Returns the report's figures, skipping any row whose result or baseline wasn't measured. */
 export function figuresOf(all: readonly Series[]): readonly Figure[] {
   return sections.flatMap(({ prefix, rows }) => {

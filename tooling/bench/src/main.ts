@@ -3,16 +3,23 @@
 //
 // Exits with 0 on success, 1 on failure, or 2 if the arguments are invalid.
 import { writeFile } from "node:fs/promises";
-import { CannotCompare, compareAgainst } from "./against.ts";
+import { compareAgainst } from "./against.ts";
 import { readArguments } from "./arguments.ts";
+import { checkDelays } from "./delays/check-delays.ts";
+import { deployedDelays } from "./delays/delays.ts";
+import { singleWriteProbes } from "./delays/probes.ts";
+import { measureWithDelays, prepareDelays } from "./delays/with-delays.ts";
+import { publish } from "./documents.ts";
+import { figuresOf } from "./figures.ts";
 import {
   checkVersionsToPublish,
   foreignVersions,
   withoutMissingPrograms,
 } from "./foreign-programs.ts";
-import { measure, type Series, summarise } from "./measure.ts";
+import { type Benchmark, CannotMeasure, measure, type Series, summarise } from "./measure.ts";
 import { execute } from "./processes.ts";
-import { describeComparisons, describeResults, publishReport } from "./report.ts";
+import { describeComparisons, describeConditions, describeResults, writeReport } from "./report.ts";
+import type { Run } from "./runs.ts";
 
 // Exit via `process.exit` so that the exit handlers stop the servers and remove temporary
 // directories.
@@ -20,22 +27,24 @@ for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => 
 
 const options = await readArguments();
 if (options.against === undefined) {
-  await report();
+  await report().catch(fail);
 } else {
   await compare(options.against).catch(fail);
 }
 
 async function report(): Promise<void> {
   const series: Series[] = [];
+  if (options.hasDelays) await prepareDelays();
   const benchmarks = await withoutMissingPrograms(options.benchmarks, console.error);
   if (options.readme) checkVersionsToPublish(await foreignVersions());
   if (benchmarks.length === 0) process.exitCode = 1;
+  if (options.hasDelays && benchmarks.length > 0) await checkEverySystemIsDelayed(benchmarks);
   for (const [group, members] of Map.groupBy(benchmarks, (benchmark) => benchmark.group)) {
     if (group !== undefined) {
       console.error(`measuring ${members.map(({ name }) => name).join(", ")}`);
     }
     // If one group fails, carry on so that the other groups are still reported.
-    await measure(members, options).then((measured) => series.push(...measured), fail);
+    await measureGroup(members).then((measured) => series.push(...measured), fail);
     // Save after every group so that an interrupted run doesn't lose its results.
     if (group !== undefined) await save(summarise(series)).catch(fail);
   }
@@ -45,11 +54,29 @@ async function report(): Promise<void> {
   if (options.readme && !isComplete) {
     fail("not updating the documentation, because some results are missing");
   }
-  publishReport(series, {
-    toDocuments: options.readme && isComplete,
-    runs: options.runs,
-    sampleMs: options.sampleMs,
-    versions: await foreignVersions(),
+  const figures = figuresOf(series);
+  if (figures.length === 0) return;
+  const conditions = describeConditions({ ...options, versions: await foreignVersions() });
+  const run: Run = { conditions, ...(options.hasDelays && { hasDelays: true }), figures };
+  writeReport(run);
+  if (options.readme && isComplete) publish(run);
+}
+
+function measureGroup(members: readonly Benchmark[]): Promise<readonly Series[]> {
+  if (options.hasDelays) return measureWithDelays(members, options, deployedDelays);
+  return measure(members, options);
+}
+
+function checkEverySystemIsDelayed(benchmarks: readonly Benchmark[]): Promise<void> {
+  return checkDelays({
+    probes: singleWriteProbes,
+    benchmarks,
+    async measureMs(probe, delays) {
+      const [series] = await measureWithDelays([probe], { ...options, runs: 3 }, delays);
+      // Use the fastest sample, so that a stall can't hide a missing delay.
+      return Math.min(...(series?.samples ?? [Number.NaN]));
+    },
+    onProgress: console.error,
   });
 }
 
@@ -70,7 +97,7 @@ async function compare(commit: string): Promise<void> {
 }
 
 function fail(error: unknown): void {
-  console.error(error instanceof CannotCompare ? error.message : error);
+  console.error(error instanceof CannotMeasure ? error.message : error);
   process.exitCode = 1;
 }
 

@@ -6,6 +6,9 @@ import type { ProgramName } from "@quorate/testkit/programs";
 /** The name of a third-party program, or of our own program that's built against hashicorp/raft. */
 export type ForeignName = ProgramName | "hashicorp/raft";
 
+/** Thrown when a measurement is impossible or would be misleading. The message explains why. */
+export class CannotMeasure extends Error {}
+
 /** The minimum time that a workload runs for in each sample, as a multiple of `--sample-ms`. */
 export const SAMPLE_LENGTH = 5;
 /**
@@ -99,6 +102,18 @@ export function select(all: readonly Benchmark[], names: readonly string[]): rea
   if (unknown.length > 0) throw new Error(`unknown benchmark: ${unknown.join(", ")}`);
   const needed = names.flatMap(named).flatMap(({ name, comparedTo }) => [name, comparedTo]);
   return all.filter(({ name, isLong }) => (names.length === 0 ? !isLong : needed.includes(name)));
+}
+
+/** Returns the benchmarks that produce the named series, either as their result or as a detail. */
+export function producersOf(
+  all: readonly Benchmark[],
+  series: readonly string[],
+): readonly Benchmark[] {
+  const longestFirst = all.toSorted((a, b) => b.name.length - a.name.length);
+  const producers = series.map((wanted) =>
+    longestFirst.find(({ name }) => `${wanted}-`.startsWith(`${name}-`)),
+  );
+  return all.filter((benchmark) => producers.includes(benchmark));
 }
 
 /** Takes one warm-up sample of each benchmark, followed by `runs` measured samples. */

@@ -3,7 +3,8 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
-import { CannotCompare, compareAgainst } from "../src/against.ts";
+import { compareAgainst } from "../src/against.ts";
+import { CannotMeasure } from "../src/measure.ts";
 import type { Command, Ended } from "../src/processes.ts";
 
 const hash = "0123456789abcdef0123456789abcdef01234567";
@@ -104,7 +105,7 @@ test.each([
   const machine = new Machine();
   machine.failures = failures;
   const failure = machine.compare();
-  await expect(failure).rejects.toThrow(CannotCompare);
+  await expect(failure).rejects.toThrow(CannotMeasure);
   await expect(failure).rejects.toThrow(message);
   expect(existsSync(machine.workspace)).toBe(false);
 });

@@ -102,6 +102,7 @@ test.each([
   "--sample-ms -1",
   "--against HEAD --pairs 0",
   "--pairs 3",
+  "--against HEAD --delays",
   "--readme core",
   "--readme sqlite --sample-ms 199",
 ])("%s is rejected with the usage", (line) => {

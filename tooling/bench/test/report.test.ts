@@ -1,13 +1,13 @@
-// The report shows the measured values, and changes only the marked part of a document.
-import { readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
-import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+// The report and its chart show the measured values.
 import { expect, test } from "vitest";
 import { libraryBenchmarks } from "../src/benchmarks/library.ts";
 import { serviceBenchmarks } from "../src/benchmarks/service.ts";
 import { sqliteBenchmarks } from "../src/benchmarks/sqlite.ts";
-import { figuresOf, sections } from "../src/figures.ts";
-import { describeRuns, pictureOf, replaceFigures, withRun } from "../src/report.ts";
+import { chartOf } from "../src/chart.ts";
+import { chartedSeries, figuresOf, sections } from "../src/figures.ts";
+import { producersOf } from "../src/measure.ts";
+import { describeRuns } from "../src/report.ts";
+import { rowsOf, withRun } from "../src/runs.ts";
 
 const figures = (measured: Readonly<Record<string, number[]>>) =>
   figuresOf(
@@ -54,14 +54,40 @@ test("a run replaces only the rows of which it has measured both sides", () => {
   });
 
   expect(describeRuns(runs).split("\n").slice(2)).toEqual([
-    "| 512 KiB writes, 8 in flight | 3 /s | etcd: 4 | 0.75× | 2 |",
-    "| Linearizable reads, 256 in flight | 8 /s | etcd: 2 | 4× | 1 |",
+    "| 512 KiB writes, 8 in flight | **0.75×** (3 vs. 4 /s) | etcd | 2 |",
+    "| Linearizable reads, 256 in flight | **4×** (8 vs. 2 /s) | etcd | 1 |",
     "",
     "The numbers in the Run column refer to these benchmark runs:",
     "",
     "1. May",
     "2. June",
   ]);
+});
+
+test("a run with delays only replaces earlier results that had delays", () => {
+  const run = (conditions: string, read: number) => ({
+    conditions,
+    figures: figures({ read: [read], "read-etcd": [2] }),
+  });
+  const earlier = [run("May", 8), { ...run("June", 1), hasDelays: true as const }];
+
+  const runs = withRun(earlier, { ...run("July", 6), hasDelays: true });
+
+  expect(runs.map(({ conditions }) => conditions)).toEqual(["May", "July"]);
+  expect(describeRuns(runs)).toContain(
+    "| **4×** (8 vs. 2 /s) | **3×** (6 vs. 2 /s) | etcd | 1, 2 |",
+  );
+});
+
+test("`chart` selects both sides of every comparison with another system, and nothing else", () => {
+  const all = [...libraryBenchmarks(), ...serviceBenchmarks(), ...sqliteBenchmarks()];
+  const names = producersOf(all, chartedSeries()).map(({ name }) => name);
+
+  expect(names).toContain("service-connections-256-redis-wait");
+  expect(names).toContain("sqlite-page-3-driver");
+  expect(names.filter((name) => /plain|nats|million|starved/.test(name))).toEqual([]);
+  const others = all.filter(({ name }) => /-(hashicorp|etcd|redis|postgres)$/.test(name));
+  expect(others.filter(({ name }) => !names.includes(name))).toEqual([]);
 });
 
 test("every row of the report names benchmarks that exist", () => {
@@ -88,18 +114,16 @@ test("failed writes are summed, so that a single one shows", () => {
   expect(figures({ "starved-failed": [0, 0, 1] })).toMatchObject([{ value: 1 }]);
 });
 
-test("the bars of the picture have the ratio of their values", () => {
-  expect(pictureOf(figures({ read: [4000], "read-etcd": [1000] }))).toMatch(
-    /width="220".*Quorate: 4,000.*width="55".*etcd: 1,000/,
+test("the chart has a bar for each kind of run, on either side of 1×", () => {
+  const runs = [
+    { conditions: "", figures: figures({ read: [4000], "read-etcd": [1000] }) },
+    {
+      conditions: "",
+      figures: figures({ read: [5], "read-etcd": [10] }),
+      hasDelays: true as const,
+    },
+  ];
+  expect(chartOf(rowsOf(runs))).toMatch(
+    /x="540" y="-10" width="38".*>4\.0×<.*x="746" y="-10" width="19".*>0\.50×</,
   );
-});
-
-test("figures replace the text between the marks, and a document without marks is rejected", () => {
-  const folder = temporaryDirectory();
-  const file = join(folder, "README.md");
-  writeFileSync(file, "a\n<!-- bench:start -->\nold\n<!-- bench:end -->\nb");
-  replaceFigures(file, "new");
-  expect(readFileSync(file, "utf8")).toBe("a\n<!-- bench:start -->\nnew\n<!-- bench:end -->\nb");
-  writeFileSync(file, "a");
-  expect(() => replaceFigures(file, "new")).toThrow("missing the <!-- bench:start -->");
 });

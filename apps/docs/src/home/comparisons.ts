@@ -28,7 +28,9 @@ const figureSchema = v.object({
   other: v.optional(v.object({ label: v.string(), value: v.number() })),
   ratio: v.optional(v.number()),
 });
-const runsSchema = v.array(v.object({ figures: v.array(figureSchema) }));
+const runsSchema = v.array(
+  v.object({ hasDelays: v.optional(v.boolean(), false), figures: v.array(figureSchema) }),
+);
 
 export interface Comparison {
   readonly title: string;
@@ -40,10 +42,11 @@ export interface Comparison {
   readonly isAhead: boolean;
 }
 
-/** Returns every published benchmark that compares Quorate with another system. */
+/** Returns every published comparison with another system, except those with simulated delays. */
 export function allComparisons(): Comparison[] {
   const runs = v.parse(runsSchema, JSON.parse(readText(publishedFile)));
-  return runs.flatMap(({ figures }) => figures).flatMap((figure) => compare(figure) ?? []);
+  const measured = runs.filter(({ hasDelays }) => !hasDelays).flatMap(({ figures }) => figures);
+  return measured.flatMap((figure) => compare(figure) ?? []);
 }
 
 export function shownComparisons(): (Comparison & { readonly chineseTitle: string })[] {

@@ -179,7 +179,7 @@ function paced(write: Writer): (cluster: Deployment) => Sampler {
   };
 }
 
-async function writeToService(cluster: Deployment, sequence: Sequence): Promise<Load> {
+export async function writeToService(cluster: Deployment, sequence: Sequence): Promise<Load> {
   using store = await cluster.connect(1);
   // Open the connection with an untimed write, since h2load doesn't count connection setup either.
   await put(store, 0);

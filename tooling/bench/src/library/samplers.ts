@@ -46,6 +46,12 @@ export function firstWrites(cluster: Deployment): Sampler {
   };
 }
 
+/** Returns the mean latency of `count` sequential writes, in ms. */
+export async function sequentialWriteMs(cluster: Deployment, count: number): Promise<number> {
+  const { value: perSecond } = await runLoad(cluster, { maxCalls: count });
+  return 1000 / perSecond;
+}
+
 async function runLoad(cluster: Deployment, plan: Partial<Plan>): Promise<Sample> {
   const { leader, follower, term } = await cluster.roles();
   const caller = plan.operation === "forward" ? follower : leader;

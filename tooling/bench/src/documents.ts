@@ -1,0 +1,81 @@
+// Generates the benchmark figures in the documentation from `published.json`.
+import { readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { root } from "@quorate/repo/workspace";
+import { chartOf, roughRatio } from "./chart.ts";
+import { describeRuns } from "./report.ts";
+import { rowsOf, type Run, withRun } from "./runs.ts";
+
+/**
+ * Records the runs shown in the documentation, so that a partial run can update a few rows and keep
+ * the rest.
+ */
+const publishedFile = join(root, "tooling/bench/published.json");
+const betweenMarks = /(?<=<!-- bench:start -->)[^]*(?=<!-- bench:end -->)/;
+const ratioCells = /(?<=\| )[\d.]+× \| [\d.]+×(?= \|$)/gm;
+
+/** The published title of each row in the README's table, in order. */
+const readmeRows = [
+  "Proposals, 256 in flight",
+  "Proposals, 1 in flight",
+  "Bulk load, 16 MiB in flight",
+  "Linearizable queries, 1 in flight",
+  "Durable writes, 256 in flight on 4 connections",
+  "Writes vs. Redis, 4 connections",
+  "Web workload, 48 clients",
+  "Inserts, 1 client on the leader",
+  "Interactive TPC-B, 12 clients",
+];
+
+/** Adds a run to the published results, and updates the documents that show them. */
+export function publish(run: Run): void {
+  const runs = withRun(publishedRuns(), run);
+  writeFileSync(publishedFile, `${JSON.stringify(runs, undefined, 2)}\n`);
+  for (const [path, text] of Object.entries(documentsOf(runs))) {
+    writeFileSync(join(root, path), text);
+  }
+}
+
+export function publishedRuns(): readonly Run[] {
+  return JSON.parse(readFileSync(publishedFile, "utf8"));
+}
+
+/** Returns what each document should contain, keyed by its path in the repository. */
+export function documentsOf(runs: readonly Run[]): Readonly<Record<string, string>> {
+  const read = (path: string) => readFileSync(join(root, path), "utf8");
+  const results = "docs/explanation/benchmarks.md";
+  return {
+    "README.md": withRatios(read("README.md"), runs),
+    "README.zh-CN.md": withRatios(read("README.zh-CN.md"), runs),
+    "docs/benchmarks.svg": chartOf(rowsOf(runs)),
+    [results]: withTables(read(results), describeRuns(runs)),
+  };
+}
+
+/** Replaces the text between a document's `bench:start` and `bench:end` markers. */
+export function withTables(text: string, tables: string): string {
+  if (!betweenMarks.test(text)) {
+    throw new Error("the page is missing the <!-- bench:start --> and <!-- bench:end --> markers");
+  }
+  return text.replace(betweenMarks, () => `\n${tables}\n`);
+}
+
+/** Fills in the last two columns of a README's table, leaving its labels as they are. */
+export function withRatios(text: string, runs: readonly Run[], titles = readmeRows): string {
+  const found = text.match(ratioCells)?.length ?? 0;
+  if (found !== titles.length) {
+    throw new Error(
+      `the README has ${found} rows of ratios, but \`readmeRows\` lists ${titles.length}`,
+    );
+  }
+  const rows = rowsOf(runs);
+  const remaining = titles.values();
+  return text.replaceAll(ratioCells, () => {
+    const wanted = remaining.next().value;
+    const { plain, delayed } = rows.find(({ title }) => title === wanted) ?? {};
+    if (plain?.ratio === undefined || delayed?.ratio === undefined) {
+      throw new Error(`the README needs results for "${wanted}" with and without \`--delays\``);
+    }
+    return `${roughRatio(plain.ratio)} | ${roughRatio(delayed.ratio)}`;
+  });
+}
