@@ -413,12 +413,6 @@ importers:
 
   apps/demo:
     dependencies:
-      '@hono/node-server':
-        specifier: 'catalog:'
-        version: 2.1.8(hono@4.13.19)
-      '@libsql/client':
-        specifier: 'catalog:'
-        version: 0.18.0
       '@quorate/archive-s3':
         specifier: workspace:^
         version: link:../../packages/archive-s3
@@ -446,15 +440,9 @@ importers:
       '@quorate/transport-nats':
         specifier: workspace:^
         version: link:../../packages/transport-nats
-      drizzle-orm:
-        specifier: 'catalog:'
-        version: 0.45.4(@libsql/client@0.18.0)(@opentelemetry/api@1.10.0)(@types/pg@8.23.1)(better-sqlite3@13.2.0)(kysely@0.29.10)(pg@8.23.1)
       hono:
         specifier: 'catalog:'
         version: 4.13.19
-      quorate:
-        specifier: workspace:^
-        version: link:../../packages/quorate
       valibot:
         specifier: 'catalog:'
         version: 1.5.0(typescript@7.0.2)
@@ -471,10 +459,6 @@ importers:
       vitest:
         specifier: 'catalog:'
         version: 5.1.1(@opentelemetry/api@1.10.0)(@types/node@26.6.6)(@vitest/coverage-v8@5.1.1)(vite@8.4.6(@types/node@26.6.6)(jiti@2.7.0)(yaml@2.9.1))
-    optionalDependencies:
-      '@quorate/sqlite':
-        specifier: workspace:^
-        version: link:../../packages/sqlite
 
   apps/docs:
     dependencies:

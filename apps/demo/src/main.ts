@@ -46,7 +46,7 @@ async function main(): Promise<number> {
       process.exitCode = 0;
       return 0;
     }
-    return await (demo.app === "sqlite" ? runShop(demo) : run(demo));
+    return await run(demo);
   } catch (error) {
     const hint = error instanceof QuorateError ? ` ${error.hint}` : "";
     console.error(`demo: ${messageOf(error)}${hint}`);
@@ -88,28 +88,6 @@ async function run(demo: DemoOptions): Promise<number> {
     await page?.close();
     await session.close();
   }
-}
-
-/** The equivalent of `run` for `--app sqlite`. */
-async function runShop(demo: DemoOptions): Promise<number> {
-  // On unsupported Node.js versions, package managers skip the optional `@quorate/sqlite`
-  // dependency, so check the version before importing it.
-  const { node } = process.versions;
-  const minNode = node.startsWith("24.") ? "24.16" : "26.1";
-  if (node.localeCompare(minNode, "en", { numeric: true }) < 0) {
-    throw new QuorateError<string>({
-      code: "QUORATE_RUNTIME_UNSUPPORTED",
-      message: `\`--app sqlite\` requires Node.js ^24.16 or >=26.1, but you're running ${node}.`,
-      hint: "Upgrade Node.js, or run the demo without this option.",
-    });
-  }
-  // Import this lazily because loading `node:sqlite` prints a warning on some Node.js versions.
-  const { runShopDemo } = await import("./sqlite/shop-demo.ts");
-  const print = demo.once ? console.error : console.log;
-  const log = (line: string): void => print(withTime(line));
-  const onFailure = (message: string): void => stopped.abort(new Error(message));
-  const running = runShopDemo({ demo, print, log, signal: stopped.signal, onFailure });
-  return (await orStopped(running)) ? 0 : 1;
 }
 
 /** Resolves with the result of `work`, or rejects as soon as the demo is stopped. */

@@ -5,10 +5,6 @@ import { messageOf, QuorateError } from "@quorate/contracts";
 import { networkQualities, type NetworkQuality } from "./network.ts";
 
 export type DemoOptions = {
-  /**
-   * The application that the nodes run: the counter service, or a shop built on `@quorate/sqlite`.
-   */
-  readonly app: "counter" | "sqlite";
   /** Whether to run unattended and exit with a verdict, instead of waiting for keyboard input. */
   readonly once: boolean;
   /** Whether to serve the dashboard, where you can watch the run and inject faults. */
@@ -39,8 +35,6 @@ export const usage: string = `Usage: demo [options]
 Starts a cluster, writes to it, kills the leader, and verifies that no acknowledged write
 was lost or applied twice.
 
-  --app NAME         counter (default), or sqlite: a Drizzle shop on a replicated SQLite
-                     database, which only accepts --once, --kills and --seconds
   --once             run unattended, and exit with code 0 only if the checks pass
                      (the default when there's no terminal)
   --nodes N          number of server processes, 1 to 9 (default 3);
@@ -51,7 +45,7 @@ was lost or applied twice.
                      duplicated, delayed and reordered
   --help             show this help
 
-Options for unattended runs (the shop always uses --kills and --seconds):
+Options for unattended runs:
   --page             serve the dashboard, where you can watch the run and inject faults
   --partitions P     how many times to partition the leader, 0 to 100 (default 0)
   --kills K          how many times to kill the leader, 0 to 100 (default 1)
@@ -64,7 +58,6 @@ Development cluster with no load or faults (also accepts --transport and --stora
                      client ports start at P + 100, and peer ports at P + 200`;
 
 const flags = {
-  app: { type: "string", default: "counter" },
   once: { type: "boolean", default: false },
   page: { type: "boolean", default: false },
   nodes: { type: "string", default: "3" },
@@ -80,9 +73,8 @@ const flags = {
   help: { type: "boolean", default: false },
 } as const;
 
-const flagsOfShop: readonly string[] = ["app", "once", "seconds", "kills"];
 const flagsOnlyOfServe: readonly string[] = ["serve", "data", "port"];
-const flagsOfServe: readonly string[] = [...flagsOnlyOfServe, "app", "transport", "storage"];
+const flagsOfServe: readonly string[] = [...flagsOnlyOfServe, "transport", "storage"];
 
 /**
  * Parses the command line. Returns undefined for `--help`, and throws `QUORATE_OPTIONS_INVALID` if
@@ -94,12 +86,8 @@ export function parseOptions(
 ): DemoOptions | undefined {
   const { values, tokens } = parse(args);
   if (values.help) return undefined;
-  const app = choice("--app", values.app, ["counter", "sqlite"]);
   for (const token of tokens) {
     if (token.kind !== "option") continue;
-    if (app === "sqlite" && !flagsOfShop.includes(token.name)) {
-      throw usageError(`\`${token.rawName}\` can't be used with \`--app sqlite\``);
-    }
     if (values.serve && !flagsOfServe.includes(token.name)) {
       throw usageError(`\`${token.rawName}\` can't be used with \`--serve\``);
     }
@@ -109,9 +97,8 @@ export function parseOptions(
   }
   const once = values.once || !isTerminal;
   return {
-    app,
     once,
-    page: app === "counter" && (values.page || !once),
+    page: values.page || !once,
     nodes: integer("--nodes", values.nodes, 1, 9),
     transport: choice("--transport", values.transport, ["tcp", "tcp+tls", "nats"]),
     storage: choice("--storage", values.storage, ["file", "sqlite"]),

@@ -122,7 +122,7 @@ function checkCounters(
   }
 }
 
-export function describeWrites(what: string, writes: ReadonlySet<string>): string {
+function describeWrites(what: string, writes: ReadonlySet<string>): string {
   const shown = [...writes].slice(0, 3).join(", ");
   return `${writes.size} writes ${what}: ${shown}${writes.size > 3 ? ", …" : ""}`;
 }

@@ -29,16 +29,7 @@ function binOf(name: string): ServerCommand {
 
 /** Returns the command for a node whose network faults can be set with `Cluster.setNetwork`. */
 export function demoNodeCommand(): ServerCommand {
-  return ownCommand("node");
-}
-
-/** Returns the command for a node that runs the shop. */
-export function shopNodeCommand(): ServerCommand {
-  return ownCommand("sqlite/member");
-}
-
-function ownCommand(name: string): ServerCommand {
-  const file = isBuilt ? `../dist/${name}.js` : `../src/${name}.ts`;
+  const file = isBuilt ? "../dist/node.js" : "../src/node.ts";
   return commandFor(fileURLToPath(new URL(file, import.meta.url)));
 }
 

@@ -4,7 +4,6 @@ import { parseOptions } from "../src/options.ts";
 import { reportOf } from "../src/unattended.ts";
 
 const defaults = {
-  app: "counter",
   once: false,
   page: true,
   nodes: 3,
@@ -54,12 +53,6 @@ describe("options", () => {
     expect(parseOptions(["--once", "--page"], true)).toMatchObject({ once: true, page: true });
   });
 
-  test("the shop takes the length of the load and the kills, and has no cluster page", () => {
-    const args = ["--app", "sqlite", "--seconds", "2", "--kills", "3"];
-    const shop = { app: "sqlite", page: false, seconds: 2, kills: 3 };
-    expect(parseOptions(args, true)).toEqual({ ...defaults, ...shop });
-  });
-
   test("the lasting cluster has the port and the folder that the README names", () => {
     expect(parseOptions(["--serve"], true)?.serve).toEqual({ port: 8101, data: "data/cluster" });
   });
@@ -71,12 +64,7 @@ describe("options", () => {
   test.each([
     [["--frob"], "--frob"],
     [["now"], "now"],
-    [["--app", "mysql"], 'must be one of counter, sqlite, not "mysql"'],
-    [["--app", "sqlite", "--nodes", "3"], "`--nodes` can't be used with `--app sqlite`"],
-    [["--storage=sqlite", "--app=sqlite"], "`--storage` can't be used with `--app sqlite`"],
-    [["--app", "sqlite", "--page"], "`--page` can't be used with `--app sqlite`"],
     [["--serve", "--once"], "`--once` can't be used with `--serve`"],
-    [["--serve", "--app", "sqlite"], "`--serve` can't be used with `--app sqlite`"],
     [["--serve", "--port", "80"], "`--port` must be an integer from 1024 to 65000"],
     [["--serve", "--data", ""], "`--data` must be a directory"],
     [["--data", "kept"], "`--data` requires `--serve`"],

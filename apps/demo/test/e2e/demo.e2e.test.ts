@@ -136,25 +136,6 @@ describe("the demo", () => {
     expect(said.stderr).toMatch(/^Dashboard {2}http:\/\/127\.0\.0\.1:\d+\/\?token=\S{22}$/m);
   });
 
-  test("with --app sqlite proves that neither a killed leader nor a deletion loses an order", async () => {
-    const { said, ended } = startDemo("--app", "sqlite", "--once", "--seconds", "1");
-    const code = await ended;
-    expect(said.stderr).toContain("PASSED");
-    expect(code).toBe(0);
-    expect(JSON.parse(said.stdout)).toMatchObject({
-      ok: true,
-      lost: 0,
-      duplicated: 0,
-      failover_ms: expect.any(Number),
-      state_hash: expect.stringMatching(/^[0-9a-f]{64}$/),
-    });
-    expect(said.stderr).toMatch(/\(SIGKILL\)[^]*writes paused for \d+ ms[^]*is back[^]*PASSED/);
-    expect(said.stderr).toMatch(
-      /removed ([1-9]\d*) orders[^]*quorate restore[^]*restored \1 orders/,
-    );
-    expect(await Promise.all(urlsIn(said.stderr).map(responds))).toEqual([false, false, false]);
-  });
-
   test("explains how to install a broker if none is found", async () => {
     const { said, ended } = startDemoIn(
       { ...process.env, NATS_SERVER: "/nowhere" },

@@ -132,10 +132,6 @@ async function checkClusters(rehearsal: Rehearsal, manager: Manager): Promise<vo
       assert.match(output, /^Dashboard {2}http:[^]*"ok":true/m);
     },
   );
-  await check(`${manager.name}: the SQLite shop demo survives losing its leader`, async () => {
-    const flags = ["--app", "sqlite", "--once", "--seconds", "1"];
-    assert.match(await run([...manager.exec, "quorate-demo", ...flags], project), /"ok":true/);
-  });
 }
 
 /**

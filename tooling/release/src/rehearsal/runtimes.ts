@@ -54,12 +54,6 @@ export async function checkRuntimes(rehearsal: Rehearsal): Promise<void> {
       );
     }
   }
-  await check("the demo rejects `--app sqlite` in the oldest supported Node.js", () =>
-    assert.rejects(
-      run([...tools.oldestNode, demo, "--app", "sqlite"], project),
-      /demo: `--app sqlite` requires Node\.js \^24/,
-    ),
-  );
   // Each runtime has its own TLS implementation, but they must all derive the same certificate from
   // the shared secret.
   const commands = runtimes.map(([, command]) => command);

@@ -18,7 +18,7 @@ const missingApi = /\bTS(2305|2724|2304|2552|2583|2339|2550|2551|2353|2741|2850|
 /** Patterns for compiler errors that are known to be false positives. */
 const exceptions = [
   // These packages already require Node.js 24.
-  /^\S*(packages\/(better-sqlite3|sqlite)|templates\/sqlite|apps\/demo\/src\/sqlite)\//,
+  /^\S*(packages\/(better-sqlite3|sqlite)|templates\/sqlite)\//,
   // The Node.js 22 types don't describe node:sqlite rows or performance entry details.
   /does not exist on type '(\{\}|unknown)/,
   // Node.js 22 supports this option, but it's missing from the type definitions.
