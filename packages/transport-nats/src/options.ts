@@ -88,9 +88,10 @@ type CommonOptions = {
    */
   readonly codec?: Codec | undefined;
   /**
-   * A prefix that identifies your application and environment, such as `orders.staging`. Nodes with
-   * the same prefix and cluster name will join the same cluster. It consists of dot-separated
-   * tokens made up of letters, digits, "_" and "-".
+   * A prefix that identifies your application and environment, such as `raft.orders.staging`. Nodes
+   * with the same prefix and cluster name will join the same cluster. It consists of dot-separated
+   * tokens made up of letters, digits, "_" and "-". Keep it outside the subjects of any JetStream
+   * stream, such as `orders.>`, or that stream will store all of the Raft traffic.
    *
    * You can only omit the prefix if the broker is on a loopback address and all nodes run on the
    * same host with the same working directory. In that case it defaults to `raft`.
@@ -282,8 +283,8 @@ function checkIsOnLoopback(connectTo: Settings["connectTo"]): void {
     `\`subjectPrefix\` is required because the broker at ${remote} may be shared with other ` +
     "applications.";
   const fix =
-    "Set it to the name of your application and environment, for example `subjectPrefix: " +
-    '"orders.staging"`.';
+    "Set it to a name for your application and environment that no JetStream stream captures, " +
+    'for example `subjectPrefix: "raft.orders.staging"`.';
   throw invalidOption(message, fix, "subjectPrefix");
 }
 
