@@ -1,6 +1,7 @@
 // Restores of a database from its archive, as a new cluster and as an ordinary file.
 
 import { readdirSync, readFileSync } from "node:fs";
+import { DatabaseSync } from "node:sqlite";
 import { serve } from "@quorate/server";
 import { state } from "@quorate/sqlite/fixtures";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
@@ -20,6 +21,27 @@ import {
 
 it.each(histories)("restores whole transactions at every index of $name", async (history) => {
   expect(await contentsOf(history, fileAt)).toEqual(history.contents);
+});
+
+it("exports the rows from before a deletion, while the database keeps running", async () => {
+  const archive = temporaryDirectory();
+  const archived = () => expect.poll(() => fileAt(archive), { timeout: 30_000 });
+  await using db = await open({ archive, archiveIntervalMs: 100 });
+  await db.migrate([CREATE, FILL]);
+  const orders = await db.sql`select hex(item) as item from orders`;
+  await archived().toBe("6 orders, version 2, ok");
+  const before = new Date().toISOString();
+  // A restore includes the whole millisecond, so the deletion has to happen in a later one.
+  await expect.poll(() => new Date().toISOString()).not.toBe(before);
+  await db.execute("delete from orders");
+  await archived().toBe("0 orders, version 2, ok");
+
+  const file = newPath();
+  const { exitCode } = await quorate(["restore", archive, "--at", before, "--to", file]);
+
+  expect(exitCode).toBe(0);
+  using plain = new DatabaseSync(file, { readOnly: true });
+  expect(plain.prepare("select hex(item) as item from orders").all()).toEqual(orders);
 });
 
 it("has the last write before close, and marks a database that is only in the log", async () => {
