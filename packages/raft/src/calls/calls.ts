@@ -177,7 +177,8 @@ export class Calls<Query, QueryResult, Result> {
     if (options?.forward === true) return this.#proposeAnywhere(data, options, operation);
     const caller = new Waiting<Proposed<Result>>(now, options, "unknown");
     caller.operation = operation;
-    this.#proposeHere({ type: "proposal", data, caller });
+    const suggestsForward = this.#loop.tools.hasForwardOption;
+    this.#proposeHere({ type: "proposal", data, caller, suggestsForward });
     return caller.promise;
   }
 

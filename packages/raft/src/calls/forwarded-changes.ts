@@ -84,7 +84,7 @@ export class ForwardedChanges {
     return respondWith(() => this.#run(request));
   }
 
-  #run({ term, changes, to, ...options }: Request): Promise<Changed | Transferred> {
+  #run({ term, changes, to, ...rest }: Request): Promise<Changed | Transferred> {
     const status = this.#raft.status();
     if (term !== this.#local.lastLedTerm) {
       throw mayHaveRun(status.id, term);
@@ -94,6 +94,7 @@ export class ForwardedChanges {
     if (status.term !== term) {
       throw notLeader({ ...status, leaderId: undefined });
     }
+    const options = { ...rest, forward: true };
     return changes === undefined
       ? this.#local.transferLeadership(to, options)
       : this.#local.changeMembership(changes, options);

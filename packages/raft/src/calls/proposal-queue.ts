@@ -16,6 +16,8 @@ export type Proposal<Result> = {
   readonly caller: Waiting<Proposed<Result>>;
   /** For a forwarded proposal, the only term in which it may be appended. */
   readonly term?: number;
+  /** True if a `QUORATE_NOT_LEADER` error should suggest `forward: true` to the caller. */
+  readonly suggestsForward?: boolean;
 };
 
 type Host<Result> = {

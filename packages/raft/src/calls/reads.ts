@@ -186,12 +186,12 @@ export class PendingReads<Query, Result> {
 
   /** Asks the core to confirm the leader with a majority, and returns the read ID. */
   #requestConfirmation(options: QueryOptions): number {
-    const { raft } = this.#loop;
+    const { raft, tools } = this.#loop;
     const lease = options.consistency === "lease";
     const result = raft.readIndex({ forward: mayForward(options), lease });
     if (result.accepted) return result.readId;
     if (result.reason === "busy") throw busy("reads");
-    throw notLeader({ ...raft.status(), conditions: this.#conditions() });
+    throw notLeader({ ...raft.status(), conditions: this.#conditions() }, tools.hasForwardOption);
   }
 
   /**

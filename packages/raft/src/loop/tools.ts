@@ -16,6 +16,8 @@ export type Tools = {
   /** A sentence about which directories `restore` can write to. */
   readonly restoreTarget: string;
   readonly listArchive: string;
+  /** True if users call `RaftNode` themselves, which lets them pass `forward: true`. */
+  readonly hasForwardOption: boolean;
   /** Replaces an error's default hint with one that suits these tools. Returns the same error. */
   readonly withHint: <Thrown>(error: Thrown) => Thrown;
 };
@@ -27,6 +29,7 @@ const library: Tools = {
   restore: "`restoreCluster({ from, into, id, address })`",
   restoreTarget: "Move that node's data directory aside first",
   listArchive: "`listArchive()`",
+  hasForwardOption: true,
   withHint: (error) => error,
 };
 
@@ -36,6 +39,7 @@ const commandLine: Tools = {
   restore: "`quorate restore ARCHIVE --data DIRECTORY`",
   restoreTarget: "You can restore into the directory of a node that has only been waiting",
   listArchive: "`quorate archive list`",
+  hasForwardOption: false,
   withHint: withServiceHint,
 };
 
