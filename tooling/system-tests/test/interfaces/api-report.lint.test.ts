@@ -20,7 +20,7 @@ test("comments and the order of declarations do not change a report", () => {
   expect(normalize(before)).toBe(normalize(after));
 });
 
-test("a report has each declaration once, and only the internal members that others use", async () => {
+test("a report has each declaration once, and only the internal members that others use or once used", async () => {
   const folder = temporaryDirectory();
   const config = { compilerOptions: { declaration: true, isolatedDeclarations: true } };
   writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(config));
@@ -40,6 +40,11 @@ test("a report has each declaration once, and only the internal members that oth
       /** @internal */
       fail(): void {}
       /**
+       * @internal
+       * @deprecated
+       */
+      abort(): void {}
+      /**
        * Has a description too.
        *
        * @internal
@@ -57,5 +62,6 @@ test("a report has each declaration once, and only the internal members that oth
   expect(report).toContain("readonly id: string;");
   expect(report).toContain("close(): void;");
   expect(report).toMatch(/@internal \*\/\s+fail\(\): void;/);
+  expect(report).toContain("abort(): void;");
   expect(report).not.toMatch(/wiring/i);
 });
