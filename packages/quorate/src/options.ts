@@ -132,7 +132,9 @@ export type StartOptions<S extends State> = OwnOptions &
 
 const { anyObject, is, listOf, object, text } = schema;
 
-const ADAPTER_HINT = "pass the adapter itself rather than its name";
+const ADAPTER_HINT =
+  "call the adapter's factory and pass the result, as in `codec: msgpackCodec()` or " +
+  "`transport: nats({ servers })`";
 export const NEW_SECRET =
   "generate a secret with `openssl rand -base64 32` and set it as QUORATE_SECRET on every node";
 
@@ -199,9 +201,12 @@ export const startOptions: OptionTable<keyof StartOptions<State>> = {
   // forms.
   storage: {
     check: anyObject,
-    hint: "pass a storage adapter, or use the `data` option to specify a directory",
+    hint: "use the `data` option to specify a directory, or pass an adapter such as `files(path)`",
   },
-  snapshots: row.group({ ...nodeOptions.snapshots.group, store: { check: anyObject } }),
+  snapshots: row.group({
+    ...nodeOptions.snapshots.group,
+    store: { check: anyObject, hint: "pass an adapter such as `fileSnapshotStore({ directory })`" },
+  }),
   transport: {
     check: is("a transport or a function", (value) => Object(value) === value),
     hint: ADAPTER_HINT,
@@ -234,7 +239,7 @@ function checkArchive(value: unknown, option: string): undefined {
   if ("put" in Object(value) || "module" in Object(value)) return;
   const message = `\`${option}\` must be a string or an archive adapter`;
   const hint =
-    'pass "s3://BUCKET/PREFIX", a directory path, or the adapter returned by `s3Archive`';
+    'pass "s3://BUCKET/PREFIX", a directory path, or the adapter returned by `s3Archive(…)`';
   throw invalidOption(message, hint, option);
 }
 

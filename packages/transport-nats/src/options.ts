@@ -209,7 +209,7 @@ const transportOptions = exactObject<CommonOptions & NatsOwnConnection>({
   ),
   tls: optional(tlsSchema),
   connection: optional(port("a connection", "publish", "subscribe")),
-  codec: optional(port("a codec", "encode", "decode")),
+  codec: optional(schema.codec),
   subjectPrefix: optional(prefixSchema),
   limits: optional(
     onlyKeys(
@@ -233,11 +233,15 @@ const hint =
  * first invalid option.
  */
 export function readOptions(options: NatsTransportOptions): Settings {
-  if ("secret" in Object(options)) {
+  const usage =
+    "Call `nats` with its options, as in `transport: nats({ servers, codec: msgpackCodec() })`.";
+  check(schema.object({}), { name: "", value: options, hint: usage });
+  if ("secret" in options) {
     const message =
       "the NATS transport doesn't support the `secret` option, because nodes don't connect " +
       "to each other directly.";
-    const fix = "Secure the broker with NATS accounts and TLS, or use `tcp({ secret })` instead.";
+    const fix =
+      "Secure the broker with NATS accounts and TLS, or use `tcp({ codec, secret })` instead.";
     throw invalidOption(message, fix);
   }
   check(transportOptions, { name: "", value: options, hint });

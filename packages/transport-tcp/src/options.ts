@@ -171,12 +171,12 @@ const { callback, flag, exactObject, is, object, onlyKeys, optional, wholeNumber
 
 /** This schema only checks types. Ranges are checked by the `read*` functions below. */
 const transportOptions = exactObject<TcpTransportOptions>({
+  codec: schema.codec,
   listen: object({}),
   peers: is(
     "an object that maps peer IDs to addresses, or a function",
     (peers) => typeof peers === "function" || (typeof peers === "object" && peers !== null),
   ),
-  codec: schema.port("a codec", "encode", "decode"),
   // Leave validation to `Secret`, because a schema error would include the secret in its message.
   secret: () => undefined,
   tls: optional(onlyKeys("ca", "cert", "key", "reloadMs", "expiryWarningDays", "wallClock")),
@@ -198,10 +198,21 @@ const transportOptions = exactObject<TcpTransportOptions>({
 });
 
 /**
+ * Throws `QUORATE_OPTIONS_INVALID` if there's no options object. That includes passing the factory
+ * itself as a node's `transport`, because the node then calls it with an address.
+ */
+export function checkHasOptions(options: unknown): void {
+  const usage =
+    "Call the factory with its options, as in `transport: tcp({ codec: msgpackCodec() })`.";
+  check(object({}), { name: "", value: options, hint: usage });
+}
+
+/**
  * Validates the options and applies defaults. Throws `QUORATE_OPTIONS_INVALID` with the name of the
  * first invalid option.
  */
 export function readOptions(options: TcpTransportOptions): Settings {
+  checkHasOptions(options);
   check(transportOptions, { name: "", value: options, hint });
   const {
     listen,

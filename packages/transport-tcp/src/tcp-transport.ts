@@ -16,7 +16,7 @@ import {
 import {
   afterPredecessor,
   alreadyStarted,
-  checkArgument,
+  check,
   isRemoteAddress,
   parseHostPort,
   portable,
@@ -31,7 +31,12 @@ import { TcpDiscovery } from "./discovery.ts";
 import { codes } from "./handshake.ts";
 import { Listener } from "./listener.ts";
 import { Names } from "./names.ts";
-import { readOptions, type Settings, type TcpTransportOptions } from "./options.ts";
+import {
+  checkHasOptions,
+  readOptions,
+  type Settings,
+  type TcpTransportOptions,
+} from "./options.ts";
 import { PeerLink } from "./peer-link.ts";
 
 /** A Raft transport that runs over TCP. Declare it with `await using` to close it automatically. */
@@ -93,7 +98,12 @@ export type TcpOptions = Omit<TcpTransportOptions, "listen" | "peers"> & {
  * await startNode({ members, transport: tcp({ codec, secret }), … });
  */
 export function tcp(options: TcpOptions): (address: string) => TcpTransport {
-  checkArgument(schema.object({ codec: schema.anyObject }), "options", options);
+  checkHasOptions(options);
+  // Leave objects until the transport is created, because a worker first has to load any codec
+  // that's given as a module reference.
+  if (typeof options.codec !== "object") {
+    check(schema.codec, { name: "codec", value: options.codec, hint: "Pass a codec." });
+  }
   const create = (address: string): TcpTransport => {
     const listen = options.listen ?? parseHostPort(address);
     if (listen === undefined) {

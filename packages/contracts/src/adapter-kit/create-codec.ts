@@ -7,6 +7,7 @@ import { invalidOption } from "./invalid-option.ts";
 import {
   check,
   checkArgument,
+  codec as codecSchema,
   exactObject,
   optional,
   port,
@@ -100,7 +101,7 @@ export function createCodec(format: CodecFormat, options: CodecOptions = {}): Co
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if the codec's limit is too low.
  */
 export function checkCodecLimit(codec: Codec, maxMessageBytes: number): void {
-  checkArgument(port("a codec", "encode", "decode"), "codec", codec);
+  checkArgument(codecSchema, "codec", codec);
   checkArgument(wholeNumber({ from: 1 }), "maxMessageBytes", maxMessageBytes);
   const { maxBytes = maxMessageBytes } = codec;
   if (maxBytes >= maxMessageBytes) return;

@@ -14,6 +14,8 @@ export type Mismatch = {
    * name.
    */
   readonly isName?: true;
+  /** How to fix this particular mistake. If set, it replaces the hint that was passed to `check`. */
+  readonly hint?: string;
 };
 
 /** Validates a value. Returns the first mismatch found, or undefined if the value is valid. */
@@ -54,7 +56,7 @@ export function check(schema: Schema, checked: Checked): void {
   throw new QuorateError({
     code,
     message: `${subject} must be ${expected}, not ${describeValue(mismatch.value)}.`,
-    hint,
+    hint: mismatch.hint ?? hint,
     details: { option: path, expected },
   });
 }
@@ -148,10 +150,33 @@ export function oneOf(...allowed: readonly string[]): Schema {
  * interface.
  */
 export function port(name: string, ...methods: readonly string[]): Schema {
-  return is(`${name} with the methods ${methods.join(", ")}`, (value) =>
-    hasMethods(value, methods),
-  );
+  const expected = `${name} with the methods ${methods.join(", ")}`;
+  return (value, path) => {
+    if (hasMethods(value, methods)) return undefined;
+    // Listing the methods only helps someone who's implementing the interface.
+    if (typeof value === "string") return { path, expected: name, value };
+    if (typeof value === "function") {
+      return { path, expected: name, value, hint: hintToCall(value) };
+    }
+    return { path, expected, value };
+  };
 }
+
+/** Explains what to do with a factory or class that was passed in place of the object it creates. */
+function hintToCall(factory: { readonly name: string }): string {
+  const isClass = /^class\b/.test(Function.prototype.toString.call(factory));
+  const call = `${isClass ? "new " : ""}${factory.name || "create"}(…)`;
+  return `call it and pass the result, as in \`${call}\``;
+}
+
+const codecMethods = port("a codec", "encode", "decode");
+
+/** Accepts a `Codec`. The hint for any other value names a codec to use. */
+export const codec: Schema = (value, path) => {
+  const mismatch = codecMethods(value, path);
+  const hint = "import `msgpackCodec` from @quorate/codec-msgpack and pass `codec: msgpackCodec()`";
+  return mismatch && { hint, ...mismatch };
+};
 
 /** Extends a schema to also accept undefined. */
 export function optional(schema: Schema): Schema {

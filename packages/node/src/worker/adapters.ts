@@ -12,7 +12,9 @@ import {
 } from "@quorate/contracts";
 import { check, schema } from "@quorate/contracts/adapter-kit";
 import {
+  createTransport,
   noTransport,
+  type Placement,
   snapshotStoreSchema,
   storageSchema,
   transportSchema,
@@ -26,6 +28,7 @@ export type AdapterModules = {
   readonly store: AdapterModule | undefined;
   readonly transport: AdapterModule | undefined;
   readonly archive: AdapterModule | undefined;
+  readonly placement: Placement;
   /** The transport's listen address, or undefined for a standalone node. */
   readonly address: string | undefined;
 };
@@ -58,10 +61,13 @@ export async function loadAdapters(modules: AdapterModules): Promise<Adapters> {
   };
 }
 
-async function makeTransport({ transport, address }: AdapterModules): Promise<unknown> {
+async function makeTransport(modules: AdapterModules): Promise<unknown> {
+  const { transport, placement, address = "" } = modules;
   if (transport === undefined) return noTransport;
   const made = await make(transport, "transport");
-  return typeof made === "function" ? made(address) : made;
+  if (typeof made !== "function") return made;
+  // The cast is safe because `createTransport` validates the function's result.
+  return createTransport(made as (address: string) => Transport, placement, address);
 }
 
 async function make(adapter: AdapterModule, option: string): Promise<unknown> {

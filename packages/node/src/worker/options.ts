@@ -3,7 +3,13 @@
 
 import { type SnapshotStore, QuorateError } from "@quorate/contracts";
 import { type AdapterOrigin, check, schema } from "@quorate/contracts/adapter-kit";
-import { checkOptionValues, type OptionTable, originOf, row } from "@quorate/contracts/internal";
+import {
+  checkOptionValues,
+  type OptionRow,
+  type OptionTable,
+  originOf,
+  row,
+} from "@quorate/contracts/internal";
 import type { SnapshotTuning } from "@quorate/raft";
 import type { State } from "@quorate/state";
 import { isPlainObject } from "@quorate/state/internal";
@@ -74,9 +80,10 @@ const MAX_DEPTH = 32;
 
 const { is, object, optional, text } = schema;
 
-const hint =
-  "fix this option. If an adapter needs more than plain data, create it in your own module and " +
-  'point the worker to it: `{ module: import.meta.resolve("./adapters.js"), export: "create" }`';
+const ownModuleHint =
+  "If an adapter needs more than plain data, create it in your own module and point the worker " +
+  'to it: `{ module: import.meta.resolve("./adapters.js"), export: "create" }`';
+const hint = `fix this option. ${ownModuleHint}`;
 
 const moduleUrl = is(
   "an absolute URL, such as one returned by `import.meta.resolve`",
@@ -93,12 +100,20 @@ const absent = is(
 const adapter: schema.Schema = (value, path) =>
   notAnObject(withModules(value), path) ?? moduleAt(0)(withModules(value), path);
 
+function adapterRow(example: string): OptionRow {
+  const call = `call the adapter's factory and pass the result, as in \`${example}\``;
+  return { check: adapter, hint: `${call}. ${ownModuleHint}` };
+}
+
 const workerNodeOptions: OptionTable = {
   ...nodeOptions,
-  storage: { check: adapter, isRequired: true },
-  transport: { check: adapter },
-  archive: { check: adapter },
-  snapshots: row.group({ ...nodeOptions.snapshots.group, store: { check: adapter } }),
+  storage: { ...adapterRow("files(directory)"), isRequired: true },
+  transport: adapterRow("tcp({ codec: msgpackCodec() })"),
+  archive: adapterRow("s3Archive(url)"),
+  snapshots: row.group({
+    ...nodeOptions.snapshots.group,
+    store: adapterRow("fileSnapshotStore({ directory })"),
+  }),
   clock: { check: absent },
   random: { check: absent },
   host: { check: object({ startRaft: absent }) },

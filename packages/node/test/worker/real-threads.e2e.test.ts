@@ -113,6 +113,7 @@ test.each<[string, object]>([
   ["storage", { storage: { module, export: "networkName", options: { name: "no storage" } } }],
   ["transport", { worker: false }],
   ["storage", { worker: false, transport: () => {} }],
+  ["id", { id: "A", transport: { module, export: "ownNetwork" } }],
   ["worker.hangMs", { worker: { hangMs: 0 } }],
   ["clock", { clock: systemClock }],
   ["random", { random: Math.random }],

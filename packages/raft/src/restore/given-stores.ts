@@ -25,10 +25,7 @@ const pairSchema = schema.object({
   snapshots: schema.object({ store: schema.optional(snapshotStoreSchema) }),
 });
 
-const notAPath = schema.is("a node's stores, such as `files(directory)`", () => false);
-
 export const recoveryStoresSchema: schema.Schema = (value, path) => {
-  if (typeof value === "string") return notAPath(value, path);
   return "storage" in Object(value) ? pairSchema(value, path) : storageSchema(value, path);
 };
 

@@ -1,6 +1,11 @@
 // Tests runtime argument validation, which protects applications that don't use a type checker. An
 // invalid value must be rejected before it has any effect, with an error that names the value.
-import { memoryNetwork, memoryLogStorage } from "@quorate/memory";
+import {
+  memoryArchive,
+  memoryLogStorage,
+  memoryNetwork,
+  memorySnapshotStore,
+} from "@quorate/memory";
 import {
   clusterDataFromSnapshot,
   encodeAddress,
@@ -168,6 +173,26 @@ describe("starting with invalid options", () => {
     const started = RaftNode.start({ ...correct(), ...wrong });
     await expect(started).rejects.toMatchObject({ code: "QUORATE_OPTIONS_INVALID" });
     await expect(started).rejects.toThrow(message);
+  });
+
+  test.each<[object, string]>([
+    [{ storage: "data/a" }, 'pass `files("data/a")`'],
+    [{ storage: "postgres://me:hunter2@host" }, "pass `files(…)`"],
+    [{ snapshots: { store: "data/a" } }, 'pass `fileSnapshotStore({ directory: "data/a" })`'],
+    [{ transport: "tcp" }, "pass `tcp({ codec: msgpackCodec() })`"],
+    [{ archive: "s3://shop/a" }, 'pass `s3Archive("s3://shop/a")`'],
+    [{ archive: "/backups" }, 'pass `directoryArchive("/backups")`'],
+    [{ storage: memoryLogStorage }, "as in `memoryLogStorage(…)`"],
+    [{ snapshots: { store: memorySnapshotStore } }, "as in `memorySnapshotStore(…)`"],
+    [{ archive: memoryArchive }, "as in `memoryArchive(…)`"],
+    [{ stateMachine: WordList }, "as in `new WordList(…)`"],
+    [{ transport: () => () => {} }, "pass a function that returns a transport"],
+  ])("the hint for %o shows the call to make", async (wrong, hint) => {
+    await expect(RaftNode.start({ ...correct(), ...wrong })).rejects.toMatchObject({
+      code: "QUORATE_OPTIONS_INVALID",
+      message: expect.not.stringContaining("methods"),
+      hint: expect.stringContaining(hint),
+    });
   });
 
   test("a missing options object is rejected", async () => {

@@ -1,4 +1,5 @@
 // Every adapter rejects an unknown option, because a misspelled option would otherwise be ignored.
+// Transports also say what to pass if their options or codec are missing.
 
 import { s3Archive } from "@quorate/archive-s3";
 import { jsonCodec } from "@quorate/codec-json";
@@ -8,7 +9,7 @@ import { faultyNetwork, memoryNetwork } from "@quorate/memory";
 import { fileLogStorage, fileSnapshotStore } from "@quorate/storage-file";
 import { sqliteLogStorage, sqliteSnapshotStore } from "@quorate/storage-sqlite";
 import { nats } from "@quorate/transport-nats";
-import { tcp } from "@quorate/transport-tcp";
+import { tcp, tcpTransport } from "@quorate/transport-tcp";
 import { expect, test } from "vitest";
 
 const typo: object = { typo: 1 };
@@ -45,5 +46,23 @@ test("nats rejects options that an open connection would ignore", () => {
   const connection = { publish() {}, subscribe() {} };
   expect(overNats({ connection, servers: undefined, tls: {} })).toThrow(
     "`tls` can't be combined with `connection`",
+  );
+});
+
+test.each<[string, (options: never) => unknown, unknown]>([
+  ["tcp", tcp, undefined],
+  ["tcp", tcp, {}],
+  ["tcp", tcp, "127.0.0.1:7100"],
+  ["tcp", tcp, { codec: "msgpack" }],
+  ["tcp", tcp, { codec: msgpackCodec }],
+  ["tcpTransport", tcpTransport, undefined],
+  ["tcpTransport", tcpTransport, {}],
+  ["nats", nats, undefined],
+  ["nats", nats, { servers: "localhost", codec: "msgpack" }],
+  ["nats", nats, { servers: "localhost", codec: msgpackCodec }],
+])("%s shows how to pass a codec (case %#)", (_, create, options) => {
+  const hint = expect.stringContaining("msgpackCodec(");
+  expect(() => Reflect.apply(create, undefined, [options])).toThrow(
+    expect.objectContaining({ code: "QUORATE_OPTIONS_INVALID", hint }),
   );
 });

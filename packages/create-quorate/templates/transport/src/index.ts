@@ -9,7 +9,7 @@ export type SocketsOptions = Omit<SocketTransportOptions, "listen" | "peers">;
 
 const hostPort = schema.object({ host: schema.text, port: schema.wholeNumber({ from: 1 }) });
 const optionsSchema = schema.exactObject<SocketTransportOptions>({
-  codec: schema.port("a codec", "encode", "decode"),
+  codec: schema.codec,
   listen: hostPort,
   peers: schema.optional(schema.recordOf(hostPort)),
   insecure: schema.optional(schema.flag),
@@ -21,6 +21,8 @@ const optionsSchema = schema.exactObject<SocketTransportOptions>({
  * options are invalid.
  */
 export function sockets(options: SocketsOptions): (address: string) => Transport {
+  const hint = "Pass the options, as in `transport: sockets({ codec: msgpackCodec() })`.";
+  check(schema.anyObject, { name: "", value: options, hint });
   const create = (address: string): Transport => {
     const listen = parseHostPort(address);
     if (listen === undefined) {
@@ -41,7 +43,8 @@ export function sockets(options: SocketsOptions): (address: string) => Transport
  * `QUORATE_OPTIONS_INVALID` if the options are invalid.
  */
 export function socketTransport(options: SocketTransportOptions): Transport {
-  check(optionsSchema, { name: "", value: options, hint: "See the PACKAGE_NAME README." });
+  const hint = "Pass the options that the PACKAGE_NAME README lists, such as `codec` and `listen`.";
+  check(optionsSchema, { name: "", value: options, hint });
   if (!isLoopback(options.listen.host) && options.insecure !== true) {
     throw invalid(
       `anyone who can reach "${options.listen.host}" would be able to read and modify the data`,
