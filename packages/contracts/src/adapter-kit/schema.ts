@@ -14,7 +14,7 @@ export type Mismatch = {
    * name.
    */
   readonly isName?: true;
-  /** How to fix this particular mistake. If set, it replaces the hint that was passed to `check`. */
+  /** How to fix this particular mistake. It replaces the hint that was passed to `check`. */
   readonly hint?: string;
 };
 
@@ -162,7 +162,7 @@ export function port(name: string, ...methods: readonly string[]): Schema {
   };
 }
 
-/** Explains what to do with a factory or class that was passed in place of the object it creates. */
+/** Returns the hint for a factory or class that was passed in place of the object it creates. */
 function hintToCall(factory: { readonly name: string }): string {
   const isClass = /^class\b/.test(Function.prototype.toString.call(factory));
   const call = `${isClass ? "new " : ""}${factory.name || "create"}(…)`;

@@ -20,7 +20,7 @@ test("comments and the order of declarations do not change a report", () => {
   expect(normalize(before)).toBe(normalize(after));
 });
 
-test("a report has each declaration once, and only the internal members that others use or once used", async () => {
+test("a report has each declaration once, and only shared or deprecated internal members", async () => {
   const folder = temporaryDirectory();
   const config = { compilerOptions: { declaration: true, isolatedDeclarations: true } };
   writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(config));
