@@ -8,6 +8,8 @@ import { type ConfigKey, configKeys } from "../../src/config/keys.ts";
 
 const introduction = `# Configuration keys
 
+**Applies to:** the service.
+
 <!-- Generated from the schema by packages/cli/test/config/documents.test.ts. -->
 
 This page lists the keys you can use to [configure a node](../deploy/configuration.md). Dots indicate
