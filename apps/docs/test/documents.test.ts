@@ -70,6 +70,17 @@ test("the first heading is the title, and the first sentence is the description"
   expect(() => parseDocument("Text.", "a.md")).toThrow(`"a.md" doesn't have a title`);
 });
 
+test.each([
+  ["**Applies to:** the library.", "It is one file."],
+  ["**适用于**：Raft 库。", "它只有一个文件。"],
+])("the line %s isn't used as the description", (line, description) => {
+  const markdown = `# Title\n\n${line}\n\n${description}\n`;
+  expect(parseDocument(markdown, "a.md")).toMatchObject({
+    description,
+    body: expect.stringContaining(line),
+  });
+});
+
 test("functions, classes and methods are found on their lines", () => {
   const code = [
     "// 任期 ≥ 1: function none() {}",

@@ -26,9 +26,16 @@ export function parseDocument(markdown: string, file: string): Document {
     throw new Error(`"${file}" doesn't have a title. Add a heading such as "# Title" at the top.`);
   }
   const body = markdown.slice(heading.index + heading[0].length).trimStart();
-  const paragraph = body.split("\n\n").find((block) => !/^(#|```|<|\||!\[|- )/.test(block)) ?? "";
+  const paragraph = body.split("\n\n").find(isDescriptive) ?? "";
   const [sentence = ""] = plainText(paragraph).split(/(?<=\.) |(?<=。)/);
   return { title: plainText(heading[0]), description: sentence, body, links: linksIn(body, file) };
+}
+
+/** Whether a block is a paragraph, other than the line that names the products a page covers. */
+function isDescriptive(block: string): boolean {
+  const isParagraph = !/^(#|```|<|\||!\[|- )/.test(block);
+  const namesProducts = /^\*\*(Applies to|适用于)/.test(block);
+  return isParagraph && !namesProducts;
 }
 
 function plainText(markdown: string): string {

@@ -4,6 +4,7 @@ import type { Finding, Rule } from "./repository.ts";
 import * as errorCodeRules from "./rules/error-codes.ts";
 import * as evidenceRules from "./rules/evidence.ts";
 import * as packageRules from "./rules/packages.ts";
+import * as productRules from "./rules/products.ts";
 import * as textRules from "./rules/texts.ts";
 
 /**
@@ -14,6 +15,7 @@ export const allRules: Readonly<Record<string, Rule>> = {
   ...packageRules,
   ...errorCodeRules,
   ...textRules,
+  ...productRules,
   ...evidenceRules,
 };
 
