@@ -1,6 +1,7 @@
 // Follows the day-to-day procedures in docs/library/production.md, using the guide's own code.
 import { register } from "@prometheus-io/client";
 import { msgpackCodec } from "@quorate/codec-msgpack";
+import { QuorateError } from "@quorate/contracts";
 import { healthOf } from "@quorate/raft";
 import { tcp } from "@quorate/transport-tcp";
 import { archiveKeys } from "@quorate/testkit/archive-keys";
@@ -101,6 +102,19 @@ test("a node reports its metrics, health and events", async () => {
   expect(lines.map((line) => JSON.parse(line))).toContainEqual(
     expect.objectContaining({ level: "info", event: "leaderChanged" }),
   );
+});
+
+test("the process exits once a node has failed, but not when it's closed", async () => {
+  const [n1, n2] = await guide.startCluster();
+  const process = { exit: vi.fn<(code: number) => void>() };
+  const watch = (node: SumNode) => guide.run('"failed"', { node, process });
+
+  await Promise.all([watch(n1), n1.close()]);
+  expect(process.exit).not.toHaveBeenCalled();
+
+  n2.fail(new QuorateError({ code: "QUORATE_STORAGE_FAILED", message: "the disk failed" }));
+  await watch(n2);
+  expect(process.exit).toHaveBeenCalledExactlyOnceWith(1);
 });
 
 test("nodes connect with the certificates that OpenSSL issued", async () => {
