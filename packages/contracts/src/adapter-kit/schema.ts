@@ -155,18 +155,17 @@ export function port(name: string, ...methods: readonly string[]): Schema {
     if (hasMethods(value, methods)) return undefined;
     // Listing the methods only helps someone who's implementing the interface.
     if (typeof value === "string") return { path, expected: name, value };
-    if (typeof value === "function") {
-      return { path, expected: name, value, hint: hintToCall(value) };
-    }
+    if (typeof value === "function") return { path, expected, value, hint: hintToCall(value) };
     return { path, expected, value };
   };
 }
 
-/** Returns the hint for a factory or class that was passed in place of the object it creates. */
+/** Returns the hint for a function or class that was passed in place of an object. */
 function hintToCall(factory: { readonly name: string }): string {
   const isClass = /^class\b/.test(Function.prototype.toString.call(factory));
   const call = `${isClass ? "new " : ""}${factory.name || "create"}(…)`;
-  return `call it and pass the result, as in \`${call}\``;
+  const advice = `call it and pass the result, as in \`${call}\``;
+  return isClass ? advice : `pass an object with those methods. If this is its factory, ${advice}`;
 }
 
 const codecMethods = port("a codec", "encode", "decode");

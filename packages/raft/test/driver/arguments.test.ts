@@ -178,6 +178,8 @@ describe("starting with invalid options", () => {
   test.each<[object, string]>([
     [{ storage: "data/a" }, 'pass `files("data/a")`'],
     [{ storage: "postgres://me:hunter2@host" }, "pass `files(…)`"],
+    [{ storage: "9f".repeat(32) }, "pass `files(…)`"],
+    [{ archive: "s3://shop/a?region=eu" }, "pass `s3Archive(…)`"],
     [{ snapshots: { store: "data/a" } }, 'pass `fileSnapshotStore({ directory: "data/a" })`'],
     [{ transport: "tcp" }, "pass `tcp({ codec: msgpackCodec() })`"],
     [{ archive: "s3://shop/a" }, 'pass `s3Archive("s3://shop/a")`'],
@@ -190,9 +192,14 @@ describe("starting with invalid options", () => {
   ])("the hint for %o shows the call to make", async (wrong, hint) => {
     await expect(RaftNode.start({ ...correct(), ...wrong })).rejects.toMatchObject({
       code: "QUORATE_OPTIONS_INVALID",
-      message: expect.not.stringContaining("methods"),
       hint: expect.stringContaining(hint),
     });
+  });
+
+  test("the required methods are listed for a function, but not for a path", async () => {
+    const startWith = (wrong: object) => RaftNode.start({ ...correct(), ...wrong });
+    await expect(startWith({ stateMachine: () => [] })).rejects.toThrow("the methods apply");
+    await expect(startWith({ storage: "data/a" })).rejects.toThrow("a log storage adapter, not");
   });
 
   test("a missing options object is rejected", async () => {

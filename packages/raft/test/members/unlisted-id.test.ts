@@ -29,6 +29,19 @@ test.each([
   });
 });
 
+test("an unlisted ID doesn't hide another problem with the transport", async () => {
+  const starting = RaftNode.start({
+    id: "n3",
+    members: { n1: "127.0.0.1:1", n2: "127.0.0.1:2" },
+    storage: memoryLogStorage(),
+    transport() {
+      throw new Error("the secret is too short");
+    },
+    stateMachine: new WordList(),
+  });
+  await expect(starting).rejects.toThrow("the secret is too short");
+});
+
 test.each([
   ["are down", []],
   ["have formed a cluster", ["n1", "n2"]],

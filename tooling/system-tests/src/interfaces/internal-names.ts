@@ -5,7 +5,7 @@ import { parseSource, type SourceFile } from "@quorate/repo/source";
 
 type ExportEntry = SourceFile["module"]["staticExports"][number]["entries"][number];
 
-export const DEPRECATED_TAG = /@deprecated\b/;
+export const DEPRECATED_TAG = /[\s*]@deprecated\b/;
 
 /** Returns the names that `file` re-exports, except for those marked `@deprecated`. */
 export function namesThatNeedUsers(file: string): readonly string[] {
@@ -31,7 +31,7 @@ function isDeprecated(source: SourceFile, entry: ExportEntry): boolean {
 
 function hasTagBefore({ comments, text }: SourceFile, offset: number): boolean {
   const comment = comments.findLast(({ end }) => end <= offset);
-  if (comment === undefined || !DEPRECATED_TAG.test(comment.value)) return false;
+  if (comment?.type !== "Block" || !DEPRECATED_TAG.test(comment.value)) return false;
   return text.slice(comment.end, offset).trim() === "";
 }
 

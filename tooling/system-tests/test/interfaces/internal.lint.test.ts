@@ -29,6 +29,7 @@ test("a name can be unused if its declaration or its export is deprecated", () =
     "names.ts": `
       /** @deprecated Use \`current\`. */
       export function oldFunction() {}
+      /** Replaces the \`@deprecated\` function. */
       export function current() {}
       /**
        * Has a description too.
