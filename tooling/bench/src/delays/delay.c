@@ -149,12 +149,11 @@ int main(int argc, char **argv) {
   check(netfilter != NULL, "can't connect to netfilter");
   struct nfq_q_handle *source = intercept_packets(netfilter);
   int listener = intercept_syncs();
-  pid_t child = start_command(argv + 3, nfq_fd(netfilter));
 
-  // Wake up on time even when the servers are using every core.
-  prctl(PR_SET_TIMERSLACK, 1);
-  int scheduled = sched_setscheduler(0, SCHED_FIFO, &(struct sched_param){1});
+  // Wake up on time even when the servers are using every core. The command doesn't inherit this.
+  int scheduled = sched_setscheduler(0, SCHED_FIFO | SCHED_RESET_ON_FORK, &(struct sched_param){1});
   check(scheduled == 0, "can't get real-time priority (in Docker, use --privileged)");
+  pid_t child = start_command(argv + 3, nfq_fd(netfilter));
 
   enum { PACKET, SYNC, EXIT, EVENTS };
   struct pollfd events[EVENTS] = {

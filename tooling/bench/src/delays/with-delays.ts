@@ -92,8 +92,8 @@ export async function measureWithDelays(
   const [exitCode] = await once(child, "close");
   if (exitCode !== 0) {
     throw new CannotMeasure(
-      `failed to run ${names.join(", ")} with delays (see the error above). If you're in a ` +
-        "container, it has to be privileged.",
+      `failed to run ${names.join(", ")} with delays. If the error above is about permissions, ` +
+        "note that a container has to be privileged.",
     );
   }
   return JSON.parse(readFileSync(resultsFile, "utf8"));
