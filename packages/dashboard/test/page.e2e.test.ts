@@ -177,13 +177,15 @@ const reelected: NodeStatus = {
   lastElection: { ...election, term: 6, previousTerm: 5, committedAtMs: 100_200 },
 };
 
-browserTest("an election between two requests is replayed slowly, and labelled", async () => {
+browserTest("an election is only replayed on request, slowly and with a label", async () => {
   const { page, node, expectHeading } = await open();
   await page.clock.install();
   await expectHeading("n3 is the leader in term 5");
   const replay = page.getByText("Replay of term");
-  expect(await replay.count()).toBe(0);
   node.status = reelected;
+  await expectHeading("n3 is the leader in term 6");
+  expect(await replay.count()).toBe(0);
+  await page.getByRole("button", { name: "Replay the election" }).click();
   await page.getByText("Replay of term 6, not live").waitFor();
   const captions = new Set<string>();
   while (await replay.isVisible()) {
@@ -195,16 +197,7 @@ browserTest("an election between two requests is replayed slowly, and labelled",
   expect([...captions].join()).toMatch(/n3 asked n1 and n2.*n1 voted for n3.*became the leader/);
 });
 
-browserTest("a page that was opened under a wrong clock replays the next election", async () => {
-  const { page, node, expectHeading } = await open();
-  node.status = { ...calm, timeMs: 9_000_000 };
-  await page.reload();
-  await expectHeading("n3 is the leader in term 5");
-  node.status = reelected;
-  await page.getByText("Replay of term 6, not live").waitFor();
-});
-
-browserTest("with reduced motion, a replay starts and advances only by keys", async () => {
+browserTest("with reduced motion, a replay advances only by keys", async () => {
   const { page, node, expectHeading } = await open({ reducedMotion: "reduce" });
   await page.clock.install();
   await expectHeading("n3 is the leader in term 5");

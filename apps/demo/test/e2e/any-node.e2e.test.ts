@@ -24,7 +24,8 @@ browserTest("the page of a follower describes the whole cluster and its past", a
   // The nodes and this test read the same clock.
   const killedAtMs = Date.now();
   await cluster.kill(first.id);
-  await expectText(page, /Replay of term \d+, not live/);
+  // A new leader only reports its election once it has committed an entry.
+  await expectText(page, /Writes paused for|This node had no leader for/);
   const { lastElection } = await observer.leader(first.term);
   assert(lastElection !== undefined);
   const { committedAtMs, pauseMs } = lastElection;
@@ -32,6 +33,8 @@ browserTest("the page of a follower describes the whole cluster and its past", a
   const isKnown = pauseMs !== undefined;
   expect(!isKnown || pauseMs <= committedAtMs - killedAtMs + 1).toBe(true);
   await expectText(page, isKnown ? /Writes paused for \d/ : /This node had no leader for \d/);
+  await page.getByRole("button", { name: "Replay the election" }).click();
+  await expectText(page, `Replay of term ${lastElection.term}, not live`);
 
   // The new page has not seen the first leader. Only the node remembers it.
   await page.reload();

@@ -1,7 +1,7 @@
-// Slow-motion election replay: when it starts, how it advances, and its playback controls.
+// Slow-motion election replay and its playback controls.
 
 import type { JSX } from "preact";
-import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { leaderOf } from "../headline.ts";
 import { translated } from "../language.ts";
 import type { Election, Picture } from "../picture.ts";
@@ -39,29 +39,15 @@ type Replay = {
 const allowsMotion = (): boolean => !matchMedia("(prefers-reduced-motion: reduce)").matches;
 
 /**
- * Tracks the replay position. If an election finishes while a node's dashboard is open, its replay
- * starts automatically. Replays don't start or advance on their own if the user prefers reduced
- * motion. They also don't start automatically in the demo, where they would cover the nodes that
- * the user wants to click.
+ * Tracks the replay position. A replay hides the live cluster, so it only starts when the user asks
+ * for it. If they prefer reduced motion, it doesn't advance on its own either.
  */
 export function useReplay(picture: Picture, failure: string | undefined): Replay {
   const [position, move] = useState<Position>();
-  const latest = picture.elections.at(-1);
   const leaderTerm = failure === undefined ? leaderOf(picture)?.term : undefined;
   // Stop the replay if the leader changes again or the node goes down, so that it doesn't hide the
   // change.
   useLayoutEffect(() => move(undefined), [leaderTerm]);
-  // Detect new elections by term rather than by timestamp, because the node's clock may jump.
-  const seenTerm = useRef(leaderTerm ?? latest?.term);
-  const current = latest?.term === leaderTerm ? latest : undefined;
-  useLayoutEffect(() => {
-    if (current === undefined || current.term === seenTerm.current) return;
-    seenTerm.current = current.term;
-    // A node that has just started also reports an election from before it was running, so only
-    // replay elections in which this node was actually without a leader.
-    const isNews = current.leaderless !== undefined && picture.demo === undefined;
-    if (isNews && allowsMotion()) move({ election: current, at: 0, isPlaying: true });
-  }, [current?.term]);
 
   const frames = position === undefined ? [] : framesOf(position.election);
   useLayoutEffect(() => {
