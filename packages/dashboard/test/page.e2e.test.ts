@@ -167,6 +167,7 @@ browserTest("a follower's page opens with the last minute and its leader's repor
   await page.getByText("with status from the leader, n3").waitFor();
   expect(await page.locator(".node.follower").count()).toBe(2);
   expect(await page.locator(".bars span").count()).toBeGreaterThan(55);
+  expect(await page.locator(".bars").innerText()).toBe("peak 10 entries/s");
 });
 
 /** The status after an election that has begun and ended between two requests. */

@@ -98,6 +98,17 @@ browserTest(
   },
 );
 
+browserTest("on a phone, the buttons for the whole cluster share one row", async () => {
+  const { page } = await visit(served.url, { viewport: { width: 390, height: 740 } });
+  await button(page, "Bad network").waitFor();
+  const tops = await page
+    .locator("header button", { hasNotText: "中文" })
+    .evaluateAll((all) => all.map((each) => each.getBoundingClientRect().top));
+  expect(tops.length).toBeGreaterThan(1);
+  expect(new Set(tops).size).toBe(1);
+  await page.close();
+});
+
 browserTest("the buttons and faults of the demo are translated", async () => {
   const { page } = await visit(served.url, { locale: "zh-CN", reducedMotion: "reduce" });
   for (const target of ["n1", "n1–n2"]) {

@@ -207,7 +207,7 @@ function Header(props: ViewProps & { readonly children?: ComponentChildren }) {
         ● {texts()[state]} ·{" "}
         {picture.viewer === undefined ? texts().allNodes : texts().viewOf(picture.viewer)}
       </span>
-      {children}
+      <div class="row actions">{children}</div>
       <LanguageSwitch />
     </header>
   );

@@ -18,6 +18,7 @@ const texts = translated(
     ago: "60 s ago",
     unknown: (viewer: string) => `thin line: unknown to ${viewer}`,
     now: "now",
+    peak: "peak",
     entries: "entries/s",
     writes: "writes/s",
   },
@@ -28,6 +29,7 @@ const texts = translated(
     ago: "60 秒前",
     unknown: (viewer) => `细线：${viewer} 不知其状态`,
     now: "现在",
+    peak: "峰值",
     entries: "条目/秒",
     writes: "写入/秒",
   },
@@ -40,7 +42,8 @@ export function LastMinute({ picture }: { readonly picture: Picture }): JSX.Elem
   const hasUnknown = lanes.some(({ changes }) => changes.some(({ role }) => role === "unknown"));
   const fromMs = timeMs - WINDOW_MS;
   const latest = bars.at(-1);
-  const highest = Math.max(1, ...bars.map(({ count }) => count));
+  const peak = Math.max(0, ...bars.map(({ count }) => count));
+  const unit = demo === undefined ? texts().entries : texts().writes;
   // Skip gaps in the future, which can appear if an election was timestamped by a skewed clock.
   const gaps = gapsOf(picture).filter((gap) => gap.untilMs > fromMs && gap.fromMs <= timeMs);
   // The midpoint of each gap, as a fraction of the chart's width.
@@ -54,12 +57,13 @@ export function LastMinute({ picture }: { readonly picture: Picture }): JSX.Elem
         {(place) => (
           <>
             <div class="bars">
+              {latest && <small>{`${texts().peak} ${formatNumber(peak)} ${unit}`}</small>}
               {bars.map(({ atMs, count }) => (
                 <span
                   key={atMs}
                   style={{
                     ...place({ fromMs: atMs, untilMs: atMs + 850 }),
-                    height: `${(100 * count) / highest}%`,
+                    height: `${(100 * count) / (peak || 1)}%`,
                   }}
                 />
               ))}
@@ -95,8 +99,7 @@ export function LastMinute({ picture }: { readonly picture: Picture }): JSX.Elem
           {hasUnknown && viewer !== undefined && ` · ${texts().unknown(viewer)}`}
         </span>
         {texts().now}
-        {latest &&
-          ` · ${formatNumber(latest.count)} ${demo === undefined ? texts().entries : texts().writes}`}
+        {latest && ` · ${formatNumber(latest.count)} ${unit}`}
       </p>
     </section>
   );
