@@ -35,7 +35,13 @@ export default defineConfig({
         FallbackContentNotice: "./src/site/FallbackContentNotice.astro",
       },
       expressiveCode: {
-        defaultProps: { frame: "none" },
+        defaultProps: {
+          frame: "none",
+          wrap: true,
+          hangingIndent: 4,
+          // Program output scrolls instead, because wrapping would scramble its columns.
+          overridesByLang: { text: { wrap: false } },
+        },
         styleOverrides: { borderRadius: "0.4rem", codeFontSize: "0.8125rem" },
       },
       // Index hyphens so that searching for `--data` doesn't match every page that mentions "data".

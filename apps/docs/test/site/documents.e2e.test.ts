@@ -44,16 +44,19 @@ const groupsOfPages = Map.groupBy(
   (path) => /^(guides|reference|packages|zh-cn)\b/.exec(path)?.[0] ?? "other",
 );
 
+/** Program output is allowed to scroll, unless it includes an install command. */
+const code = 'main pre:not([data-language="text"]), main pre:has-text("npm install")';
+
 for (const [group, paths] of groupsOfPages) {
-  browserTest(`no table has to be scrolled sideways on a phone or desktop: ${group}`, async () => {
+  browserTest(`tables fit any screen, and code fits a desktop: ${group}`, async () => {
     const page = await openPage("/guides/");
     const clipped: string[] = [];
     for (const path of paths) {
       await page.goto(`/${path}/`);
-      for (const width of [360, 1360]) {
+      for (const width of [360, 1280, 1360]) {
         await page.setViewportSize({ width, height: 900 });
         const excess = await page
-          .locator("html, main table")
+          .locator(width === 360 ? "html, main table" : `html, main table, ${code}`)
           .evaluateAll((all) => all.map((each) => each.scrollWidth - each.clientWidth));
         if (Math.max(...excess) > 0) clipped.push(`${path} at ${width} px: ${excess.join()}`);
       }
