@@ -14,7 +14,7 @@ export const english = {
   yourTurn: "Your turn",
   freeHint: "Click a node or the client to see what you can do.",
   kill: "Kill the leader",
-  restartAll: "Restart stopped nodes",
+  restartAll: "Restart nodes",
 
   cluster: "The cluster",
   legend: "Click the client, a node or a message to inspect or control it.",

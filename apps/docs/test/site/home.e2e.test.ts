@@ -35,3 +35,14 @@ browserTest("the home page says that Quorate is unreleased, and links to the FAQ
   await page.getByRole("link", { name: "FAQ" }).click();
   await page.waitForURL("/guides/faq/");
 });
+
+browserTest("on a phone, the animation's buttons share a row and the packages fit", async () => {
+  const page = await openPage("/", { width: 390, reducedMotion: "reduce" });
+  await page.locator(".showcase").waitFor();
+  const tops = await page
+    .locator(".showcase .buttons button")
+    .evaluateAll((all) => all.map((each) => each.getBoundingClientRect().top));
+  expect(new Set(tops).size).toBe(1);
+  const list = await page.locator("[aria-labelledby=packages] .panel").boundingBox();
+  expect(list?.height).toBeLessThan(844);
+});

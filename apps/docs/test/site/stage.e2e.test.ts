@@ -197,3 +197,10 @@ browserTest("a chapter loads at most 90 kB of compressed script", async () => {
   expect(bytes).toBeGreaterThan(10_000);
   expect(bytes).toBeLessThan(90_000);
 });
+
+browserTest("on a phone, the playground offers its cluster sizes first", async () => {
+  const page = await openPage("/playground/", { ...still, width: 390 });
+  const sizes = await page.locator(".scenes").boundingBox();
+  const story = await page.locator(".story").boundingBox();
+  expect(sizes?.y).toBeLessThan(story?.y ?? 0);
+});
