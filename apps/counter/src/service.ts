@@ -12,7 +12,11 @@ export type ServiceOptions = embedded.ServiceOptions<ServiceState>;
 /** A running counter service node. */
 export type RunningService = embedded.RunningService<ServiceState>;
 
-/** Starts a counter service node. Rejects with the same errors as `startNode` and `serve`. */
+/**
+ * Starts a counter service node. Rejects with the same errors as `startNode` and `serve`.
+ *
+ * @category Start here
+ */
 export function startService(options: ServiceOptions): Promise<RunningService> {
   return embedded.startService(definition, options);
 }

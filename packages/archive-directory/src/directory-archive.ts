@@ -35,6 +35,7 @@ const pathSchema = schema.is(
  * Returns an archive stored in the directory at `path`, which must already exist. Every node must
  * see the same directory, because each new leader picks up where the previous one left off.
  *
+ * @category Start here
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `path` is empty, is a URL, or isn't a string.
  * @example
  * await start({ state, archive: directoryArchive("/mnt/backups/shop"), archiveKey });

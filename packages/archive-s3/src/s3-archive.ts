@@ -24,6 +24,7 @@ import { uploadObject } from "./upload.ts";
 /**
  * Returns an archive stored in an existing S3 bucket. It doesn't connect until it's first used.
  *
+ * @category Start here
  * @param options An options object, or a URL such as `s3://shop/production?region=eu-west-1`.
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option or the URL is invalid.
  * @example

@@ -42,6 +42,7 @@ startConfiguredNode();
  * Databases opened from `:memory:`, a `Buffer`, or a file other than `QUORATE_DATABASE` aren't
  * replicated, and require the better-sqlite3 package to be installed.
  *
+ * @category Start here
  * @example
  * const db = new Database("shop.db");
  * db.prepare("insert into orders (item) values (?)").run("tea");

@@ -21,6 +21,7 @@ const NODE_FLUSH_MS = 1000;
  * exit code. Rejects with `QUORATE_OPTIONS_INVALID` or `QUORATE_STATE_INVALID` if the options are
  * invalid.
  *
+ * @category Start here
  * @example
  * await runCli({ name: "shop", version: "1.0.0", state: { carts } });
  */

@@ -55,6 +55,7 @@ type StateType<S> = Pick<State, "adminCommands"> & {
  * The type parameter describes the whole state, for example `{ counters: typeof counters }`. It's
  * only used for type checking, so the client doesn't need to load the state's code.
  *
+ * @category Start here
  * @example
  * import type { shop } from "./shop.ts";
  * const client = connect<typeof shop>({ endpoints: ["tcp://10.0.0.1:8201"] });
@@ -72,6 +73,8 @@ export function connect<S extends StateType<S>>(options: ConnectOptions): StateC
  * The client is pinned to the cluster that returns its first result. If it later reaches a
  * different cluster, such as one restored from a backup, all pending and future calls and watches
  * fail with `QUORATE_CLUSTER_CHANGED`.
+ *
+ * @category Start here
  */
 export class StateClient<S extends StateType<S>> implements AsyncDisposable {
   /**

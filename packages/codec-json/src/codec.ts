@@ -36,6 +36,7 @@ const tables: Readonly<Record<string, Fields>> = messageFields;
  * specific field is at fault, its name is in `details.field`. Decoded entries are copies, so they
  * don't share memory with the input.
  *
+ * @category Start here
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `maxBytes` isn't an integer of at least 1 KiB.
  */
 export function jsonCodec(options: JsonCodecOptions = {}): Codec {

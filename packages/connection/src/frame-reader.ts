@@ -21,7 +21,11 @@ const smallestBufferBytes = 1024;
  */
 const largePieceBytes = 32 * 1024;
 
-/** Parses frames from a single connection's byte stream. */
+/**
+ * Parses frames from a single connection's byte stream.
+ *
+ * @category Start here
+ */
 export class FrameReader {
   /**
    * The frame types and sizes that are currently allowed. Update this when the handshake completes.

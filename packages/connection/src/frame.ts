@@ -48,7 +48,11 @@ export function frameHeader(type: FrameType, payload: Uint8Array): Uint8Array {
   return header;
 }
 
-/** Builds a complete frame, consisting of the header followed by a copy of the payload. */
+/**
+ * Builds a complete frame, consisting of the header followed by a copy of the payload.
+ *
+ * @category Start here
+ */
 export function encodeFrame(type: FrameType, payload: Uint8Array = empty): Uint8Array {
   checkArgument(schema.text, "type", type);
   checkArgument(schema.bytes, "payload", payload);

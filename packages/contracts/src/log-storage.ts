@@ -96,6 +96,8 @@ export type LogStorageSupports = {
  *
  * Entries and their data are shared rather than copied, so neither the caller nor the store may
  * modify them.
+ *
+ * @category Start here
  */
 export type LogStorage = {
   readonly supports: LogStorageSupports;

@@ -28,6 +28,8 @@ export type SnapshotContent = Uint8Array | Iterable<Uint8Array>;
  * The state machine is free to retain, modify or reuse any bytes that it receives or returns.
  * Results must be plain data or errors; anything else fails the call with
  * `QUORATE_STATE_INVALID/result`.
+ *
+ * @category Start here
  */
 export type StateMachine<Query, QueryResult, Result> = {
   /**

@@ -7,6 +7,8 @@ import { markUrl } from "./mark.ts";
 /**
  * Returns a response containing a node's dashboard, with security headers set. The dashboard
  * fetches its data from the `v1/` routes, relative to its own URL.
+ *
+ * @category Start here
  */
 export function pageResponse(): Promise<Response> {
   return createResponse("node");

@@ -69,6 +69,8 @@ const longestSliceSteps = 32_000;
  *
  * Keys are searched round-robin, so one slow key won't prevent a violation from being found on
  * another. The check stops at the first violation.
+ *
+ * @category Start here
  */
 export function checkHistory<State>(
   history: readonly HistoryEvent[],

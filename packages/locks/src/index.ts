@@ -9,7 +9,7 @@
 
 export type { LocksCaller } from "./caller.ts";
 export type { JobOptions, JobRun, RunOptions, Work } from "./jobs/options.ts";
-export { Locks, locks } from "./locks.ts";
+export { locks, Locks } from "./locks.ts";
 export type { AcquireOptions, EveryOptions, Lock, LockOptions, LocksOptions } from "./locks.ts";
 export type { LocksState } from "./state/definition.ts";
 export type { ListOptions } from "./state/inputs.ts";

@@ -119,6 +119,7 @@ const schemas = {
  * Returns the locks API for a node, database or client, whose state must include `locks:
  * locks.state`. Throws `QUORATE_ARGUMENT_INVALID` if an argument is invalid.
  *
+ * @category Start here
  * @example
  * const lock = await locks(node).acquire("import", { ttlMs: 10_000 });
  * try {
@@ -143,6 +144,8 @@ locks.state = state;
  *
  * Lock names must be 1 to 256 characters long, and job names 1 to 240. All methods reject invalid
  * arguments with `QUORATE_ARGUMENT_INVALID`.
+ *
+ * @category Start here
  */
 export class Locks {
   /**

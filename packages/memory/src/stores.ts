@@ -44,6 +44,8 @@ export function memoryDisk(): MemoryDisk {
 /**
  * Creates an in-memory log store that keeps its data in `shared`, or in a private `MemoryDisk` if
  * that's omitted.
+ *
+ * @category Start here
  */
 export function memoryLogStorage(shared?: MemoryDisk): LogStorage {
   const disk = shared === undefined ? memoryDisk() : shared;

@@ -95,6 +95,8 @@ const networkOptions = schema.exactObject<MemoryNetworkOptions>({
  *
  * Messages aren't copied or measured, so there's no size limit. Messages between any two nodes
  * arrive in order, as long as `defer` runs its callbacks in order.
+ *
+ * @category Start here
  */
 export function memoryNetwork(options: MemoryNetworkOptions = {}): MemoryNetwork {
   check(networkOptions, {

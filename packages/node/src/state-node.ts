@@ -117,7 +117,11 @@ export type DatabaseNode = Omit<
   "call" | "batch" | "read" | "watch" | "changes" | "state"
 >;
 
-/** A running node in a cluster with replicated state. Use `startNode` to create one. */
+/**
+ * A running node in a cluster with replicated state. Use `startNode` to create one.
+ *
+ * @category Start here
+ */
 export class StateNode<S extends State> implements AsyncDisposable {
   /**
    * Runs the state's commands. A call resolves with the command's result once it has been

@@ -16,6 +16,7 @@ import type { StartOptions } from "./options.ts";
  * released. Rejects with `QUORATE_OPTIONS_INVALID` if an option is unknown, invalid or conflicts
  * with another, or with the underlying error if the storage or a port can't be opened.
  *
+ * @category Start here
  * @example
  * const node = await start({ state: { counters } });
  * await node.ready();

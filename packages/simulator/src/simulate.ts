@@ -26,6 +26,8 @@ const code = schema.object({ stateMachine: schema.callback, workload: schema.cal
  * Runs are deterministic: the same options produce exactly the same events, as long as the state
  * machine and workload depend only on their arguments. Rejects with a `SimulationFailure` if a
  * property is violated, or with `QUORATE_OPTIONS_INVALID` if the options are invalid.
+ *
+ * @category Start here
  */
 export async function simulate<Query, QueryResult, Result>(
   options: SimulationOptions<Query, QueryResult, Result>,

@@ -100,6 +100,8 @@ const batchStatements = schema.listOf(
  * Failed calls reject with a `QuorateError`, whose `outcome` tells you whether a write may have
  * taken effect. SQLite errors keep their usual name as the code, such as
  * `SQLITE_CONSTRAINT_UNIQUE`.
+ *
+ * @category Start here
  */
 export class Database<S extends State = State>
   implements Queries<StateCallOptions>, AsyncDisposable

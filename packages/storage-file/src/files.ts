@@ -15,6 +15,7 @@ export type Files = {
  * Returns a log storage and a snapshot store for one node. Both use `directory`, which is created
  * if it doesn't exist. Takes the same options as `fileLogStorage`.
  *
+ * @category Start here
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `directory` or an option is invalid.
  * @example
  * await RaftNode.start({ storage: files("./data"), … });

@@ -8,6 +8,7 @@ import { sqliteSnapshotStore } from "./snapshots/snapshot-store.ts";
  * Returns a log storage and a snapshot store for one node. Both use `directory`, which is created
  * if it doesn't exist. Takes the same options as `sqliteLogStorage`.
  *
+ * @category Start here
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `directory` or an option is invalid.
  * @example
  * await start({ state, storage: sqlite("./data") });

@@ -80,6 +80,7 @@ export type NatsTransport = Transport & {
  * If the connection closes or the other node is found after `start` has resolved, the transport
  * emits the same error in a `transportFailed` event, which stops the node.
  *
+ * @category Start here
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if an option is out of range, or if a broker has a
  *   non-loopback address and `subjectPrefix` isn't set.
  */

@@ -93,6 +93,7 @@ export type TcpOptions = Omit<TcpTransportOptions, "listen" | "peers"> & {
  * The factory throws `QUORATE_OPTIONS_INVALID` if the address is malformed, and can also throw any
  * of the errors that `tcpTransport` does.
  *
+ * @category Start here
  * @example
  * const members = { a: "10.0.0.1:7100", b: "10.0.0.2:7100", c: "10.0.0.3:7100" };
  * await startNode({ members, transport: tcp({ codec, secret }), … });

@@ -1,10 +1,10 @@
 // Collects each package's public API and assigns every declaration a single canonical location in
 // the reference.
 import { basename } from "node:path/posix";
-import { docOf } from "./doc-comments.ts";
-import { type Declaration, exportsOf } from "./modules.ts";
+import { docOf, isStartingPoint } from "./doc-comments.ts";
+import { type Declaration, exportsOf, valuesOf } from "./modules.ts";
 import { type Package, publishedPackages } from "./packages.ts";
-import { documentedMembers, publicParts, signatureOf, type Token } from "./signatures.ts";
+import { outlineOf, publicParts, type Token } from "./signatures.ts";
 import { sourceAt } from "./syntax.ts";
 import type { Part, Term } from "./terms.ts";
 
@@ -32,10 +32,27 @@ export const apiPackages = packages
   .filter(({ entryPoints }) => entryPoints.size > 0)
   .toSorted((a, b) => Number(b.name === "quorate") - Number(a.name === "quorate"));
 
+const entryFiles = apiPackages.flatMap(({ entryPoints }) => [...entryPoints.values()]);
+const values = new Set(entryFiles.map(sourceAt).flatMap(valuesOf));
 const places = placeDeclarations();
 
 export function apiPath({ folder }: Package): string {
   return `reference/api/${basename(folder)}`;
+}
+
+/**
+ * Returns the exports that a package's page opens with, even if another package defines them.
+ * Values come before types, and the package's own declarations before the ones it re-exports.
+ */
+export function startingPointsOf({ name, entryPoints }: Package): Place[] {
+  const exported = exportsOf(sourceAt(entryPoints.get(name) ?? "")).values();
+  const marked = [...new Set(exported)].filter(({ parts, source }) =>
+    parts.some(({ statement }) => isStartingPoint(statement, source)),
+  );
+  const isType = (place: Place) => Number(!values.has(place.declaration));
+  const isForeign = (place: Place) => Number(place.owner.name !== name);
+  const found = marked.flatMap((declaration) => places.get(declaration) ?? []);
+  return found.toSorted((a, b) => isType(a) - isType(b) || isForeign(a) - isForeign(b));
 }
 
 /** Returns the declarations that are documented on a package's page, sorted by name. */
@@ -54,13 +71,12 @@ export function reexportsOf(entryPoint: string, file: string): Part[] {
   return parts.toSorted((a, b) => a.text.localeCompare(b.text, "en"));
 }
 
-export function explain(declaration: Declaration): Explanation {
+export function explain(declaration: Declaration, isValue = values.has(declaration)): Explanation {
   const { source } = declaration;
-  const parts = publicParts(declaration);
-  const docs = parts.map(({ statement }) => docOf(statement, source));
-  const members = parts.flatMap(({ node }) => documentedMembers(node, source));
+  const docs = publicParts(declaration).map(({ statement }) => docOf(statement, source));
+  const { tokens, members } = outlineOf(declaration, isValue);
   return {
-    signature: tokensOf(declaration).map(partOf),
+    signature: tokens.map(partOf),
     doc: docs.join("\n\n"),
     members: members.map(([name, description]) => ({ name, description })),
   };
@@ -69,14 +85,6 @@ export function explain(declaration: Declaration): Explanation {
 export function partOf({ text, target }: Token): Part {
   const place = target && places.get(target);
   return { text, link: place && `${apiPath(place.owner)}#${place.anchor}` };
-}
-
-function tokensOf(declaration: Declaration): Token[] {
-  const signatures = publicParts(declaration).map(({ node }) => [
-    { text: "\n" },
-    ...signatureOf(node, declaration.source),
-  ]);
-  return signatures.flat().slice(1);
 }
 
 function placeDeclarations(): Map<Declaration, Place> {
@@ -94,7 +102,8 @@ function placeDeclarations(): Map<Declaration, Place> {
 
   const exported = apiPackages.flatMap((owner) =>
     [...owner.entryPoints].flatMap(([entryPoint, file]) =>
-      Array.from(exportsOf(sourceAt(file)), ([name, declaration]) => {
+      Array.from(exportsOf(sourceAt(file)), ([exportedName, declaration]) => {
+        const name = exportedName === "default" ? declaration.name : exportedName;
         return { declaration, name, owner, entryPoint };
       }),
     ),
@@ -108,7 +117,7 @@ function placeDeclarations(): Map<Declaration, Place> {
   // Add the unexported types that signatures refer to. Iterating over a Map also visits entries
   // that are added along the way, so this finds indirect references too.
   for (const [declaration, { owner }] of found) {
-    for (const { target } of tokensOf(declaration)) {
+    for (const { target } of outlineOf(declaration, values.has(declaration)).tokens) {
       if (target !== undefined) add(target, target.name, ownerOf(target) ?? owner);
     }
   }

@@ -6,7 +6,7 @@ import type { Source } from "./syntax.ts";
 export function docOf(node: Node, source: Source): string {
   const text = commentOf(node, source)?.value.replaceAll(/^[ \t]*\* ?/gm, "") ?? "";
   const linked = text.replaceAll(/\{@link ([^}]+)\}/g, "`$1`");
-  const blocks = linked.split(/^(?=@\w)/m);
+  const blocks = linked.split(/^(?=@\w)/m).filter((block) => !block.startsWith("@category"));
   return blocks
     .map((block) => markdownOf(block.trim()))
     .join("\n\n")
@@ -16,6 +16,11 @@ export function docOf(node: Node, source: Source): string {
 /** Returns true if a member is marked as being for Quorate's own packages only. */
 export function isInternal(node: Node, source: Source): boolean {
   return /@internal\b/.test(commentOf(node, source)?.value ?? "");
+}
+
+/** Returns true if a declaration is marked as one that its API page should open with. */
+export function isStartingPoint(node: Node, source: Source): boolean {
+  return /@category Start here\b/.test(commentOf(node, source)?.value ?? "");
 }
 
 function commentOf({ start }: Node, { comments, text }: Source): Comment | undefined {

@@ -44,6 +44,21 @@ export function exportsOf(source: Source): Names {
   }
 }
 
+/** Returns the declarations that a file exports at run time, rather than only as types. */
+export function valuesOf(source: Source): Declaration[] {
+  return source.program.body.flatMap((statement) => {
+    if (statement.type === "ExportAllDeclaration" && statement.exportKind !== "type") {
+      const target = sourceOf(statement.source.value, source);
+      return target === undefined ? [] : valuesOf(target);
+    }
+    if (statement.type !== "ExportNamedDeclaration" || statement.exportKind === "type") return [];
+    const listed = statement.specifiers.filter(({ exportKind }) => exportKind !== "type");
+    const listedNames = listed.map((specifier) => nameOf(specifier.exported) ?? "");
+    const names = [...namesDeclaredBy(statement.declaration), ...listedNames];
+    return names.flatMap((name) => exportsOf(source).get(name) ?? []);
+  });
+}
+
 /**
  * Resolves `name` or `module.name` in a file's top-level scope. Returns undefined if the name is
  * declared outside Quorate.
@@ -63,9 +78,14 @@ export function resolve(name: string, source: Source): Declaration | undefined {
 }
 
 function exportsAt(specifier: string, importer: Source): Names {
+  const source = sourceOf(specifier, importer);
+  return source === undefined ? new Map() : exportsOf(source);
+}
+
+function sourceOf(specifier: string, importer: Source): Source | undefined {
   const isRelative = specifier.startsWith(".");
   const path = isRelative ? join(dirname(importer.path), specifier) : entryFiles.get(specifier);
-  return path === undefined ? new Map() : exportsOf(sourceAt(path));
+  return path === undefined ? undefined : sourceAt(path);
 }
 
 function declarationsIn(source: Source): Names {

@@ -1,6 +1,6 @@
 // Reduces a declaration to its public signature by stripping function bodies, comments and private
 // members. The compiler could do this for us, but we'd have to build every package first.
-import type { Node } from "oxc-parser";
+import type { Class, ClassElement, Node } from "oxc-parser";
 import { docOf, isInternal } from "./doc-comments.ts";
 import { type Declaration, resolve } from "./modules.ts";
 import { childrenOf, nameOf, type Source } from "./syntax.ts";
@@ -9,6 +9,12 @@ import { childrenOf, nameOf, type Source } from "./syntax.ts";
 export interface Token {
   readonly text: string;
   readonly target?: Declaration | undefined;
+}
+
+/** A declaration's signature, and the name and doc comment of each documented member. */
+interface Outline {
+  readonly tokens: Token[];
+  readonly members: [string, string][];
 }
 
 interface Span {
@@ -28,12 +34,26 @@ export function publicParts({ parts }: Declaration): Declaration["parts"] {
   return parts.filter(({ node }) => !hasOverloads || node.type !== "FunctionDeclaration");
 }
 
+/**
+ * Returns what the reference shows of a declaration. If a class isn't exported as a value, users
+ * can't construct it or use it with `instanceof`, so it's shown as an interface.
+ */
+export function outlineOf(declaration: Declaration, isValue: boolean): Outline {
+  const { source } = declaration;
+  const outlines = publicParts(declaration).map(({ node }) => {
+    if (node.type === "ClassDeclaration" && !isValue) return interfaceOf(node, source);
+    return { tokens: signatureOf(node, source), members: documentedMembers(node, source) };
+  });
+  const lines = outlines.flatMap(({ tokens }) => [{ text: "\n" }, ...tokens]);
+  return { tokens: lines.slice(1), members: outlines.flatMap(({ members }) => members) };
+}
+
 /** Returns the public signature of a declaration, member or type. */
-export function signatureOf(node: Node, source: Source): Token[] {
+export function signatureOf(node: Node, source: Source, extraEdits: Edit[] = []): Token[] {
   const comments = source.comments
     .filter(({ start }) => node.start <= start && start < node.end)
     .map((comment) => removal(comment, source));
-  const edits = [...editsOf(node, source), ...comments].toSorted(
+  const edits = [...extraEdits, ...editsOf(node, source), ...comments].toSorted(
     (a, b) => a.start - b.start || b.end - a.end,
   );
   const tokens: Token[] = [];
@@ -49,11 +69,27 @@ export function signatureOf(node: Node, source: Source): Token[] {
   return compact.filter(({ text }) => text !== "");
 }
 
+/** Presents a class as an interface, without its constructor and static members. */
+function interfaceOf(node: Class, source: Source): Outline {
+  const isHidden = (member: ClassElement) =>
+    "key" in member && (member.static || nameOf(member.key) === "constructor");
+  const removals = node.body.body.filter(isHidden).map((member) => removal(member, source));
+  const tokens = signatureOf(node, source, removals).map(({ text, target }) => ({
+    text: text
+      .replace(/^class /, "interface ")
+      .replace(/\s+implements /, node.superClass ? ", " : " extends ")
+      .replaceAll(/(?<=\n +)async \*?/g, ""),
+    target,
+  }));
+  const body = { ...node.body, body: node.body.body.filter((member) => !isHidden(member)) };
+  return { tokens, members: documentedMembers(body, source) };
+}
+
 /**
  * Returns the members that have doc comments. Nested members get dotted names, such as
  * `timing.heartbeatMs`.
  */
-export function documentedMembers(node: Node, source: Source, prefix = ""): [string, string][] {
+function documentedMembers(node: Node, source: Source, prefix = ""): [string, string][] {
   return visibleChildren(node, source).flatMap((child) => {
     if (!("key" in child)) {
       const doc = node.type === "TSUnionType" ? docOf(child, source) : "";
@@ -118,7 +154,8 @@ function isHiddenMember(node: Node, source: Source): boolean {
   if (node.type === "StaticBlock") return true;
   if (!("key" in node)) return false;
   const isPrivate = "accessibility" in node && node.accessibility === "private";
-  return isPrivate || node.key.type === "PrivateIdentifier" || isInternal(node, source);
+  if (isPrivate || node.key.type === "PrivateIdentifier") return true;
+  return isInternal(node, source) || textOf(node.key, source) === "Symbol.toStringTag";
 }
 
 /** Deletes a span along with its leading whitespace, so that it doesn't leave a blank line. */

@@ -33,3 +33,13 @@ browserTest("the sidebar lists every reference page in one group", async () => {
   expect(links).toEqual(expect.arrayContaining(["API", "Errors", "Metrics and alerts"]));
   expect(links.filter((text) => /metrics|configuration|options/i.test(text))).toHaveLength(3);
 });
+
+for (const width of [390, 1280, 1360]) {
+  browserTest(`RaftNode is on the first screen of its API page at ${width} px`, async () => {
+    const page = await openPage("/reference/api/raft/", { width });
+    const entries = page.locator("main h3");
+    expect((await entries.allInnerTexts()).slice(0, 2)).toEqual(["RaftNode", "StateMachine"]);
+    const bottom = await entries.first().evaluate((each) => each.getBoundingClientRect().bottom);
+    expect(bottom).toBeLessThan(page.viewportSize()?.height ?? 0);
+  });
+}

@@ -52,6 +52,7 @@ import { declareCompactLaws, declareWriteLaws } from "./writes.ts";
  * process so that the suite can kill them and inject disk failures. Optional settings enable
  * further fault tests.
  *
+ * @category Start here
  * @example
  * logStorageConformance({ describe, test, after }, {
  *   name: "my storage",

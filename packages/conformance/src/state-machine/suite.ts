@@ -39,6 +39,7 @@ const MAX_ENTRIES = 60;
 /**
  * Registers the tests that every `StateMachine` must pass.
  *
+ * @category Start here
  * @example
  * stateMachineConformance({ describe, test }, {
  *   name: "my state machine",

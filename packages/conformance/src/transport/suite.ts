@@ -43,6 +43,7 @@ import { assertOnlyMarkers, heartbeat, type TestNode, usualIdentity } from "./te
  * 127.0.0.1. Any uncaught exception or unhandled rejection fails the test that's running at the
  * time.
  *
+ * @category Start here
  * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if a `hasNo…` option is set to anything other
  *   than a string giving the reason.
  * @example

@@ -34,6 +34,8 @@ export type ApplicationResult = SimulationResult & { readonly faults: Applicatio
  * The same options always produce the same run. Rejects with a `SimulationFailure` if a property is
  * violated, or with `QUORATE_OPTIONS_INVALID` if the options are invalid. Failing runs aren't
  * shrunk.
+ *
+ * @category Start here
  */
 export function simulateApplication<const R extends Releases, Final extends number = Latest<R>>(
   options: ReleasesOptions<R, Final>,

@@ -148,6 +148,7 @@ type NotOneDefinition = {
  *
  * Throws `QUORATE_OPTIONS_INVALID` if the definition has an invalid or unknown property.
  *
+ * @category Start here
  * @example
  * const counters = defineState({
  *   tables: { counters: table<number>("counters") },

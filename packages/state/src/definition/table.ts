@@ -141,6 +141,7 @@ export type ValueOf<T> = T extends Table<infer Value> ? Value : never;
  * Declares a table. `name` identifies the table's records across releases, so keep it the same even
  * if you rename the variable. Names starting with `quorate.` are reserved.
  *
+ * @category Start here
  * @example
  * const stock = table<{ readonly count: number }>("stock");
  */
