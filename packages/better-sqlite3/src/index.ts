@@ -48,6 +48,7 @@ startConfiguredNode();
  * db.prepare("insert into orders (item) values (?)").run("tea");
  */
 const Database: DatabaseConstructor = createConstructor(loadOriginal);
+/** @hidden */
 type Database = ReplicatedDatabase;
 
 function loadOriginal(): DatabaseConstructor {
@@ -66,6 +67,8 @@ function loadOriginal(): DatabaseConstructor {
 
 /**
  * Mirrors the namespace in `@types/better-sqlite3`, so that existing type annotations still work.
+ *
+ * @hidden
  */
 // oxlint-disable-next-line typescript/no-namespace
 declare namespace Database {

@@ -1,7 +1,6 @@
 // The building blocks for defining a replicated state. This entry point also works in browsers.
 
 export { codeOf, isQuorateError, QuorateError } from "@quorate/contracts";
-export * from "@quorate/locks";
 export {
   checked,
   defineState,
@@ -28,3 +27,4 @@ export type {
   WritableTable,
   WritableTables,
 } from "@quorate/state";
+export * from "@quorate/locks";

@@ -18,6 +18,11 @@ export function isInternal(node: Node, source: Source): boolean {
   return /@internal\b/.test(commentOf(node, source)?.value ?? "");
 }
 
+/** Returns true if a declaration is public, but would only clutter the reference. */
+export function isHidden(node: Node, source: Source): boolean {
+  return /@hidden\b/.test(commentOf(node, source)?.value ?? "");
+}
+
 /** Returns true if a declaration is marked as one that its API page should open with. */
 export function isStartingPoint(node: Node, source: Source): boolean {
   return /@category Start here\b/.test(commentOf(node, source)?.value ?? "");

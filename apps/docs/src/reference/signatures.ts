@@ -1,7 +1,7 @@
 // Reduces a declaration to its public signature by stripping function bodies, comments and private
 // members. The compiler could do this for us, but we'd have to build every package first.
 import type { Class, ClassElement, Node } from "oxc-parser";
-import { docOf, isInternal } from "./doc-comments.ts";
+import { docOf, isHidden, isInternal } from "./doc-comments.ts";
 import { type Declaration, resolve } from "./modules.ts";
 import { childrenOf, nameOf, type Source } from "./syntax.ts";
 
@@ -28,10 +28,14 @@ type Edit = Span & Token;
 /** A constant without a type annotation is shown with its value, up to this many lines. */
 const MAX_VALUE_LINES = 30;
 
-/** Returns a declaration's parts, omitting the implementation signature if it has overloads. */
-export function publicParts({ parts }: Declaration): Declaration["parts"] {
-  const hasOverloads = parts.some(({ node }) => node.type === "TSDeclareFunction");
-  return parts.filter(({ node }) => !hasOverloads || node.type !== "FunctionDeclaration");
+/**
+ * Returns a declaration's parts, omitting any that are tagged `@hidden`, and the implementation
+ * signature if it has overloads.
+ */
+export function publicParts({ parts, source }: Declaration): Declaration["parts"] {
+  const shown = parts.filter(({ statement }) => !isHidden(statement, source));
+  const hasOverloads = shown.some(({ node }) => node.type === "TSDeclareFunction");
+  return shown.filter(({ node }) => !hasOverloads || node.type !== "FunctionDeclaration");
 }
 
 /**
@@ -71,9 +75,9 @@ export function signatureOf(node: Node, source: Source, extraEdits: Edit[] = [])
 
 /** Presents a class as an interface, without its constructor and static members. */
 function interfaceOf(node: Class, source: Source): Outline {
-  const isHidden = (member: ClassElement) =>
+  const needsClass = (member: ClassElement) =>
     "key" in member && (member.static || nameOf(member.key) === "constructor");
-  const removals = node.body.body.filter(isHidden).map((member) => removal(member, source));
+  const removals = node.body.body.filter(needsClass).map((member) => removal(member, source));
   const tokens = signatureOf(node, source, removals).map(({ text, target }) => ({
     text: text
       .replace(/^class /, "interface ")
@@ -81,7 +85,7 @@ function interfaceOf(node: Class, source: Source): Outline {
       .replaceAll(/(?<=\n +)async \*?/g, ""),
     target,
   }));
-  const body = { ...node.body, body: node.body.body.filter((member) => !isHidden(member)) };
+  const body = { ...node.body, body: node.body.body.filter((member) => !needsClass(member)) };
   return { tokens, members: documentedMembers(body, source) };
 }
 

@@ -55,11 +55,20 @@ test.each(apiPackages)("$name tags one of its own exports `@category Start here`
 test.each([
   ["@quorate/raft", ["RaftNode", "StateMachine"]],
   ["@quorate/sqlite", ["openDatabase", "Database"]],
-  ["@quorate/better-sqlite3", ["Database"]],
+  ["@quorate/better-sqlite3", ["Database", "Database"]],
+  [
+    "quorate",
+    ["start", "defineState", "table", "locks", "Locks", "connect", "StateNode", "StateClient"],
+  ],
   ["@quorate/locks", ["locks", "Locks"]],
 ])("the page for %s opens with %j", (name, expected) => {
   const places = apiPackages.filter((each) => each.name === name).flatMap(startingPointsOf);
   expect(places.map((place) => place.name)).toEqual(expected);
+});
+
+test("a part of a declaration that's tagged `@hidden` is left out", () => {
+  const text = "export const A: B = b;\n/** @hidden */\nexport type A = C;";
+  expect(explained(text)).toMatchObject({ code: "const A: B;", doc: "" });
 });
 
 test.each([

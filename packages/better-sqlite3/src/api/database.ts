@@ -23,7 +23,11 @@ import { type Body, type Transaction, transactionOf } from "./transaction.ts";
 
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 
-/** A connection to a replicated database, with the same methods as better-sqlite3's `Database`. */
+/**
+ * A connection to a replicated database, with the same methods as better-sqlite3's `Database`.
+ *
+ * @category Start here
+ */
 export class Database {
   readonly name: string;
   readonly memory: boolean = false;
