@@ -104,17 +104,43 @@ test("a node reports its metrics, health and events", async () => {
   );
 });
 
-test("the process exits once a node has failed, but not when it's closed", async () => {
-  const [n1, n2] = await guide.startCluster();
-  const process = { exit: vi.fn<(code: number) => void>() };
-  const watch = (node: SumNode) => guide.run('"failed"', { node, process });
+/** Starts the guide's code for fatal errors, and returns what it does to the process. */
+function watchForFailure(node: SumNode) {
+  const calls: string[] = [];
+  const process = { exit: (code: number) => calls.push(`exit ${code}`) };
+  const watching = Promise.withResolvers<void>();
+  const watched = {
+    ready: () => node.ready(),
+    status() {
+      watching.resolve();
+      return node.status();
+    },
+    close: () => node.close().finally(() => calls.push("closed")),
+  };
+  const running = guide.run('"failed"', { node: watched, process, console: { error() {} } });
+  return { watching: watching.promise, calls: running.then(() => calls) };
+}
 
-  await Promise.all([watch(n1), n1.close()]);
-  expect(process.exit).not.toHaveBeenCalled();
+const diskFailure = new QuorateError({ code: "QUORATE_STORAGE_FAILED", message: "disk failed" });
 
-  n2.fail(new QuorateError({ code: "QUORATE_STORAGE_FAILED", message: "the disk failed" }));
-  await watch(n2);
-  expect(process.exit).toHaveBeenCalledExactlyOnceWith(1);
+test.each(["starting", "running"])("a node that fails while %s ends the process", async (phase) => {
+  const [n1] = await guide.startCluster();
+  const { watching, calls } = watchForFailure(n1);
+  if (phase === "running") await watching;
+
+  n1.fail(diskFailure);
+
+  expect(await calls).toEqual(["closed", "exit 1"]);
+});
+
+test("closing a node doesn't end the process", async () => {
+  const [n1] = await guide.startCluster();
+  const { watching, calls } = watchForFailure(n1);
+  await watching;
+
+  await n1.close();
+
+  expect(await calls).toEqual([]);
 });
 
 test("nodes connect with the certificates that OpenSSL issued", async () => {
