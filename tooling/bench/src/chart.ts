@@ -29,7 +29,8 @@ export function chartOf(rows: readonly ChartRow[]): string {
   );
   const lines = [
     `<text x="16">Each bar is Quorate's result divided by the other system's, on a logarithmic ` +
-      `scale. Quorate is ahead in <tspan fill="${colours.ahead}" font-weight="700">green</tspan> ` +
+      `scale up to ${2 ** (MAX_BAR_WIDTH / PIXELS_PER_DOUBLING)}×. ` +
+      `Quorate is ahead in <tspan fill="${colours.ahead}" font-weight="700">green</tspan> ` +
       `and behind in <tspan fill="${colours.behind}" font-weight="700">orange</tspan>.</text>`,
     ...section("Throughput (higher is better)", rates),
     ...section("Latency and resource usage (lower is better)", costs),

@@ -61,18 +61,17 @@ export function writeReport(run: Run): void {
  */
 export function describeRuns(runs: readonly Run[]): string {
   const bySection = Map.groupBy(rowsOf(runs), ({ heading }) => heading);
-  const tables = [...bySection].map(([heading, rows]) => tableOf(heading, rows));
+  const tables = [...bySection].map(([heading, rows]) => `## ${heading}\n\n${tableOf(rows)}`);
   const list = runs.map(
     ({ conditions }, at) => `${at + 1}. ${conditions.replaceAll("\n", "\n   ")}`,
   );
-  const legend = "The numbers in the Run column refer to these benchmark runs:";
-  return [...tables, legend, list.join("\n")].join("\n\n");
+  return [...tables, "## Runs", list.join("\n")].join("\n\n");
 }
 
 /** Formats one section's table, leaving out any column that would be empty. */
-function tableOf(heading: string, rows: readonly ReportRow[]): string {
+function tableOf(rows: readonly ReportRow[]): string {
   const columns = [
-    [heading, ...rows.map(({ title }) => title)],
+    ["Workload", ...rows.map(labelOf)],
     ["One host", ...rows.map(({ plain }) => cellOf(plain))],
     ["Simulated deployment", ...rows.map(({ delayed }) => cellOf(delayed))],
     ["Compared with", ...rows.map(({ plain, delayed }) => (plain ?? delayed)?.other?.label ?? "")],
@@ -83,11 +82,15 @@ function tableOf(heading: string, rows: readonly ReportRow[]): string {
   return markdown(Array.from({ length: 1 + rows.length }, (_, at) => lineAt(at)));
 }
 
+function labelOf({ title, plain, delayed }: ReportRow): string {
+  return `${title} (${(plain ?? delayed)?.unit})`;
+}
+
 function cellOf(figure: Figure | undefined): string {
   if (figure === undefined) return "";
-  const { unit, value, other, ratio } = figure;
-  if (other === undefined) return `${short(value)} ${unit}`;
-  const values = `${short(value)} vs. ${short(other.value)} ${unit}`;
+  const { value, other, ratio } = figure;
+  if (other === undefined) return short(value);
+  const values = `${short(value)} vs. ${short(other.value)}`;
   return ratio === undefined ? values : `**${short(ratio)}×** (${values})`;
 }
 

@@ -53,11 +53,15 @@ test("a run replaces only the rows of which it has measured both sides", () => {
     figures: again,
   });
 
-  expect(describeRuns(runs).split("\n").slice(2)).toEqual([
-    "| 512 KiB writes, 8 in flight | **0.75×** (3 vs. 4 /s) | etcd | 2 |",
-    "| Linearizable reads, 256 in flight | **4×** (8 vs. 2 /s) | etcd | 1 |",
+  expect(describeRuns(runs).split("\n")).toEqual([
+    "## Key-value storage",
     "",
-    "The numbers in the Run column refer to these benchmark runs:",
+    "| Workload | One host | Compared with | Run |",
+    "| --- | --- | --- | --- |",
+    "| 512 KiB writes, 8 in flight (/s) | **0.75×** (3 vs. 4) | etcd | 2 |",
+    "| Linearizable reads, 256 in flight (/s) | **4×** (8 vs. 2) | etcd | 1 |",
+    "",
+    "## Runs",
     "",
     "1. May",
     "2. June",
@@ -74,9 +78,7 @@ test("a run with delays only replaces earlier results that had delays", () => {
   const runs = withRun(earlier, { ...run("July", 6), hasDelays: true });
 
   expect(runs.map(({ conditions }) => conditions)).toEqual(["May", "July"]);
-  expect(describeRuns(runs)).toContain(
-    "| **4×** (8 vs. 2 /s) | **3×** (6 vs. 2 /s) | etcd | 1, 2 |",
-  );
+  expect(describeRuns(runs)).toContain("| **4×** (8 vs. 2) | **3×** (6 vs. 2) | etcd | 1, 2 |");
 });
 
 test("`chart` selects both sides of every comparison with another system, and nothing else", () => {
