@@ -23,7 +23,7 @@ import type { Run } from "./runs.ts";
 
 // Exit via `process.exit` so that the exit handlers stop the servers and remove temporary
 // directories.
-for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => process.exit(1));
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit(1));
 
 const options = await readArguments();
 if (options.against === undefined) {

@@ -12,7 +12,7 @@ import { measure, type Series, summarise } from "./measure.ts";
 
 // Exit via `process.exit` so that the exit handlers stop the servers and remove temporary
 // directories.
-for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => process.exit(1));
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit(1));
 
 const options = await readArguments();
 assert(options.json !== undefined, "`--json FILE` is required");

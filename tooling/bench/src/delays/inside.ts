@@ -15,7 +15,7 @@ export interface Request extends Pick<Options, "runs" | "sampleMs" | "keys" | "d
 
 // Exit via `process.exit` so that the exit handlers stop the servers and remove temporary
 // directories.
-for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => process.exit(1));
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit(1));
 
 const request: Request = JSON.parse(process.argv[2] ?? "");
 const known = [...(await loadBenchmarks(request)), ...singleWriteProbes];
