@@ -132,9 +132,7 @@ export type StartOptions<S extends State> = OwnOptions &
 
 const { anyObject, is, listOf, object, text } = schema;
 
-const ADAPTER_HINT =
-  "call the adapter's factory and pass the result, as in `codec: msgpackCodec()` or " +
-  "`transport: nats({ servers })`";
+const CALL_FACTORY = "call the adapter's factory and pass the result";
 export const NEW_SECRET =
   "generate a secret with `openssl rand -base64 32` and set it as QUORATE_SECRET on every node";
 
@@ -209,9 +207,9 @@ export const startOptions: OptionTable<keyof StartOptions<State>> = {
   }),
   transport: {
     check: is("a transport or a function", (value) => Object(value) === value),
-    hint: ADAPTER_HINT,
+    hint: `remove this option to use TCP, or ${CALL_FACTORY}, as in \`nats({ servers })\``,
   },
-  codec: { check: anyObject, hint: ADAPTER_HINT },
+  codec: { check: anyObject, hint: `${CALL_FACTORY}, as in \`msgpackCodec()\`` },
 };
 
 /** Splits a comma-separated string, which is how lists are passed in environment variables. */

@@ -69,6 +69,7 @@ test.each<[object, RegExp, RegExp]>([
     /"A" isn't one of the names in `members` \("a"\)/,
     /correct `id`/,
   ],
+  [{ ...named, transport: "tcp" }, /transport must be/, /remove this option to use TCP/],
   [{ codec: "json" }, /codec must be an object/, /adapter/],
   [{ peers, secret, bootstrapUntil: "tomorrow" }, /bootstrapUntil must be a date/, /./],
   [{ data: import.meta.filename }, /`data`.* is a file/, /directory path/],

@@ -16,7 +16,7 @@ export type Tools = {
   /** A sentence about which directories `restore` can write to. */
   readonly restoreTarget: string;
   readonly listArchive: string;
-  /** True if users call `RaftNode` themselves, which lets them pass `forward: true`. */
+  /** True if users call `propose` and `query` themselves, so they can pass `forward: true`. */
   readonly hasForwardOption: boolean;
   /** Replaces an error's default hint with one that suits these tools. Returns the same error. */
   readonly withHint: <Thrown>(error: Thrown) => Thrown;

@@ -2,9 +2,14 @@
 import { expect, onTestFinished, test } from "vitest";
 import { TestCluster, type TestNode, type TestOptions, word } from "../support/cluster.ts";
 
-const calls = Object.entries<(node: TestNode) => Promise<unknown>>({
+type Call = (node: TestNode) => Promise<unknown>;
+
+const dataCalls = Object.entries<Call>({
   propose: (node) => node.propose(word("a")),
   query: (node) => node.query("all"),
+});
+/** Users of every product make these calls themselves, through `node.raft`. */
+const adminCalls = Object.entries<Call>({
   changeMembership: (node) => node.changeMembership([{ type: "addLearner", id: "n4" }]),
   transferLeadership: (node) => node.transferLeadership(),
 });
@@ -16,18 +21,28 @@ async function startCluster(options: TestOptions) {
   return { clock: cluster.clock, ...(await cluster.roles()) };
 }
 
-test.each(calls)("%s suggests forwarding to a library user", async (_, call) => {
-  const { clock, follower, leaderId } = await startCluster({});
-  await expect(clock.settle(call(follower))).rejects.toMatchObject({
-    code: "QUORATE_NOT_LEADER",
-    hint: `send the request to node "${leaderId}", or pass \`forward: true\``,
-  });
-});
+test.each([...dataCalls, ...adminCalls])(
+  "%s suggests forwarding to a library user",
+  async (_, call) => {
+    const { clock, follower, leaderId } = await startCluster({});
+    await expect(clock.settle(call(follower))).rejects.toMatchObject({
+      code: "QUORATE_NOT_LEADER",
+      hint: `send the request to node "${leaderId}", or pass \`forward: true\``,
+    });
+  },
+);
 
-test.each(calls)("%s doesn't suggest it to users of the other products", async (_, call) => {
+test.each(dataCalls)("%s doesn't suggest it to users of the other products", async (_, call) => {
   const { clock, follower, leaderId } = await startCluster({ owner: "quorate" });
   await expect(clock.settle(call(follower))).rejects.toMatchObject({
     code: "QUORATE_NOT_LEADER",
     hint: `send the request to node "${leaderId}"`,
+  });
+});
+
+test.each(adminCalls)("%s suggests it to users of the other products too", async (_, call) => {
+  const { clock, follower } = await startCluster({ owner: "quorate" });
+  await expect(clock.settle(call(follower))).rejects.toMatchObject({
+    hint: expect.stringContaining("or pass `forward: true`"),
   });
 });
