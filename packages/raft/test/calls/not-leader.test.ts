@@ -41,8 +41,9 @@ test.each(dataCalls)("%s doesn't suggest it to users of the other products", asy
 });
 
 test.each(adminCalls)("%s suggests it to users of the other products too", async (_, call) => {
-  const { clock, follower } = await startCluster({ owner: "quorate" });
+  const { clock, follower, leaderId } = await startCluster({ owner: "quorate" });
   await expect(clock.settle(call(follower))).rejects.toMatchObject({
-    hint: expect.stringContaining("or pass `forward: true`"),
+    code: "QUORATE_NOT_LEADER",
+    hint: `send the request to node "${leaderId}", or pass \`forward: true\``,
   });
 });
