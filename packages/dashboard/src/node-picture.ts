@@ -195,7 +195,7 @@ function memberOf(
     // This node is obviously running, so don't mark it unreachable just because the leader can't
     // hear from it. The leader's conditions already report that problem.
     const progress = state === "silent" ? {} : { missingEntries, roundTripMs, trouble };
-    return { ...memberFromStatus(status), version: status.version, isLearner: !voter, ...progress };
+    return { ...memberFromStatus(status), version, isLearner: !voter, ...progress };
   }
   const known = { id, version, term: status.term, isLearner: !voter, url: http ?? undefined };
   const isForeign = [...status.conditions, ...(view?.conditions ?? [])].some(

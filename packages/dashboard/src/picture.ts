@@ -201,7 +201,6 @@ export type Sample = {
 export type NodeStatus = Omit<Sample, "members"> & {
   readonly cluster: string;
   readonly name?: string;
-  readonly version?: string | undefined;
   readonly clusterId: string | null;
   readonly id: string;
   readonly lastIndex: number;

@@ -217,7 +217,17 @@ test("nodes with random ids appear with their hosts and versions, even if they a
 
   expect(JSON.stringify(headlineOf(picture))).toContain("web-2 is unreachable");
   expect(JSON.stringify(picture)).not.toContain("abcdef012345678");
-  expect(picture.lanes).toContainEqual(expect.objectContaining({ id: "web-2", version: "1.1.0" }));
+  expect(picture.lanes).toMatchObject([
+    { id: "web-1", version: "1.0.0" },
+    { id: "web-2", version: "1.1.0" },
+    { id: "web-3", version: "1.2.0" },
+  ]);
+});
+
+test("a node doesn't label its own lane with a version that its peers don't report", () => {
+  const status = { ...calm, version: "0.1.0" };
+  const versions = seenBy(status).lanes.map(({ version }) => version);
+  expect(versions).toEqual([undefined, undefined, undefined]);
 });
 
 const inPair = { members: calm.members.filter(({ id }) => id !== "n2") };
