@@ -36,10 +36,8 @@ const opening = openDatabase({
   members: settings.members,
   data: settings.id,
   from: settings.from,
-  // Omit these options unless they're set, because with `--against` an older version would reject
-  // them as unknown.
-  ...(settings.archive !== undefined && { archive: settings.archive }),
-  ...(settings.archiveKey !== undefined && { archiveKey: settings.archiveKey }),
+  archive: settings.archive,
+  archiveKey: settings.archiveKey,
   // Use a long timeout so that calls survive large transactions and elections.
   timeoutMs: 240_000,
 }).then(async (db) => {

@@ -5,7 +5,6 @@ import { parseSource, type SourceFile } from "@quorate/repo/source";
 import { publishedPackages, root, type WorkspacePackage } from "@quorate/repo/workspace";
 import { type Plugin, rolldown } from "rolldown";
 import { dts } from "rolldown-plugin-dts";
-import { DEPRECATED_TAG } from "./internal-names.ts";
 
 /** The names of the `@internal` members to keep in a report. */
 type SharedNames = ReadonlySet<string>;
@@ -132,8 +131,7 @@ function withoutUnsharedMembers(declarations: string, shared: SharedNames): stri
     if (member === undefined) {
       throw new Error("found an `@internal` tag that isn't followed by a declaration");
     }
-    // Earlier releases of other packages may still use a deprecated member.
-    if (shared.has(propertyNameOf(member) ?? "") || DEPRECATED_TAG.test(tag.value)) continue;
+    if (shared.has(propertyNameOf(member) ?? "")) continue;
     const rest = declarations.slice(0, tag.start) + declarations.slice(member.end);
     return withoutUnsharedMembers(rest, shared);
   }

@@ -20,7 +20,7 @@ test("comments and the order of declarations do not change a report", () => {
   expect(normalize(before)).toBe(normalize(after));
 });
 
-test("a report has each declaration once, and only shared or deprecated internal members", async () => {
+test("a report has each declaration once, and only shared internal members", async () => {
   const folder = temporaryDirectory();
   const config = { compilerOptions: { declaration: true, isolatedDeclarations: true } };
   writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(config));
@@ -40,11 +40,6 @@ test("a report has each declaration once, and only shared or deprecated internal
       /** @internal */
       fail(): void {}
       /**
-       * @internal
-       * @deprecated
-       */
-      abort(): void {}
-      /**
        * Has a description too.
        *
        * @internal
@@ -62,6 +57,5 @@ test("a report has each declaration once, and only shared or deprecated internal
   expect(report).toContain("readonly id: string;");
   expect(report).toContain("close(): void;");
   expect(report).toMatch(/@internal \*\/\s+fail\(\): void;/);
-  expect(report).toContain("abort(): void;");
   expect(report).not.toMatch(/wiring/i);
 });

@@ -1,12 +1,11 @@
-// Each name in an internal entry point is a promise between releases, so none may be unused unless
-// it's deprecated and waiting for a breaking release. knip doesn't report entry points' exports.
-import { globSync, readFileSync, writeFileSync } from "node:fs";
+// Each name in an internal entry point is a promise between releases, so none may be unused. knip
+// doesn't report entry points' exports.
+import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expectNone } from "@quorate/repo/check";
+import { parseSource } from "@quorate/repo/source";
 import { root } from "@quorate/repo/workspace";
-import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
-import { expect, test } from "vitest";
-import { namesThatNeedUsers } from "../../src/interfaces/internal-names.ts";
+import { test } from "vitest";
 import { entryPoints } from "./entry-points.ts";
 
 const sources = globSync(join(root, "{apps,packages,tooling}/*/{src,test}/**/*.{ts,tsx}")).map(
@@ -20,42 +19,10 @@ test.each(internal)("another package uses each name that $entry lists", ({ entry
     ({ path, text }) => !path.startsWith(ownFolder) && text.includes(`${entry}"`),
   );
   const words = new Set(importers.flatMap(({ text }) => text.split(/\W+/)));
-  expectNone(namesThatNeedUsers(file).filter((name) => !words.has(name)));
-});
-
-test("a name can be unused if its declaration or its export is deprecated", () => {
-  const folder = temporaryDirectory();
-  const files = {
-    "names.ts": `
-      /** @deprecated Use \`current\`. */
-      export function oldFunction() {}
-      /** Replaces the \`@deprecated\` function. */
-      export function current() {}
-      /**
-       * Has a description too.
-       *
-       * @deprecated
-       */
-      export type OldType = 1;
-      /** @deprecated */
-      export const oldValue = 1;
-      export type Options = {
-        /** @deprecated */
-        readonly field: 1;
-      };
-      export const a = 1, b = 2, c = 3;`,
-    "relay.ts": 'export { oldValue } from "./names.ts";',
-    "internal.ts": `
-      export { oldFunction as renamed, current, type OldType, type Options } from "./names.ts";
-      export { oldValue } from "./relay.ts";
-      export { /** @deprecated */ a, b } from "./names.ts";
-      /** @deprecated */
-      export { c } from "./names.ts";
-      export * as everything from "./names.ts";`,
-  };
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
-
-  const names = namesThatNeedUsers(join(folder, "internal.ts"));
-
-  expect(names).toEqual(["current", "Options", "b", "everything"]);
+  const { staticExports } = parseSource(file, readFileSync(file, "utf8")).module;
+  const listed = staticExports
+    .flatMap(({ entries }) => entries)
+    .filter(({ moduleRequest }) => moduleRequest !== null);
+  const names = listed.map(({ exportName }) => exportName.name ?? "*");
+  expectNone(names.filter((name) => !words.has(name)));
 });
