@@ -120,7 +120,8 @@ describe("an incompatible build is detected", () => {
           commands === undefined ? fields : { ...fields, entries: commands },
       }),
     );
-    expect(failure?.property).toBe("liveness");
+    expect(failure?.property).toBe("readable messages");
+    expect(failure?.message).toContain(`can't decode the "appendRequest" message`);
   });
 
   test("and the failure names the builds", async () => {

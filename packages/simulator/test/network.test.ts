@@ -26,7 +26,12 @@ function chunk(lastIncludedIndex: number, offsetBytes: number): Message {
 /** Starts n1 and n2. `drain` returns the messages and new links that they have received since. */
 async function startPair() {
   const world = new World();
-  const network = new Network(world, new SeededRandom(1), 100);
+  const network = new Network({
+    world,
+    random: new SeededRandom(1),
+    longestDelayMs: 100,
+    report: (_property, finding) => expect.unreachable(finding),
+  });
   const log: string[] = [];
   const start = async (nodeId: string) => {
     const transport = network.transport(nodeId, {
@@ -124,15 +129,18 @@ describe("a message between two builds", () => {
   const sent = { message, incarnation: "a", clusterName: "c" };
 
   test("is passed as an object if the builds have no codecs", () => {
-    expect(received(sent, undefined)?.message).toBe(message);
+    expect(received(sent, undefined)).toBe(sent);
   });
 
   test("is encoded and decoded if they have codecs, and unchanged commands keep their arrays", () => {
     const read = received({ ...sent, codec: jsonCodec() }, jsonCodec());
     expect(read).toEqual({ message, incarnation: "a" });
-    expect(read?.message).not.toBe(message);
-    expect(read?.message).toMatchObject({
-      entries: [{ data: expect.toSatisfy((bytes) => bytes === data) }],
+    expect(read).not.toHaveProperty(
+      "message",
+      expect.toSatisfy((one) => one === message),
+    );
+    expect(read).toMatchObject({
+      message: { entries: [{ data: expect.toSatisfy((bytes) => bytes === data) }] },
     });
   });
 
@@ -140,15 +148,17 @@ describe("a message between two builds", () => {
     const spoiling = jsonCodec({
       onWrite: (fields) => ({ ...fields, entries: [{ ...message.entries[0], data: nothing }] }),
     });
-    expect(received({ ...sent, codec: spoiling }, jsonCodec())?.message).toMatchObject({
-      entries: [{ data: nothing }],
+    expect(received({ ...sent, codec: spoiling }, jsonCodec())).toMatchObject({
+      message: { entries: [{ data: nothing }] },
     });
   });
 
-  test("is dropped if its reader cannot read it", () => {
+  test("is named if its reader cannot read it", () => {
     const renaming = jsonCodec({
       onWrite: ({ entries, ...fields }) => ({ ...fields, commands: entries }),
     });
-    expect(received({ ...sent, codec: renaming }, jsonCodec())).toBeUndefined();
+    expect(received({ ...sent, codec: renaming }, jsonCodec())).toEqual({
+      problem: expect.stringContaining(`can't decode the "appendRequest" message`),
+    });
   });
 });

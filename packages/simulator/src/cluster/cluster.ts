@@ -60,7 +60,12 @@ export class Cluster implements MachineContext {
     world.faults = faults;
     this.settings = settings;
     this.stateMachine = code.stateMachine;
-    this.network = new Network(world, random.fork(), 10 * maxMs);
+    this.network = new Network({
+      world,
+      random: random.fork(),
+      longestDelayMs: 10 * maxMs,
+      report: this.report,
+    });
     this.tickets = new Tickets(world.reached, this.report);
     this.bucket = settings.witness ? new Bucket(world, random.fork(), this.tickets) : undefined;
     this.shutdowns = new Shutdowns(world, this.report);

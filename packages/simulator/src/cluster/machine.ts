@@ -496,7 +496,10 @@ export class Machine implements ObservedNode {
   #onStarted(boot: Boot, node: SimulatedNode<unknown, unknown, unknown>): void {
     if (this.#boot !== boot) return;
     boot.node = node;
-    const { report } = this.#cluster;
+    const { report, rollout } = this.#cluster;
+    // A rolling upgrade waits for each node's readiness check, which has messages of its own that
+    // the other builds must be able to decode. Faults may keep the check from ever passing.
+    if (rollout.buildOf(this.id).codec !== undefined) node.ready().catch(() => {});
     if (boot.clusterName !== CLUSTER_NAME) {
       report("identity", `node "${this.id}" started successfully with another cluster's name`);
     }

@@ -3,6 +3,7 @@
 
 import type { Codec, Message, NodeId, Transport, TransportReceiver } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/raft";
+import type { Report } from "../checkers/inspector.ts";
 import type { ActionOf, LinkName } from "../faults/action.ts";
 import { getOrInsert } from "../world/get-or-insert.ts";
 import type { SeededRandom } from "../world/random.ts";
@@ -52,7 +53,15 @@ type Hold = ActionOf<"hold"> & { arrive?: () => void };
 /** Decides when an outgoing message leaves its node, by calling `send`. */
 type Interceptor = (message: Message, send: () => void) => void;
 
+type Parts = {
+  readonly world: World;
+  readonly random: SeededRandom;
+  readonly longestDelayMs: number;
+  readonly report: Report;
+};
+
 export class Network {
+  readonly #report: Report;
   readonly #world: World;
   readonly #random: SeededRandom;
   readonly #longestDelayMs: number;
@@ -82,7 +91,8 @@ export class Network {
   #sent = 0;
   #failures = 0;
 
-  constructor(world: World, random: SeededRandom, longestDelayMs: number) {
+  constructor({ world, random, longestDelayMs, report }: Parts) {
+    this.#report = report;
     this.#world = world;
     this.#random = random;
     this.#longestDelayMs = longestDelayMs;
@@ -318,7 +328,12 @@ export class Network {
     if (sentMs < link.lastArrivalSentMs) reached.reorderedMessages += 1;
     else link.lastArrivalSentMs = sentMs;
     const arrived = received(sent, listener.codec);
-    if (arrived === undefined) return;
+    if ("problem" in arrived) {
+      // Don't treat this as packet loss. Raft would tolerate that, but the message is lost every
+      // time, so whatever depends on it would stall for as long as the builds are mixed.
+      this.#report("readable messages", arrived.problem);
+      return;
+    }
     const { message, incarnation } = arrived;
     if (incarnation !== this.#incarnations.get(message.from)) reached.lostStoreMessages += 1;
     this.#counter.arrived(message);

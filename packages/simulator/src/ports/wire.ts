@@ -2,7 +2,7 @@
 // sender's codec and decoded with the receiver's. This file also counts the network faults that
 // affect snapshot chunks and batches of forwarded commands.
 
-import { type Codec, codeOf, type Message } from "@quorate/contracts";
+import { type Codec, codeOf, type Message, messageOf } from "@quorate/contracts";
 import type { SnapshotRequest } from "@quorate/core";
 import { decodeBundle } from "@quorate/raft/internal";
 import { isSameBytes } from "../checkers/checker.ts";
@@ -17,12 +17,12 @@ export type Sent = {
 };
 
 /**
- * Returns the message as decoded by the receiver, or undefined if the receiver's codec rejects it.
+ * Returns the message as decoded by the receiver, or says why the receiver's codec rejects it.
  */
 export function received(
   sent: Sent,
   reader: Codec | undefined,
-): Pick<Sent, "message" | "incarnation"> | undefined {
+): Pick<Sent, "message" | "incarnation"> | { readonly problem: string } {
   const { message, incarnation, clusterName, codec: writer } = sent;
   if (writer === undefined || reader === undefined) return sent;
   const bytes = writer.encode({ clusterName, incarnation, message });
@@ -30,8 +30,10 @@ export function received(
     const read = reader.decode(bytes);
     return { message: withSameData(read.message, message), incarnation: read.incarnation };
   } catch (error) {
-    if (codeOf(error) === "QUORATE_DECODE_FAILED") return undefined;
-    throw error;
+    if (codeOf(error) !== "QUORATE_DECODE_FAILED") throw error;
+    const { type, from, to } = message;
+    const what = `the "${type}" message from node "${from}"`;
+    return { problem: `node "${to}" can't decode ${what}: ${messageOf(error)}` };
   }
 }
 

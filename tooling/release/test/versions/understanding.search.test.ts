@@ -61,6 +61,17 @@ function codecWithOtherFormat(): Codec {
   };
 }
 
+/** Returns a codec that gives readiness pings a type that this version doesn't know. */
+function codecWithNewPing(): Codec {
+  const encode = (envelope: Envelope): Uint8Array => {
+    const bytes = codec.encode(envelope);
+    if (envelope.message.type !== "pingRequest") return bytes;
+    const known = packr.unpack(bytes.subarray(2)) as readonly unknown[];
+    return Buffer.concat([bytes.subarray(0, 2), packr.pack(known.with(2, 100))]);
+  };
+  return { ...codec, encode };
+}
+
 const seeds = byDepth({ normal: 6, deep: 20 });
 
 function failureOf(
@@ -86,8 +97,17 @@ test.each([
     // The leader may commit the entry that it counted too early.
     passedOver: ["durable commitment"],
   },
-  { what: "writes a format of its own", later: codecWithOtherFormat(), property: "liveness" },
+  {
+    what: "writes a format of its own",
+    later: codecWithOtherFormat(),
+    property: "readable messages",
+  },
 ])("a later version that $what is found", async ({ later, property, passedOver }) => {
   const failure = await failureOf(later, { passedOver });
   expect(failure?.property).toBe(property);
+});
+
+test("a message that only readiness checks send is named if it can't be decoded", async () => {
+  const failure = await failureOf(codecWithNewPing(), {});
+  expect(failure?.message).toContain(`can't decode the "pingRequest" message`);
 });
