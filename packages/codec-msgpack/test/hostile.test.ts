@@ -104,7 +104,9 @@ describe("shape", () => {
     ["a term of 2^53", 5, 2 ** 53, "term"],
     ["a term that is not a number", 5, Number.NaN, "term"],
     ["a term as text", 5, "7", "term"],
-    ["a message type nobody knows", 2, 99, "type"],
+    ["a negative message type", 2, -1, "type"],
+    ["a fractional message type", 2, 99.5, "type"],
+    ["a message type as text", 2, "gossip", "type"],
     ["a missing sender", 3, null, "from"],
     ["a sender as bytes", 3, Buffer.from("n1"), "from"],
     ["an incarnation as a list", 1, [0], "incarnation"],
@@ -112,6 +114,15 @@ describe("shape", () => {
   ])("rejects %s and names the field", (_what, position, value, field) => {
     const error = catchDecodeError(codec, envelopeBytes(fields.with(position, value)));
     expect(error.details["field"]).toBe(field);
+    expect(error.details["reason"]).toBeUndefined();
+  });
+
+  test("blames a newer release for an unknown type, unless the header is malformed too", () => {
+    const reasonFor = (elements: readonly unknown[]) =>
+      catchDecodeError(codec, envelopeBytes(elements)).details["reason"];
+    expect(reasonFor(fields.with(2, 99))).toBe("unknownType");
+    expect(reasonFor(fields.with(2, 99).with(5, "7"))).toBeUndefined();
+    expect(reasonFor(fields.with(2, 99).with(0, 5))).toBeUndefined();
   });
 
   test("rejects minus zero", () => {

@@ -13,7 +13,8 @@ import type { Envelope } from "./message.ts";
  * - Calls don't modify their arguments or the results of earlier calls.
  * - Input bytes may be any view into a buffer, including a `Buffer`. Decoded bytes are always plain
  *   `Uint8Array`s.
- * - Input that isn't a valid message is rejected with `QUORATE_DECODE_FAILED`.
+ * - Input that isn't a valid message is rejected with `QUORATE_DECODE_FAILED`. `createCodec` adds
+ *   the `unknownType` reason to messages from a later release, so that transports can skip them.
  * - The encoded size is predictable from the size of the content. At startup, the node measures it
  *   using random bytes and the worst-case repeated byte, and derives its command size limit from
  *   that.

@@ -8,7 +8,7 @@ import {
   messageOf,
   type TransportIdentity,
 } from "@quorate/contracts";
-import { printable } from "@quorate/contracts/adapter-kit";
+import { decodeEnvelope, printable, type UnknownEnvelope } from "@quorate/contracts/adapter-kit";
 import type { Failure } from "./failure.ts";
 import { subjectToken } from "./subjects.ts";
 
@@ -20,11 +20,11 @@ export function readMessage(
   { sender, data }: { readonly sender: string; readonly data: Uint8Array },
   { clusterName, nodeId }: TransportIdentity,
   codec: Codec,
-): Envelope | Failure {
-  let envelope: Envelope;
+): Envelope | UnknownEnvelope | Failure {
+  let envelope: Envelope | UnknownEnvelope;
   try {
     // Pass the codec a plain Uint8Array, or the decoded entries would end up as Buffers.
-    envelope = codec.decode(new Uint8Array(data.buffer, data.byteOffset, data.byteLength));
+    envelope = decodeEnvelope(codec, new Uint8Array(data.buffer, data.byteOffset, data.byteLength));
   } catch (error) {
     return garbage(codeOf(error) ?? "QUORATE_DECODE_FAILED", messageOf(error));
   }

@@ -19,6 +19,7 @@ import {
 } from "@quorate/contracts";
 import {
   alreadyStarted,
+  deliverTo,
   invalidOption,
   isRemoteAddress,
   laneOf,
@@ -97,6 +98,7 @@ export function nats(options: NatsTransportOptions): NatsTransport | TransportWi
 
 type Parts = {
   readonly receiver: TransportReceiver;
+  readonly deliver: ReturnType<typeof deliverTo>;
   readonly codec: Codec;
   readonly subjects: Subjects;
   readonly link: BrokerLink;
@@ -201,7 +203,8 @@ class RunningTransport implements NatsTransport {
       onDropped: (...drop) => this.#reportDrop(...drop),
     });
     const claim = this.#newClaim(receiver, subjects, link);
-    const parts: Parts = { receiver, codec, subjects, link, outflow, claim };
+    const deliver = deliverTo(receiver);
+    const parts: Parts = { receiver, deliver, codec, subjects, link, outflow, claim };
     this.#parts = parts;
     const { directory } = settings;
     const onIncident = (incident: Incident) => this.#emit({ type: "incident", ...incident });
@@ -283,7 +286,7 @@ class RunningTransport implements NatsTransport {
 
   #onArrival(parts: Parts, subject: string, data: Uint8Array): void {
     if (this.#closing !== undefined) return;
-    const { receiver, codec, subjects, claim } = parts;
+    const { receiver, deliver, codec, subjects, claim } = parts;
     if (subject === claim?.subject && claim.receive(data)) return;
     if (claim?.isPending === true) return;
     if (subjects.isOfDiscovery(subject)) {
@@ -301,7 +304,7 @@ class RunningTransport implements NatsTransport {
       this.#reportGarbage(printable(subject), found);
       return;
     }
-    receiver.onMessage(found.message, found.incarnation);
+    deliver(found);
   }
 
   #reportGarbage(from: string, { code, reason, detail }: Failure): void {

@@ -13,7 +13,12 @@ import {
   rejectionFrame,
 } from "@quorate/connection";
 import type { Envelope } from "@quorate/contracts";
-import { formatHostPort, printable } from "@quorate/contracts/adapter-kit";
+import {
+  decodeEnvelope,
+  formatHostPort,
+  printable,
+  type UnknownEnvelope,
+} from "@quorate/contracts/adapter-kit";
 import type { Context } from "./context.ts";
 import { codes, type Failure, failureOf, type Hello, readHello } from "./handshake.ts";
 import { maxBytesOn } from "./options.ts";
@@ -47,7 +52,7 @@ export class AcceptedConnection {
     this.#remote = remoteOf(socket);
     this.#reader = new FrameReader({ hello: maxHandshakeBytes }, (type, payload) => {
       if (type === "hello") this.#onHello(readHello(payload));
-      if (type === "message") this.#onMessage(context.settings.codec.decode(payload));
+      if (type === "message") this.#onMessage(decodeEnvelope(context.settings.codec, payload));
     });
     const onOverdue = (what: Overdue): void => this.#onOverdue(what);
     this.#liveness = new Liveness({
@@ -134,7 +139,7 @@ export class AcceptedConnection {
     links.get(nodeId)?.dial();
   }
 
-  #onMessage(envelope: Envelope): void {
+  #onMessage(envelope: Envelope | UnknownEnvelope): void {
     const detail = this.#findForgery(envelope);
     if (detail === undefined) this.#context.deliver(envelope);
     else this.#rejectGarbage({ code: codes.nodeMismatch, reason: "peer", detail });
@@ -144,7 +149,11 @@ export class AcceptedConnection {
    * Checks that a message is addressed to this node and that its sender matches the identity given
    * in the handshake. Returns a description of the mismatch, if there is one.
    */
-  #findForgery({ message, clusterName, incarnation }: Envelope): string | undefined {
+  #findForgery({
+    message,
+    clusterName,
+    incarnation,
+  }: Envelope | UnknownEnvelope): string | undefined {
     const { identity } = this.#context;
     const hello = this.#hello;
     if (message.from !== hello?.nodeId) {

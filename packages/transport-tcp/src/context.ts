@@ -1,6 +1,7 @@
 // State shared by the listener and all connections while the transport is running.
 
 import type { Envelope, TransportEvent, TransportIdentity } from "@quorate/contracts";
+import type { UnknownEnvelope } from "@quorate/contracts/adapter-kit";
 import type { Certificates } from "./certificates.ts";
 import type { Directory } from "./directory.ts";
 import type { Names } from "./names.ts";
@@ -27,6 +28,6 @@ export type Context = {
    * released.
    */
   readonly closings: Set<Promise<void>>;
-  readonly deliver: (envelope: Envelope) => void;
+  readonly deliver: (envelope: Envelope | UnknownEnvelope) => void;
   readonly emit: (event: TransportEvent) => void;
 };

@@ -17,6 +17,7 @@ import {
   afterPredecessor,
   alreadyStarted,
   check,
+  deliverTo,
   isRemoteAddress,
   parseHostPort,
   portable,
@@ -246,6 +247,7 @@ class RunningTransport implements TcpTransport {
     const emit = (event: TransportEvent): void => {
       if (this.#closing === undefined) receiver.onEvent(event);
     };
+    const deliver = deliverTo(receiver);
     return {
       identity,
       instance: randomUUID(),
@@ -255,8 +257,8 @@ class RunningTransport implements TcpTransport {
       certificates: settings.tls && new Certificates(settings.tls, { identity, settings, emit }),
       links: this.#links,
       closings: new Set(),
-      deliver: ({ message, incarnation }) => {
-        if (this.#closing === undefined) receiver.onMessage(message, incarnation);
+      deliver: (envelope) => {
+        if (this.#closing === undefined) deliver(envelope);
       },
       emit,
     };

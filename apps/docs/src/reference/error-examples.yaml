@@ -107,6 +107,9 @@ QUORATE_PAGE_CORRUPT: >-
   the database has corrupted pages; this node can't run SQL until they are repaired
 QUORATE_PAGE_REPAIRED: >-
   the database in "data/shop" is available again; pages repaired: 2
+QUORATE_PEER_NEWER: >-
+  peer "n2" seems to run a newer release, because it sent a type of message that this node doesn't
+  know; such messages are skipped
 QUORATE_PEER_UNREACHABLE: peer "n3" hasn't responded for 12000 ms
 QUORATE_PLAIN_TEXT: >-
   TCP traffic between nodes is unencrypted, so any device on the network can read and modify your

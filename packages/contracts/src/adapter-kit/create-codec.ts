@@ -15,7 +15,8 @@ import {
   wholeNumber,
 } from "./schema.ts";
 import type { Envelope } from "../message.ts";
-import { findMalformed, findMalformedHeader } from "./message-fields.ts";
+import { asUnknownEnvelope, findMalformed, findMalformedHeader } from "./message-fields.ts";
+import type { UnknownEnvelope } from "./unknown-messages.ts";
 
 /** Options accepted by every codec built with `createCodec`. */
 export type CodecOptions = {
@@ -37,7 +38,8 @@ export type CodecFormat = {
   write(envelope: Envelope): Uint8Array;
   /**
    * Deserializes an envelope. There's no need to check field types, because the codec validates the
-   * result. May throw any error if the bytes aren't in this format.
+   * result. May throw any error if the bytes aren't in this format. If the message's type is
+   * unknown, return the fields that all messages have, with any unused name as the `type`.
    */
   read(bytes: Uint8Array): unknown;
 };
@@ -56,6 +58,7 @@ const optionsSchema: Schema = exactObject<CodecOptions>({
  *   characters, or contains U+FEFF, U+FFFD or an unpaired surrogate.
  * - `decode` throws `QUORATE_DECODE_FAILED` if the input isn't a well-formed envelope. The error
  *   message names the codec, and `details.field` or `details.offset` says where the problem is.
+ *   If only the message's type is unknown, the reason is `unknownType`, and transports skip it.
  *
  * @throws QuorateError `QUORATE_OPTIONS_INVALID` if `maxBytes` isn't an integer of at least 1024.
  */
@@ -86,6 +89,8 @@ export function createCodec(format: CodecFormat, options: CodecOptions = {}): Co
       const malformed = findMalformed(envelope);
       if (malformed !== undefined) {
         const { field, problem } = malformed;
+        const unknown = asUnknownEnvelope(envelope);
+        if (unknown !== undefined) throw withCodecName(format, unknownType(unknown));
         throw withCodecName(format, decodeFailed(`${field} ${problem}`, { field }));
       }
       // The cast is safe because `findMalformed` has validated every field.
@@ -138,6 +143,15 @@ export function decodeFailed(
   });
 }
 
+function unknownType(envelope: UnknownEnvelope): QuorateError {
+  return new QuorateError({
+    code: "QUORATE_DECODE_FAILED",
+    reason: "unknownType",
+    message: "The message's type is unknown, so its sender seems to run a newer release.",
+    details: { problem: "type is not a known message type", field: "type", envelope },
+  });
+}
+
 function read(format: CodecFormat, bytes: Uint8Array): unknown {
   try {
     return format.read(bytes);
@@ -153,9 +167,9 @@ function read(format: CodecFormat, bytes: Uint8Array): unknown {
  * long messages.
  */
 function withCodecName({ name }: CodecFormat, error: QuorateError): QuorateError {
-  const { message, details, cause } = error;
+  const { message, hint, details, cause } = error;
   const code = "QUORATE_DECODE_FAILED";
-  return new QuorateError({ code, message: `Codec "${name}": ${message}`, details, cause });
+  return new QuorateError({ code, message: `Codec "${name}": ${message}`, hint, details, cause });
 }
 
 /**

@@ -75,3 +75,4 @@ export {
 export { afterPredecessor, type PredecessorOptions } from "./predecessor.ts";
 export { laneOf, lanes } from "../transport.ts";
 export { alreadyStarted, printable, ReportThrottle } from "./transport-reports.ts";
+export { decodeEnvelope, deliverTo, type UnknownEnvelope } from "./unknown-messages.ts";

@@ -12,10 +12,13 @@ import {
   type TransportReceiver,
 } from "@quorate/contracts";
 import {
+  decodeEnvelope,
+  deliverTo,
   formatHostPort,
   type HostPort,
   printable,
   ReportThrottle,
+  type UnknownEnvelope,
 } from "@quorate/contracts/adapter-kit";
 import { readFrames } from "./frames.ts";
 import { socketOptions } from "./link.ts";
@@ -23,6 +26,8 @@ import { socketOptions } from "./link.ts";
 export class Listener {
   readonly #codec: Codec;
   readonly #receiver: TransportReceiver;
+  /** Skips the types of message that only a later release knows, and delivers the rest. */
+  readonly #deliver: (envelope: Envelope | UnknownEnvelope) => void;
   readonly #server = createServer(socketOptions, (socket) => this.#onConnection(socket));
   readonly #sockets = new Set<Socket>();
   readonly #reports = new ReportThrottle(systemClock);
@@ -31,6 +36,7 @@ export class Listener {
   constructor(codec: Codec, receiver: TransportReceiver) {
     this.#codec = codec;
     this.#receiver = receiver;
+    this.#deliver = deliverTo(receiver);
     // Once the server is listening, an error only affects one connection. It's safe to ignore
     // because the peer will reconnect.
     this.#server.on("error", () => {});
@@ -77,16 +83,16 @@ export class Listener {
   }
 
   #onMessage(bytes: Uint8Array, from: string): void {
-    let envelope: Envelope;
+    let envelope: Envelope | UnknownEnvelope;
     try {
-      envelope = this.#codec.decode(bytes);
+      envelope = decodeEnvelope(this.#codec, bytes);
     } catch (error) {
       // Pass on the error message. It includes the codec's name, which lets the node explain that a
       // peer is using a different codec.
       this.#reportGarbage({ from, code: "QUORATE_DECODE_FAILED", detail: messageOf(error) });
       return;
     }
-    const { clusterName, incarnation, message } = envelope;
+    const { clusterName, message } = envelope;
     const { identity } = this.#receiver;
     // Check the cluster and the recipient, but accept unknown senders, because a node that's
     // joining isn't in anyone's peer list yet.
@@ -97,7 +103,7 @@ export class Listener {
       const detail = `a message addressed to node "${message.to}"`;
       this.#reportGarbage({ from, code: "QUORATE_NODE_MISMATCH", detail });
     } else {
-      this.#receiver.onMessage(message, incarnation);
+      this.#deliver(envelope);
     }
   }
 
