@@ -1,0 +1,29 @@
+// A regenerated sample would pass every test while users' data no longer opened, so each format's
+// bytes are pinned here.
+
+import { createHash } from "node:crypto";
+import { readdirSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { filesIn } from "./files.ts";
+
+const SAMPLES = join(import.meta.dirname, "../../samples");
+
+/** Only ever add to this list. */
+const hashes: Readonly<Record<string, string>> = {
+  "format-1": "3251cf63209edc153573347f4f558c98a68fbcb86c34032af3b27ee3f0f0c43c",
+};
+
+function hashOf(format: string): string {
+  const hash = createHash("sha256");
+  for (const [path, bytes] of filesIn(join(SAMPLES, format))) {
+    hash.update(`${path}\0${bytes.length}\0`).update(bytes);
+  }
+  return hash.digest("hex");
+}
+
+test("no sample has been changed, added or removed", () => {
+  const formats = readdirSync(SAMPLES).filter((name) => name.startsWith("format-"));
+  const found = Object.fromEntries(formats.map((format) => [format, hashOf(format)]));
+  expect(found, "restore the samples with Git, and see samples/README.md").toEqual(hashes);
+});
