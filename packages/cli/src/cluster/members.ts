@@ -1,5 +1,5 @@
-// Helpers for reading and changing the cluster's membership, and for waiting until members catch
-// up.
+// Helpers for reading and changing the cluster's membership, and for waiting until members are
+// ready.
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Condition } from "@quorate/raft";
@@ -8,6 +8,7 @@ import { type Cli, UsageError } from "../program/cli.ts";
 import type { Body } from "./http.ts";
 import { askCluster, type ClusterRequest, maxWaitParameter } from "./requests.ts";
 import { pause } from "./pause.ts";
+import { readinessObstacles } from "./readiness.ts";
 
 export type MemberList = Body & {
   readonly members: readonly ListedMember[];
@@ -59,7 +60,7 @@ export function idIn({ members }: MemberList, name: string): string {
 /**
  * Waits until the members in `names` are responding to the leader, have caught up, and don't have a
  * promotion pending. An empty list means all members. With `needsAllVoters`, it also waits for
- * voters that haven't joined yet.
+ * voters that haven't joined yet. Unless `needsReadiness` is false, they must also pass `/readyz`.
  *
  * Rejects with `QUORATE_MEMBER_BEHIND` on timeout, or `QUORATE_CHANGE_REJECTED` if the leader
  * withholds a promotion.
@@ -67,7 +68,7 @@ export function idIn({ members }: MemberList, name: string): string {
 export async function waitForMembers(
   cli: Cli,
   names: readonly string[],
-  { needsAllVoters = false } = {},
+  { needsAllVoters = false, needsReadiness = true } = {},
 ): Promise<MemberList> {
   const timeoutMs = cli.timeoutMs(WAIT_MS);
   const startMs = performance.now();
@@ -90,6 +91,9 @@ export async function waitForMembers(
     const found = awaited.flatMap((member) => obstacleOf(member, waitedMs) ?? []);
     if (needsAllVoters) found.push(...lackOfVoters(list));
     if (list["committed"] !== true) found.push("a membership change hasn't been committed yet");
+    if (found.length === 0 && needsReadiness) {
+      found.push(...(await readinessObstacles(cli, awaited)));
+    }
     if (found.length === 0) return list;
     obstacles = found.join("; ");
     const rejection = withheldPromotion(list, awaited);

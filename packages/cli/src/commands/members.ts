@@ -54,8 +54,8 @@ export function addMemberCommands(cli: Cli): void {
 
   addClusterOptions(members.command("wait [ids...]"))
     .description(
-      "wait for the given members, or all members, to catch up and finish any pending " +
-        "promotion (default timeout: 60 s)",
+      "wait for the given members, or all members, to catch up, finish any pending " +
+        "promotion and pass /readyz (default timeout: 60 s)",
     )
     .action(async (ids: readonly string[]) => {
       print(cli, await waitForMembers(cli, ids, { needsAllVoters: ids.length === 0 }));
@@ -194,7 +194,10 @@ async function replace(
     await askMembers(cli, additionOf(id, flags));
   }
   cli.io.stderr(`added node "${id}"; waiting for it to catch up\n`);
-  const { members } = await waitForMembers(cli, [id]).catch((error: unknown) => {
+  // Don't wait for `/readyz`, because it fails on every node while writes are being rejected, and
+  // the old node's full disk may be the cause.
+  const waiting = waitForMembers(cli, [id], { needsReadiness: false });
+  const { members } = await waiting.catch((error: unknown) => {
     cli.io.stderr(
       `node "${old}" wasn't removed; rerun this command once node "${id}" can become a voter\n`,
     );

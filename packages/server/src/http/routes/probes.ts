@@ -96,6 +96,12 @@ function bootstrapReasons({ node: { raft } }: Service): readonly string[] {
   return waits.map(({ detail }) => detail);
 }
 
+/** Returns the reasons that `/readyz` would list, or an empty list if it would pass. */
+export async function notReadyReasonsOf(service: Service): Promise<readonly string[]> {
+  const { reads, writes } = await readinessOf(service);
+  return [...reads, ...writes];
+}
+
 async function readinessOf(service: Service): Promise<Readiness> {
   const [reads, rejections] = await Promise.all([
     readReasons(service),

@@ -26,6 +26,7 @@ import type { Service } from "../service.ts";
 import { statusReport } from "../../node/status-report.ts";
 import { jsonResponse } from "../responses/success.ts";
 import { leaderOf } from "../responses/problem.ts";
+import { notReadyReasonsOf } from "./probes.ts";
 
 /**
  * A cluster member as seen by the responding node. `http` is null if the member doesn't have an
@@ -92,12 +93,20 @@ export type NodeStatus = Omit<StatusReport & Health, "leader" | "members"> & {
    * majority. Only present if the request had `?confirm=true`.
    */
   readonly confirmsLeader?: boolean;
+  /**
+   * The reasons this node fails `/readyz`, or an empty list if it passes. Only present if the
+   * request had `?confirm=true`.
+   */
+  readonly notReadyReasons?: readonly string[];
 };
 
 export const CONFIRM_TIMEOUT_MS = 1000;
 
 export const statusQuery: { confirm: v.GenericSchema<string | undefined, boolean | undefined> } = {
-  confirm: optional(flag, "Check that the node's leader has a majority, which can take a second."),
+  confirm: optional(
+    flag,
+    "Check that the node is ready and its leader has a majority, which can take a second.",
+  ),
 };
 
 const text = v.string();
@@ -201,6 +210,7 @@ export const statusSchema: v.GenericSchema = v.object({
   archive: v.optional(archive),
   witness: v.optional(v.object({ isReady: v.boolean(), isOnOneDisk: v.boolean() })),
   confirmsLeader: v.optional(v.boolean()),
+  notReadyReasons: v.optional(v.array(text)),
 } satisfies Record<keyof NodeStatus, v.GenericSchema>);
 
 export function statusRoutes(service: Service): Hono {
@@ -219,16 +229,20 @@ export function statusRoutes(service: Service): Hono {
 }
 
 /**
- * The confirmation is part of the status because, behind a load balancer, a separate request could
- * be answered by a different node.
+ * These checks are part of the status because, behind a load balancer, a separate request could be
+ * answered by a different node.
  */
 export async function confirmedStatusOf(service: Service): Promise<NodeStatus> {
   const reading = catchUp(service.node.raft, { forward: true, timeoutMs: CONFIRM_TIMEOUT_MS });
-  const confirmsLeader = await reading.then(
+  const confirming = reading.then(
     () => true,
     () => false,
   );
-  return { ...statusOf(service), confirmsLeader };
+  const [confirmsLeader, notReadyReasons] = await Promise.all([
+    confirming,
+    notReadyReasonsOf(service),
+  ]);
+  return { ...statusOf(service), confirmsLeader, notReadyReasons };
 }
 
 export function statusOf(service: Service): NodeStatus {

@@ -1,0 +1,78 @@
+// Finds out whether members pass `/readyz`, so that `members wait` agrees with the readiness checks
+// of load balancers and orchestrators.
+
+import { isQuorateError } from "@quorate/contracts";
+import type { ListedMember, NodeStatus } from "@quorate/server/http";
+import type { Cli } from "../program/cli.ts";
+import { foreignClusterOf } from "./health.ts";
+import { collectReports, type NodeReport } from "./node-reports.ts";
+import { openResponse } from "./requests.ts";
+
+const PROBE_TIMEOUT_MS = 2000;
+
+/** Describes each of the members that isn't ready, along with its reasons. */
+export async function readinessObstacles(
+  cli: Cli,
+  members: readonly ListedMember[],
+): Promise<readonly string[]> {
+  const reports = await collectReports(cli, cli.endpoints(), { confirm: true });
+  // A node from another cluster can have the same ID as a member.
+  const own = reports.filter((report) => foreignClusterOf(report, cli.clusterId) === undefined);
+  const leader = own.find(({ status }) => status?.role === "leader" && status.confirmsLeader);
+  const describe = async (member: ListedMember): Promise<readonly string[]> => {
+    const report = own.find(({ id }) => id === member.id);
+    const reasons = await reasonsOf(cli, member, { report, leader: leader?.status });
+    if (reasons.length === 0) return [];
+    const list = reasons.map((reason) => reason.replace(/\.$/, "")).join("; ");
+    return [`node "${member.id}" isn't ready: ${list}`];
+  };
+  const obstacles = await Promise.all(members.map(describe));
+  return obstacles.flat();
+}
+
+async function reasonsOf(
+  cli: Cli,
+  { id, http }: ListedMember,
+  { report, leader }: { report: NodeReport | undefined; leader: NodeStatus | undefined },
+): Promise<readonly string[]> {
+  if (report?.status === undefined) {
+    // A member that doesn't advertise an HTTP address may not serve `/readyz` at all.
+    return http === null ? [] : ["it didn't report its status, so it may be busy or starting"];
+  }
+  const reasons = reasonsIn(report.status, leader);
+  if (reasons.length > 0 || report.isRelayed === true) return reasons;
+  return await probe(cli, report.endpoint, id);
+}
+
+/** Requests `/readyz` from the address at which node `id` has just answered. */
+async function probe(cli: Cli, endpoint: string, id: string): Promise<readonly string[]> {
+  try {
+    const request = { endpoint, path: "/readyz", timeoutMs: PROBE_TIMEOUT_MS };
+    const response = await openResponse(cli, request);
+    await response.body?.cancel();
+    return [];
+  } catch (error) {
+    if (!isQuorateError(error)) throw error;
+    // Only count failures that can end, such as a timeout or a 503 without a body. If a proxy
+    // doesn't expose the route, waiting wouldn't help.
+    if (error.code !== "QUORATE_NOT_READY") return error.retryable ? [error.message] : [];
+    // A load balancer may have picked another node.
+    const { node, reasons } = error.details;
+    if (typeof node === "string" && node !== id) return [];
+    return Array.isArray(reasons) ? reasons.map(String) : [error.message];
+  }
+}
+
+/**
+ * Returns the reasons in a node's status, which is all that can be relayed. The previous release
+ * doesn't list them there, so for its nodes we use the signs that the status does include.
+ */
+function reasonsIn(status: NodeStatus, leader: NodeStatus | undefined): readonly string[] {
+  const { notReadyReasons, diagnosis, confirmsLeader } = status;
+  if (notReadyReasons !== undefined) return notReadyReasons;
+  if (diagnosis !== undefined) return [diagnosis];
+  if (confirmsLeader !== true) return ["it can't confirm that it has caught up with the leader"];
+  const conditions = [...status.conditions, ...(leader?.conditions ?? [])];
+  const rejections = conditions.filter(({ rejectsWrites }) => rejectsWrites);
+  return [...new Set(rejections.map(({ detail }) => detail))];
+}
