@@ -97,17 +97,19 @@ export type Cause = { readonly node?: string; readonly text: string };
 
 /**
  * Returns all findings, with the likeliest root cause first. `metrics` maps each node ID to the
- * body of its `/metrics` response.
+ * body of its `/metrics` response, and `others` are findings that don't come from a node's status.
  */
 export function listFindings(
   health: ClusterHealth,
   metrics: Readonly<Record<string, string>>,
+  others: readonly Finding[],
 ): readonly Finding[] {
   const { reports, view } = health;
   const findings = reports.flatMap((report) => findingsOf(report, health));
   if (view !== undefined) findings.push(...failingJobsIn(metrics[view.id] ?? "", view.id));
   findings.push(...health.unlocated.flatMap((node) => unlocatedFindingsOf(node, health)));
-  findings.push(...archiveFindingsOf(health));
+  findings.push(...archiveFindingsOf(health), ...others);
+  if (!findings.some(isSerious)) findings.push(...unexplainedFindingsOf(health));
   return findings.toSorted((a, b) => kinds.indexOf(a.kind) - kinds.indexOf(b.kind));
 }
 
@@ -118,6 +120,28 @@ export function causeFrom({ node, detail, hint }: Finding): Cause {
 
 export function needsAttention({ kind }: Finding): boolean {
   return kind !== "past" && kind !== "accepted";
+}
+
+function isSerious({ kind }: Finding): boolean {
+  return kinds.indexOf(kind) <= kinds.indexOf("symptom");
+}
+
+/**
+ * Yields the nodes that fail `/readyz` or that the summary counts as impaired. These are only worth
+ * listing if there's no other explanation, because almost every fault has one of these effects.
+ */
+function* unexplainedFindingsOf(health: ClusterHealth): Iterable<Finding> {
+  const { leaderId, statuses, voters, connected } = health;
+  if (leaderId === undefined) return;
+  for (const { id: node, notReadyReasons = [] } of statuses) {
+    if (notReadyReasons.length > 0) {
+      const detail = `the node isn't ready: ${notReadyReasons.join("; ")}`;
+      yield { kind: "symptom", node, detail };
+    } else if (voters.includes(node) && !connected.includes(node)) {
+      const detail = "the node is impaired, so it doesn't add to the cluster's fault tolerance";
+      yield { kind: "symptom", node, detail, hint: "Run `quorate status` to see its errors." };
+    }
+  }
 }
 
 /** Yields archive problems that the nodes don't report as conditions themselves. */

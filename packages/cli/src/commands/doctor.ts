@@ -24,20 +24,13 @@ import {
 import { hedge, repeatForBalancer } from "../cluster/hedge.ts";
 import { explainMissingLeader } from "../cluster/missing-leader.ts";
 import { memberStatusPath, type NodeReport } from "../cluster/node-reports.ts";
+import { findingsOfEvents, recentEventsOf } from "../cluster/recent-events.ts";
 import { addClusterOptions } from "../program/options.ts";
 import { askNode } from "../cluster/requests.ts";
 
 const bundleFile = { name: "a diagnostic bundle", pattern: /^\{\s*"format": "quorate-bundle"/ };
 
-const RECENT_MS = 600_000;
 const MAX_RECENT_EVENTS = 10;
-/** Events that aren't warnings in themselves, but help to explain a failure. */
-const EXPLAINING_EVENTS = new Set([
-  "steppedDown",
-  "peerDisconnected",
-  "peerUnreachable",
-  "loopStalled",
-]);
 
 export function addDoctorCommand(cli: Cli): void {
   addClusterOptions(cli.program.command("doctor"))
@@ -49,14 +42,16 @@ export function addDoctorCommand(cli: Cli): void {
     .action(async ({ bundle }: { readonly bundle?: string }) => {
       if (bundle !== undefined) await rejectOtherFile(bundle, bundleFile);
       const health = await checkHealth(cli);
-      const diagnostics = await downloadDiagnostics(cli, health);
+      const { diagnostics, failures } = await downloadDiagnostics(cli, health);
       const metrics = Object.fromEntries(diagnostics.map((each) => [each.id, each.metrics]));
-      const findings = listFindings(health, metrics);
       const events = diagnostics
         .flatMap((each) => each.events)
         .toSorted((a, b) => a.timeMs - b.timeMs);
+      const recent = recentEventsOf(health, events);
+      const others = [...findingsOfEvents(health, recent), ...failures];
+      const findings = listFindings(health, metrics, others);
       const result = { ...jsonOf(health), cause: jsonOfCause(causeOf(health, findings)), findings };
-      cli.print(result, cli.forPeople(textOf(health, findings, events)));
+      cli.print(result, cli.forPeople(textOf(health, findings, recent)));
       const hasOnlyFindings = health.exitCode === exitCodes.ok && findings.some(needsAttention);
       cli.exitCode = hasOnlyFindings ? exitCodes.failure : health.exitCode;
       if (bundle === undefined) return;
@@ -83,17 +78,17 @@ function jsonOfCause(cause: Cause | undefined): string | null {
 function textOf(
   health: ClusterHealth,
   findings: readonly Finding[],
-  events: readonly ServiceEvent[],
+  recent: readonly ServiceEvent[],
 ): string {
   const cause = causeOf(health, findings);
   const label = cause?.node === undefined ? "Cause" : `Cause (on ${cause.node})`;
   const lines = cause === undefined ? [] : [`${label}: ${cause.text}`, ""];
   lines.push(summaryOf(health), ...databaseLinesOf(health), ...archiveLinesOf(health));
   lines.push(...relayLinesOf(health));
-  const recent = recentEventsOf(health, events);
   if (recent.length > 0) lines.push("", "Recent events (UTC)");
-  lines.push(...recent.flatMap(linesOf));
-  lines.push("", findings.length > 0 ? "Conditions" : "No conditions need attention.");
+  lines.push(...recent.slice(-MAX_RECENT_EVENTS).map(lineOf));
+  if (findings.length > 0) lines.push("", "Conditions");
+  else if (health.exitCode === exitCodes.ok) lines.push("", "No conditions need attention.");
   for (const [position, { node, detail, hint }] of findings.entries()) {
     lines.push(`  ${node}  ${detail}`);
     const isSharedWithNext = hint === findings[position + 1]?.hint;
@@ -105,39 +100,18 @@ function textOf(
   return `${lines.join("\n")}\n`;
 }
 
-function linesOf(event: ServiceEvent): readonly string[] {
-  const timeOfDay = new Date(event.timeMs).toISOString().slice(11, 23);
-  const line = `  ${timeOfDay}  ${event.node}  ${event.text}`;
-  // Incidents are one-off events that won't appear in the list of conditions, so print their hints
-  // here.
-  if (event.type !== "incident" || event.hint === undefined) return [line];
-  return [line, `      Hint: ${event.hint}`];
-}
-
-/** Returns recent elections, warnings and errors, along with events that help to explain them. */
-function recentEventsOf(
-  { dispute, view }: ClusterHealth,
-  events: readonly ServiceEvent[],
-): readonly ServiceEvent[] {
-  const isNotable = (event: ServiceEvent): boolean => {
-    if (event.type === "electionCompleted") return event.node === event.leaderId;
-    if (EXPLAINING_EVENTS.has(event.type)) return true;
-    // Hide cluster mismatches while it's unclear which cluster is correct, because their hint could
-    // lead the operator to wipe the wrong directory.
-    const isMismatch = "code" in event && event.code === "QUORATE_CLUSTER_MISMATCH";
-    if (isMismatch && dispute !== undefined) return false;
-    return event.level === "warn" || event.level === "error";
-  };
-  const sinceMs = (view?.timeMs ?? 0) - RECENT_MS;
-  const recent = events.filter((event) => event.timeMs > sinceMs && isNotable(event));
-  return recent.slice(-MAX_RECENT_EVENTS);
+function lineOf({ timeMs, node, text }: ServiceEvent): string {
+  const timeOfDay = new Date(timeMs).toISOString().slice(11, 23);
+  return `  ${timeOfDay}  ${node}  ${text}`;
 }
 
 /**
  * Fetches every node's events and metrics. Each request names its node, because a load balancer
- * might not send it to the one that answered before.
+ * might not send it to the one that answered before. A failed download is a finding, since the
+ * missing events could be hiding a problem.
  */
 async function downloadDiagnostics(cli: Cli, { reports, statuses }: ClusterHealth) {
+  const failures: Finding[] = [];
   const download = async ({ endpoint, status }: NodeReport) => {
     // Skip nodes from other clusters, since they could have the same ID as one of our members.
     if (status === undefined || !statuses.includes(status)) return [];
@@ -150,9 +124,10 @@ async function downloadDiagnostics(cli: Cli, { reports, statuses }: ClusterHealt
     // The cast is safe because every node returns `MemberDiagnostics` from this route.
     if (body !== undefined) return [{ id: status.id, ...(body as MemberDiagnostics) }];
     const failure = results.find((result) => typeof result === "string");
-    cli.io.stderr(`${status.id}: failed to fetch its events and metrics: ${failure}\n`);
+    const detail = `failed to fetch the node's events and metrics: ${failure}`;
+    failures.push({ kind: "minor", node: status.id, detail });
     return [];
   };
   const downloads = await Promise.all(reports.map(download));
-  return downloads.flat();
+  return { diagnostics: downloads.flat(), failures };
 }
