@@ -109,7 +109,8 @@ jobs:
         with:
           node-version: ${{ matrix.node }}
           package-manager-cache: false
-      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
+      # Windows can't start the workspace's script shell, and these tests don't need any scripts.
+      - run: npx -y pnpm@12.21.0 install --frozen-lockfile --ignore-scripts
       - name: Test
         run: |
           failed=0

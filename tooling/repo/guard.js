@@ -14,8 +14,8 @@ if (isTooOld) {
     `This workspace requires Node.js ${engines.node}, but its scripts are running on ` +
       `${process.versions.node} (${process.execPath}).\nIt normally installs its own Node.js as ` +
       "an optional dependency, but that was skipped.\nDelete node_modules and run `pnpm install` " +
-      "without `--no-optional`.\nIf `optionalDependencies` in package.json doesn't cover this " +
-      "platform, put a newer Node.js on your PATH.\n",
+      "without `--no-optional`.\nIf `packageExtensions` in pnpm-workspace.yaml doesn't cover " +
+      "this platform, put a newer Node.js on your PATH.\n",
   );
   process.exit(1);
 }

@@ -6,6 +6,9 @@
 # unpack the Debian package into a cache directory, which doesn't require root. This has to be a
 # shell script because Node.js can't run until that's done.
 set -u
+# `prepare` doesn't need the workspace's Node.js, so don't make `pnpm install` wait for the check.
+[ "${npm_lifecycle_event-}" = prepare ] && exec sh "$@"
+
 root=$(cd "$(dirname "$0")/../.." && pwd) || exit 1
 cache=$root/node_modules/.cache/quorate/libatomic
 PATH=$root/node_modules/.bin:$PATH

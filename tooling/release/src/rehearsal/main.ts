@@ -7,6 +7,7 @@ import { describeCounts, nothing } from "@quorate/repo/report";
 import { temporaryFolder } from "@quorate/testkit/clean-up";
 import { check, counts } from "./checks.ts";
 import { checkContents } from "./contents.ts";
+import { checkGitUrl } from "./git-url.ts";
 import { checkHosts } from "./hosts.ts";
 import { checkInstalls } from "./install.ts";
 import { checkMix } from "./mix.ts";
@@ -25,6 +26,7 @@ const stages: Readonly<Record<string, (rehearsal: Rehearsal) => Promise<void>>> 
   hosts: checkHosts,
   templates: checkTemplates,
   clone: checkOwnProjects,
+  git: checkGitUrl,
   mix: checkMix,
   patch: checkPatch,
 };
