@@ -1635,6 +1635,9 @@ importers:
       '@quorate/contracts':
         specifier: workspace:^
         version: link:../../packages/contracts
+      '@quorate/counter':
+        specifier: workspace:^
+        version: link:../../apps/counter
       '@quorate/memory':
         specifier: workspace:^
         version: link:../../packages/memory

@@ -32,7 +32,7 @@ export function parseSource(path: string, text: string): SourceFile {
   return { path, text, program, module, comments, nodes, imports };
 }
 
-function childrenOf(node: Node): readonly Node[] {
+export function childrenOf(node: Node): readonly Node[] {
   // `visitorKeys` lists the fields of each node type that contain child nodes.
   return (visitorKeys[node.type] ?? []).flatMap((key) => Reflect.get(node, key)).filter(Boolean);
 }
