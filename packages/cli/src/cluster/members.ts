@@ -8,7 +8,7 @@ import { type Cli, UsageError } from "../program/cli.ts";
 import type { Body } from "./http.ts";
 import { askCluster, type ClusterRequest, maxWaitParameter } from "./requests.ts";
 import { pause } from "./pause.ts";
-import { readinessObstacles } from "./readiness.ts";
+import { readinessObstacles, type Writes } from "./readiness.ts";
 
 export type MemberList = Body & {
   readonly members: readonly ListedMember[];
@@ -57,6 +57,12 @@ export function idIn({ members }: MemberList, name: string): string {
   return members.find((member) => member.name === name)?.id ?? name;
 }
 
+type WaitOptions = {
+  readonly needsAllVoters?: boolean;
+  readonly needsReadiness?: boolean;
+  readonly writes?: Writes;
+};
+
 /**
  * Waits until the members in `names` are responding to the leader, have caught up, and don't have a
  * promotion pending. An empty list means all members. With `needsAllVoters`, it also waits for
@@ -68,7 +74,7 @@ export function idIn({ members }: MemberList, name: string): string {
 export async function waitForMembers(
   cli: Cli,
   names: readonly string[],
-  { needsAllVoters = false, needsReadiness = true } = {},
+  { needsAllVoters = false, needsReadiness = true, writes = "required" }: WaitOptions = {},
 ): Promise<MemberList> {
   const timeoutMs = cli.timeoutMs(WAIT_MS);
   const startMs = performance.now();
@@ -92,7 +98,7 @@ export async function waitForMembers(
     if (needsAllVoters) found.push(...lackOfVoters(list));
     if (list["committed"] !== true) found.push("a membership change hasn't been committed yet");
     if (found.length === 0 && needsReadiness) {
-      found.push(...(await readinessObstacles(cli, awaited)));
+      found.push(...(await readinessObstacles(cli, awaited, writes)));
     }
     if (found.length === 0) return list;
     obstacles = found.join("; ");
@@ -109,8 +115,9 @@ export async function waitForMembers(
     code: "QUORATE_MEMBER_BEHIND",
     message: `Timed out after ${timeoutMs} ms: ${obstacles}.`,
     hint:
-      "Run `quorate doctor` to find the cause, or `quorate members wait` to keep waiting. Any " +
-      "change that was already made stays in effect.",
+      "Run `quorate doctor` to find the cause, or `quorate members wait` to keep waiting, with " +
+      "`--writes-optional` if the cluster is full. Any change that was already made stays in " +
+      "effect.",
   });
 }
 

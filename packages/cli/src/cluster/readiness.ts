@@ -10,10 +10,20 @@ import { openResponse } from "./requests.ts";
 
 const PROBE_TIMEOUT_MS = 2000;
 
+/** Whether a node that rejects writes counts as not ready, as in `/readyz?writes=…`. */
+export type Writes = "required" | "optional";
+
+type Evidence = {
+  readonly report: NodeReport | undefined;
+  readonly leader: NodeStatus | undefined;
+  readonly writes: Writes;
+};
+
 /** Describes each of the members that isn't ready, along with its reasons. */
 export async function readinessObstacles(
   cli: Cli,
   members: readonly ListedMember[],
+  writes: Writes,
 ): Promise<readonly string[]> {
   const reports = await collectReports(cli, cli.endpoints(), { confirm: true });
   // A node from another cluster can have the same ID as a member.
@@ -21,7 +31,7 @@ export async function readinessObstacles(
   const leader = own.find(({ status }) => status?.role === "leader" && status.confirmsLeader);
   const describe = async (member: ListedMember): Promise<readonly string[]> => {
     const report = own.find(({ id }) => id === member.id);
-    const reasons = await reasonsOf(cli, member, { report, leader: leader?.status });
+    const reasons = await reasonsOf(cli, member, { report, leader: leader?.status, writes });
     if (reasons.length === 0) return [];
     const list = reasons.map((reason) => reason.replace(/\.$/, "")).join("; ");
     return [`node "${member.id}" isn't ready: ${list}`];
@@ -33,21 +43,25 @@ export async function readinessObstacles(
 async function reasonsOf(
   cli: Cli,
   { id, http }: ListedMember,
-  { report, leader }: { report: NodeReport | undefined; leader: NodeStatus | undefined },
+  evidence: Evidence,
 ): Promise<readonly string[]> {
+  const { report, writes } = evidence;
   if (report?.status === undefined) {
     // A member that doesn't advertise an HTTP address may not serve `/readyz` at all.
     return http === null ? [] : ["it didn't report its status, so it may be busy or starting"];
   }
-  const reasons = reasonsIn(report.status, leader);
+  const reasons = reasonsIn(report.status, evidence);
   if (reasons.length > 0 || report.isRelayed === true) return reasons;
-  return await probe(cli, report.endpoint, id);
+  return await probe(cli, { endpoint: report.endpoint, id, writes });
 }
 
 /** Requests `/readyz` from the address at which node `id` has just answered. */
-async function probe(cli: Cli, endpoint: string, id: string): Promise<readonly string[]> {
+async function probe(
+  cli: Cli,
+  { endpoint, id, writes }: { endpoint: string; id: string; writes: Writes },
+): Promise<readonly string[]> {
   try {
-    const request = { endpoint, path: "/readyz", timeoutMs: PROBE_TIMEOUT_MS };
+    const request = { endpoint, path: `/readyz?writes=${writes}`, timeoutMs: PROBE_TIMEOUT_MS };
     const response = await openResponse(cli, request);
     await response.body?.cancel();
     return [];
@@ -65,13 +79,14 @@ async function probe(cli: Cli, endpoint: string, id: string): Promise<readonly s
 
 /**
  * Returns the reasons in a node's status, which is all that can be relayed. The previous release
- * doesn't list them there, so for its nodes we use the signs that the status does include.
+ * doesn't list them there, and the list includes rejected writes, so we may have to use other signs.
  */
-function reasonsIn(status: NodeStatus, leader: NodeStatus | undefined): readonly string[] {
+function reasonsIn(status: NodeStatus, { leader, writes }: Evidence): readonly string[] {
   const { notReadyReasons, diagnosis, confirmsLeader } = status;
-  if (notReadyReasons !== undefined) return notReadyReasons;
+  if (notReadyReasons !== undefined && writes === "required") return notReadyReasons;
   if (diagnosis !== undefined) return [diagnosis];
   if (confirmsLeader !== true) return ["it can't confirm that it has caught up with the leader"];
+  if (writes === "optional") return [];
   const conditions = [...status.conditions, ...(leader?.conditions ?? [])];
   const rejections = conditions.filter(({ rejectsWrites }) => rejectsWrites);
   return [...new Set(rejections.map(({ detail }) => detail))];

@@ -34,6 +34,17 @@ const SETTLED_EVENTS = new Set([
   "resigning",
 ]);
 
+/**
+ * Incidents that aren't findings. A node that answers has finished waiting for its port and data
+ * directory, an upgrade isn't a fault, and archive gaps are listed from the node's status.
+ */
+const SETTLED_INCIDENTS = new Set([
+  "QUORATE_ADDRESS_IN_USE",
+  "QUORATE_DATA_LOCKED",
+  "QUORATE_PEER_NEWER",
+  "QUORATE_ARCHIVE_GAP",
+]);
+
 const DECODING_CODES = new Set(["QUORATE_DECODE_FAILED", "QUORATE_VERSION_MISMATCH"]);
 
 const DECODING_HINT =
@@ -76,11 +87,11 @@ export function findingsOfEvents(
 
 function isProblem(event: ServiceEvent, { leader }: ClusterHealth): boolean {
   if (event.type === "peerRejected" && !isDecodingFailure(event)) {
-    // The cause has been fixed if the peer is taking part in the cluster now.
-    if (stateOf(leader, event.peer) === "ok") return false;
+    // The cause has been fixed if the peer is taking part in the cluster now. An anonymous caller
+    // may be a port scanner, and if it's a member, that member is reported as unreachable.
+    if (event.peer === undefined || stateOf(leader, event.peer) === "ok") return false;
   }
-  // The node's status counts its gaps, so they're listed already.
-  if (SETTLED_EVENTS.has(event.type) || codeOf(event) === "QUORATE_ARCHIVE_GAP") return false;
+  if (SETTLED_EVENTS.has(event.type) || SETTLED_INCIDENTS.has(codeOf(event))) return false;
   return isWarning(event) || isDecodingFailure(event);
 }
 

@@ -57,8 +57,10 @@ export function addMemberCommands(cli: Cli): void {
       "wait for the given members, or all members, to catch up, finish any pending " +
         "promotion and pass /readyz (default timeout: 60 s)",
     )
-    .action(async (ids: readonly string[]) => {
-      print(cli, await waitForMembers(cli, ids, { needsAllVoters: ids.length === 0 }));
+    .option("--writes-optional", "succeed even if the cluster is full and rejects writes")
+    .action(async (ids: readonly string[], flags: { readonly writesOptional?: true }) => {
+      const writes = flags.writesOptional ? "optional" : "required";
+      print(cli, await waitForMembers(cli, ids, { needsAllVoters: ids.length === 0, writes }));
     });
 
   addChangeOptions(

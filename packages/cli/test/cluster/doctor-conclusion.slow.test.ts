@@ -33,7 +33,7 @@ test.each<[string, TransportEvent]>([
 test.each<[string, TransportEvent]>([
   ["an incident", { type: "incident", code: "QUORATE_BROKER_FAILED", detail: "no permission" }],
   ["an oversized message", { ...dropped, lane: "control", reason: "tooLarge" }],
-  ["a rejected connection", rejection],
+  ["a rejected node", { ...rejection, peer: "n4" }],
 ])("%s needs attention for ten minutes", async (_name, event) => {
   await using cluster = await OperatedCluster.start();
   cluster.report("n3", event);
@@ -50,6 +50,9 @@ test.each<[string, TransportEvent]>([
 test.each<[string, TransportEvent]>([
   ["garbage from a stranger", { type: "garbageReceived", from: "10.0.0.9:4000", ...failure }],
   ["a rejection of a peer that has since joined", { ...rejection, peer: "n2" }],
+  ["a rejection of an anonymous caller", rejection],
+  ["a finished wait for a port", { type: "incident", code: "QUORATE_ADDRESS_IN_USE", detail: "" }],
+  ["a newer peer", { type: "incident", code: "QUORATE_PEER_NEWER", peer: "n1", detail: "" }],
 ])("%s doesn't need attention", async (_name, event) => {
   await using cluster = await OperatedCluster.start();
   cluster.report("n3", event);

@@ -107,3 +107,22 @@ test("a node that only takes part in Raft isn't ready", async () => {
   const { stderr } = await command(cluster, relayed, "members wait");
   expect(stderr).toContain(`node "n3" isn't ready: it didn't report its status`);
 });
+
+test.each([listed, relayed])(
+  "--writes-optional accepts a full cluster at $endpoints, which can then be restarted",
+  async (route) => {
+    await using cluster = await VirtualCluster.start();
+    cluster.fullDisks.add("n3");
+    const { stderr } = await command(cluster, route, "members wait");
+    expect(stderr).toMatch(/node "n3" isn't ready.*--writes-optional/s);
+    const ended = await command(cluster, route, "members wait --writes-optional");
+    expect(ended).toMatchObject({ exitCode: 0 });
+  },
+);
+
+test("--writes-optional still waits for a node that can't forward writes", async () => {
+  await using cluster = await VirtualCluster.start();
+  losePingsOfN3(cluster);
+  const { stderr } = await command(cluster, listed, "members wait --writes-optional");
+  expect(stderr).toContain(`node "n3" isn't ready: this node can't forward writes`);
+});

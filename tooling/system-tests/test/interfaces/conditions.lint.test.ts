@@ -6,7 +6,8 @@ import { conditionCatalogue, incidentCatalogue } from "@quorate/contracts";
 import { expect, test } from "vitest";
 
 const packages = join(import.meta.dirname, "../../../../packages");
-const sources = globSync("*/src/**/*.ts", { cwd: packages }).map((path) => ({
+// The CLI reads the codes that nodes report, but never reports any itself.
+const sources = globSync("*/src/**/*.ts", { cwd: packages, exclude: ["cli/**"] }).map((path) => ({
   path: path.replaceAll("\\", "/"),
   text: readFileSync(join(packages, path), "utf8"),
 }));
