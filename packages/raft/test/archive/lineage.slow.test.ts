@@ -1,5 +1,6 @@
 // Tests archives that hold a lineage of clusters, each restored from the one before. A restored
 // cluster continues its parent's history, unless two clusters run at the same time and fork it.
+import { archiveFailed } from "@quorate/contracts/adapter-kit";
 import { memoryDisk, memorySnapshotStore } from "@quorate/memory";
 import { expect, test } from "vitest";
 import { listArchive, type ReadArchiveOptions, verifyArchive } from "../../src/index.ts";
@@ -271,4 +272,49 @@ test("a cluster restored from a file uploads its writes, so restores can't miss 
 
   await expect(cluster.restore()).rejects.toMatchObject(fork);
   expect(await cluster.restore({ clusterId: cluster.node("n1").clusterId })).toBe("ab");
+});
+
+function refuseDownloads(cluster: ArchivedCluster, isRefused: (key: string) => boolean) {
+  cluster.before = (action, key) => {
+    if (action !== "get" || !isRefused(key)) return;
+    throw archiveFailed({ archive: "memory:", action, key, reason: "denied" });
+  };
+}
+
+test.each([
+  { situation: "the oldest object is refused", refused: 1, reason: "foreign" },
+  { situation: "every object is refused", refused: Infinity, reason: "denied" },
+])("a drill doesn't upload if $situation", async ({ refused, reason }) => {
+  const cluster = await archived("ab");
+  await cluster.loseAndRestore({}, { cluster: "drill" });
+  const keys = cluster.keys("log");
+  refuseDownloads(cluster, (key) => keys.slice(0, refused).includes(key));
+
+  await cluster.start("n1", { cluster: "drill" });
+  await cluster.write("x", 120_000);
+
+  expect([...cluster.objects.keys()]).toEqual(keys);
+  expect(cluster.reports).toContain(`n1 QUORATE_ARCHIVE_FAILED/${reason}`);
+});
+
+test("a drill doesn't upload if every object is corrupted", async () => {
+  const cluster = await archived("ab");
+  await cluster.loseAndRestore({}, { cluster: "drill" });
+  const keys = cluster.keys("log");
+  for (const key of keys) cluster.objects.set(key, new Uint8Array(20));
+
+  await cluster.start("n1", { cluster: "drill" });
+  await cluster.write("x", 5000);
+
+  expect([...cluster.objects.keys()]).toEqual(keys);
+});
+
+test.each([0, -1])("a successor uploads although object %i is refused", async (position) => {
+  const cluster = await archived("ab");
+  const cold = cluster.keys("log").at(position);
+  refuseDownloads(cluster, (key) => key === cold);
+
+  await nextLife(cluster, "c");
+
+  expect(await cluster.restore()).toBe("abc");
 });

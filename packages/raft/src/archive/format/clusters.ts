@@ -25,7 +25,7 @@ export type Cluster = {
   readonly endIndex: number;
 };
 
-type ListedCluster = Omit<Cluster, "ancestry">;
+export type ListedCluster = Omit<Cluster, "ancestry">;
 
 /** Yields the ID of every cluster that has at least one object in the archive. */
 export async function* clusterIdsIn(archive: Archive): AsyncIterable<string> {
@@ -53,7 +53,7 @@ export async function isReplaced(archive: Archive, clusterId: string): Promise<b
   return false;
 }
 
-export async function anyObjectOf(
+async function anyObjectOf(
   archive: Archive,
   clusterId: string,
 ): Promise<Listed | undefined> {
@@ -99,7 +99,7 @@ function withAncestry(
   return { ...cluster, ancestry };
 }
 
-async function readCluster(
+export async function readCluster(
   archive: Archive,
   clusterId: string,
   descent: Descent | undefined,

@@ -2,11 +2,12 @@
 // old data could create a fork, or a test restore could be treated as production's successor and
 // expire production's backups.
 
-import { type Archive, QuorateError } from "@quorate/contracts";
+import { type Archive, QuorateError, reasonOf } from "@quorate/contracts";
 import type { Descent } from "../../members/identity/descent.ts";
-import { anyObjectOf, clustersIn } from "../format/clusters.ts";
-import type { Listed } from "../format/keys.ts";
-import { tryReadHeader } from "../format/object.ts";
+import { isWrongKey } from "../encryption/wrong-key.ts";
+import { clustersIn, type ListedCluster, readCluster } from "../format/clusters.ts";
+import { firstIn } from "../format/keys.ts";
+import { readHeader } from "../format/object.ts";
 
 type Newcomer = {
   readonly cluster: string;
@@ -16,25 +17,46 @@ type Newcomer = {
 
 /**
  * Rejects with `QUORATE_ARCHIVE_FAILED/foreign` unless the archive is empty, it already contains
- * this cluster, or this is a restored cluster with the same name as the archive's owner.
+ * this cluster, or this is a restored cluster with the same name as the archive's owner. Also rejects if
+ * the owner's name can't be read.
  */
 export async function checkOwnership(archive: Archive, newcomer: Newcomer): Promise<void> {
   const { cluster, clusterId, descent } = newcomer;
   // Try the parent first. After many restores, listing every cluster takes a lot of requests, any
   // of which could fail and delay the first upload.
-  const ofParent = descent && (await anyObjectOf(archive, descent.parentId));
-  const object = ofParent ?? (await foreignObject(archive, clusterId));
-  if (object === undefined) return;
-  const owner = (await tryReadHeader(archive, object.key))?.cluster ?? cluster;
+  const parent = descent && (await readCluster(archive, descent.parentId, undefined));
+  const other = parent ?? (await foreignCluster(archive, clusterId));
+  if (other === undefined) return;
+  const owner = await nameOfCluster(archive, other);
   if (descent !== undefined && owner === cluster) return;
   const message =
     `refusing to upload: archive "${archive.name}" belongs to cluster "${owner}" ` +
-    `(${object.clusterId}), and cluster "${cluster}" (${clusterId}) isn't its successor`;
+    `(${other.clusterId}), and cluster "${cluster}" (${clusterId}) isn't its successor`;
   throw new QuorateError({ code: "QUORATE_ARCHIVE_FAILED", reason: "foreign", message });
 }
 
-async function foreignObject(archive: Archive, ownId: string): Promise<Listed | undefined> {
+async function foreignCluster(archive: Archive, ownId: string): Promise<ListedCluster | undefined> {
   const clusters = await clustersIn(archive);
   const ids = clusters.flatMap(({ clusterId, descent }) => [clusterId, descent?.parentId]);
-  return ids.includes(ownId) ? undefined : clusters.at(-1)?.last;
+  return ids.includes(ownId) ? undefined : clusters.at(-1);
+}
+
+/**
+ * Every object has the cluster's name, so one that's corrupted or in cold storage doesn't have to
+ * block a successor. The newest is tried first, because old objects go into cold storage first.
+ */
+async function nameOfCluster(archive: Archive, cluster: ListedCluster): Promise<string> {
+  const { clusterId, snapshots, tail, last } = cluster;
+  const first = await firstIn(archive, { clusterId, folder: "log" });
+  const objects = [last, ...tail.toReversed(), ...snapshots.toReversed(), first ?? last];
+  const errors: unknown[] = [];
+  for (const key of new Set(objects.map((object) => object.key))) {
+    try {
+      return (await readHeader(archive, key)).cluster;
+    } catch (error) {
+      if (reasonOf(error) === "unreachable" || isWrongKey(error)) throw error;
+      errors.push(error);
+    }
+  }
+  throw errors[0];
 }
