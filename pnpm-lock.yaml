@@ -57,6 +57,9 @@ catalogs:
     '@seriousme/openapi-schema-validator':
       specifier: 2.11.0
       version: 2.11.0
+    '@smithy/core':
+      specifier: ^3.43.2
+      version: 3.44.0
     '@stryker-mutator/api':
       specifier: 10.1.1
       version: 10.1.1
@@ -619,6 +622,9 @@ importers:
       '@quorate/contracts':
         specifier: workspace:^
         version: link:../contracts
+      '@smithy/core':
+        specifier: 'catalog:'
+        version: 3.44.0
     devDependencies:
       '@quorate/conformance':
         specifier: workspace:^

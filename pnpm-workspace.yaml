@@ -21,6 +21,7 @@ catalog:
   "@opentelemetry/context-async-hooks": 3.1.2
   "@opentelemetry/core": 3.1.2
   "@opentelemetry/sdk-trace": 3.1.2
+  "@smithy/core": ^3.43.2
   "@stryker-mutator/api": 10.1.1
   "@stryker-mutator/core": 10.1.1
   "@types/express": 5.0.6

@@ -15,6 +15,7 @@ test("the shop is started, inspected, backed up and recovered", async () => {
   const cwd = temporaryDirectory();
   const [peer, http] = await freeAddresses(3);
   const env = {
+    AWS_EC2_METADATA_DISABLED: "true",
     NODE_COMPILE_CACHE: join(cwd, "cache"),
     QUORATE_CLUSTER: "shop",
     QUORATE_ID: "n1",

@@ -13,6 +13,8 @@ root=$(cd "$(dirname "$0")/../.." && pwd) || exit 1
 cache=$root/node_modules/.cache/quorate/libatomic
 PATH=$root/node_modules/.bin:$PATH
 export PATH TURBO_TELEMETRY_DISABLED=1
+# Stop the AWS SDK from asking the EC2 metadata service for this host's region and credentials.
+export AWS_EC2_METADATA_DISABLED=true
 
 # Fails if Node.js can't start or is too old, leaving the reason in $node_output.
 start_node() {

@@ -46,7 +46,7 @@ export async function startBucket(directory: string): Promise<Bucket> {
   const endpoint = await endpointOf(rclone);
   return {
     url: `s3://${bucketName}?endpoint=${endpoint}`,
-    variables: { ...unsetAwsVariables(), ...credentials },
+    variables: { ...unsetAwsVariables(), ...credentials, AWS_EC2_METADATA_DISABLED: "true" },
     async close() {
       rclone.kill("SIGKILL");
       await ended;

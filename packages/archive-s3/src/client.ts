@@ -4,6 +4,7 @@
 import type { S3 } from "@aws-sdk/client-s3";
 import { addListingCheck } from "./listing-check.ts";
 import type { S3ArchiveOptions } from "./options.ts";
+import { defaultRegion } from "./region.ts";
 
 /**
  * Without this, the SDK caches a failure to read the credentials file for the life of the process.
@@ -15,9 +16,7 @@ export async function createClient(options: S3ArchiveOptions): Promise<S3> {
   const { env } = process;
   const { endpoint, credentials } = options;
   const hasEndpoint = Boolean(endpoint || env["AWS_ENDPOINT_URL_S3"] || env["AWS_ENDPOINT_URL"]);
-  // The SDK insists on a region, even though most S3-compatible servers don't use one.
-  const defaultRegion = (): string => env["AWS_DEFAULT_REGION"] || "us-east-1";
-  const region = options.region ?? (await new sdk.S3().config.region().catch(defaultRegion));
+  const region = options.region ?? (await defaultRegion(hasEndpoint));
   const client = new sdk.S3({
     ...credentialFileOptions,
     region,

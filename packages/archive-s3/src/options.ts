@@ -14,8 +14,8 @@ export type S3ArchiveOptions = {
   /** A folder within the bucket, such as `production`. Defaults to the root of the bucket. */
   readonly prefix?: string | undefined;
   /**
-   * Defaults to `AWS_REGION`, then the AWS profile, then `AWS_DEFAULT_REGION`, and finally
-   * `us-east-1`.
+   * Defaults to `AWS_REGION`, then the AWS profile, then `AWS_DEFAULT_REGION`, then the EC2
+   * instance's region (unless there's an endpoint), and finally `us-east-1`.
    */
   readonly region?: string | undefined;
   /**

@@ -65,7 +65,6 @@ test("a credentials file that could not be read is read again", async () => {
   onTestFinished(() => void vi.unstubAllEnvs());
   vi.stubEnv("AWS_SHARED_CREDENTIALS_FILE", file);
   vi.stubEnv("AWS_PROFILE", "shop");
-  vi.stubEnv("AWS_EC2_METADATA_DISABLED", "true");
   const { archive, requests } = await serve(succeed, { credentials: undefined });
   await expect(archive.delete("a")).rejects.toThrow("credentials");
 

@@ -69,7 +69,7 @@ test("a program needs only variables, loads the SDK late, and keeps no socket ac
 
 test("without credentials, the error says where they belong", async () => {
   const program = `await archive.delete("a").catch((e) => console.log(e.details.reason, e.hint));`;
-  const env = { AWS_ACCESS_KEY_ID: "", AWS_EC2_METADATA_DISABLED: "true", HOME: "/nonexistent" };
+  const env = { AWS_ACCESS_KEY_ID: "", HOME: "/nonexistent" };
   expect(await runWithArchive(program, env)).toContain("denied set `AWS_ACCESS_KEY_ID`");
 });
 

@@ -12,8 +12,9 @@ export async function launch(template: string, variables: Readonly<Record<string
   const cwd = mkdtempSync(join(tmpdir(), "quorate-app-"));
   writeFileSync(join(cwd, "package.json"), '{ "version": "1.4.0" }');
   const [port] = await findFreePorts(1);
-  const cache = process.env["NODE_COMPILE_CACHE"];
-  const env = { NODE_COMPILE_CACHE: cache, PORT: String(port), QUORATE_ADMIN: "0", ...variables };
+  const { NODE_COMPILE_CACHE, AWS_EC2_METADATA_DISABLED } = process.env;
+  const inherited = { NODE_COMPILE_CACHE, AWS_EC2_METADATA_DISABLED };
+  const env = { ...inherited, PORT: String(port), QUORATE_ADMIN: "0", ...variables };
   const child = spawn(process.execPath, [main], { cwd, env });
   let output = "";
   for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (output += text));

@@ -19,7 +19,8 @@ export function newProject(program: string) {
   writeFileSync(join(folder, "app.mjs"), program);
   const lines: string[] = [];
   const launch = (variables: Readonly<Record<string, string | undefined>> = {}) => {
-    const env = { NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"], ...variables };
+    const { NODE_COMPILE_CACHE, AWS_EC2_METADATA_DISABLED } = process.env;
+    const env = { NODE_COMPILE_CACHE, AWS_EC2_METADATA_DISABLED, ...variables };
     const flags = ["app.mjs"];
     const child = spawn(process.execPath, flags, { cwd: folder, env });
     const exitCode = once(child, "close").then(() => child.exitCode);

@@ -20,6 +20,9 @@ const turboTier =
 
 shareCompileCache();
 
+// script-shell.sh sets this too, but an editor can start Vitest without going through it.
+process.env["AWS_EC2_METADATA_DISABLED"] = "true";
+
 // Use a fixed seed so that a given commit always gets the same result. Set QUORATE_SEED to try
 // other random inputs.
 process.env["QUORATE_SEED"] = String(seedOfRun());

@@ -81,6 +81,11 @@ test("where Node starts, the command gets its arguments and its environment as t
   expect(cached()).toEqual([]);
 });
 
+test("commands can't use the EC2 metadata service", () => {
+  const { start } = machine({ node: "exit 0" });
+  expect(start('echo "$AWS_EC2_METADATA_DISABLED"').stdout).toBe("true\n");
+});
+
 test.each([
   ["the system's lists of packages", aptWithLists],
   ["lists of its own", aptWithoutLists],

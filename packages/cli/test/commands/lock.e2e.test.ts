@@ -15,7 +15,8 @@ const cluster = await MemoryCluster.start(1);
 const DIR = mkdtempSync(join(tmpdir(), "quorate-lock-"));
 afterAll(() => cluster[Symbol.asyncDispose]().then(() => rmSync(DIR, { recursive: true })));
 
-const env = { QUORATE_ENDPOINTS: "http://n1.test", PATH: process.env["PATH"], DIR };
+const { PATH, AWS_EC2_METADATA_DISABLED } = process.env;
+const env = { QUORATE_ENDPOINTS: "http://n1.test", PATH, AWS_EC2_METADATA_DISABLED, DIR };
 const quorate = (words: string, ...more: string[]) =>
   run([...words.split(" "), ...more], {}, { env, fetch: (url, init) => cluster.fetch(url, init) });
 /** Waits until a program has written to this file, and returns the content. */

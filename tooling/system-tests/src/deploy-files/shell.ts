@@ -51,6 +51,7 @@ export class Shell {
       ...Object.fromEntries(inherited),
       DOCKER_HOST: required("QUORATE_TEST_DOCKER_HOST"),
       KUBECONFIG: "/dev/null",
+      AWS_EC2_METADATA_DISABLED: "true",
       ...this.#variables,
     };
     return spawn("bash", ["--norc", "-c", `${preamble}\n${script}`], { cwd: this.folder, env });

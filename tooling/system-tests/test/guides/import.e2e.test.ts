@@ -31,6 +31,7 @@ test("the import script copies more registers than fit in a batch, with their TT
   writeFileSync(join(cwd, "app.token"), "token");
   const tools = [await provideProgram(JQ), await provideProgram(programs.curl)];
   const env = {
+    AWS_EC2_METADATA_DISABLED: "true",
     PATH: [...tools.map(({ path }) => dirname(path)), process.env["PATH"]].join(delimiter),
     LD_LIBRARY_PATH: tools.map(({ libraries }) => libraries).join(delimiter),
   };

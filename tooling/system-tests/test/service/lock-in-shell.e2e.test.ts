@@ -25,6 +25,7 @@ const cache = mkdtempSync(join(tmpdir(), "quorate-cache-"));
 afterAll(() => service.close().then(() => rmSync(cache, { recursive: true })));
 
 const env = {
+  AWS_EC2_METADATA_DISABLED: "true",
   PATH: process.env["PATH"],
   SHELL: "/bin/sh",
   NODE_COMPILE_CACHE: cache,

@@ -17,10 +17,14 @@ import { provideRclone } from "./rclone.ts";
 
 const BUCKET = "shop";
 
-/** The only credentials that the server accepts, as environment variables. */
+/**
+ * The only credentials that the server accepts, as environment variables. These also turn off the
+ * AWS SDK's metadata lookups in containers and other processes that don't inherit our environment.
+ */
 export const s3Credentials = {
   AWS_ACCESS_KEY_ID: "testkey123",
   AWS_SECRET_ACCESS_KEY: "testsecret123",
+  AWS_EC2_METADATA_DISABLED: "true",
 } as const;
 
 /**
@@ -60,7 +64,7 @@ export class S3Server implements AsyncDisposable {
     mkdirSync(join(buckets, BUCKET), { recursive: true });
     const flags = [
       `--addr=unix://${this.#socketPath}`,
-      `--auth-key=${Object.values(s3Credentials).join()}`,
+      `--auth-key=${s3Credentials.AWS_ACCESS_KEY_ID},${s3Credentials.AWS_SECRET_ACCESS_KEY}`,
       "--config=",
       // Disable ETag hashing, or rclone would read every object each time it's listed.
       "--etag-hash=",
