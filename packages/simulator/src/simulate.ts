@@ -7,7 +7,8 @@ import { Nemesis } from "./faults/nemesis.ts";
 import { expandOptions } from "./options/defaults.ts";
 import type { Settings, SimulationOptions } from "./options/options.ts";
 import { SimulationFailure } from "./run/failure.ts";
-import { execute, type SimulationResult } from "./run/run.ts";
+import { revertIdleLeader } from "./run/reverted-leader.ts";
+import { execute, type Run, type SimulationResult } from "./run/run.ts";
 import { shrink } from "./run/shrink.ts";
 import { Clients } from "./workload/clients.ts";
 import { announceSeed } from "./world/announce-seed.ts";
@@ -52,11 +53,18 @@ export async function simulate<Query, QueryResult, Result>(
 }
 
 async function runOnce(options: UntypedOptions): Promise<SimulationResult> {
-  return execute(prepareRun(options));
+  const run = prepareRun(options);
+  const result = await execute(run);
+  if (result.settings.revertsLeader !== true) return result;
+  const copy = prepareRun(options);
+  await execute(copy);
+  if (!(await revertIdleLeader(run, copy))) return result;
+  const machinesReverted = result.reached.machinesReverted + 1;
+  return { ...result, reached: { ...result.reached, machinesReverted } };
 }
 
 /** Sets up the cluster, the fault injector and the clients for a run. */
-export function prepareRun(options: UntypedOptions): Parameters<typeof execute>[0] {
+export function prepareRun(options: UntypedOptions): Run {
   const { seed, stateMachine, workload, builds = [presentBuild] } = options;
   checkBuilds(builds);
   announceSeed(seed);

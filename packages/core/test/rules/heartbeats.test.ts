@@ -45,6 +45,24 @@ describe("a leader", () => {
     ]);
   });
 
+  test("that's asked to probe its peers repeats each probe until that peer responds", () => {
+    const server = leading();
+    const probe = { type: "appendRequest", entries: [] };
+    server.raft.probePeers(server.now);
+    expect(server.messages()).toMatchObject([
+      { ...probe, to: "n2" },
+      { ...probe, to: "n3" },
+    ]);
+    const nextRound = (round: number) => {
+      tickAfter(server, 50);
+      server.ready();
+      return server.tell({ ...response, round });
+    };
+    expect(nextRound(2)).toMatchObject([{ ...probe, to: "n2" }]);
+    server.tell(acknowledgement(server, "n2"));
+    expect(nextRound(3)).toEqual([]);
+  });
+
   test("ignores a disconnect from a server that isn't a member", () => {
     const { raft, now } = leading();
     const before = raft.status();

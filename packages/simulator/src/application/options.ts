@@ -92,6 +92,7 @@ type CommonOptions = Omit<
   | "shrinkRuns"
   | "faults"
   | "witness"
+  | "revertsLeader"
 > & {
   /** The same as in `simulate`, but also accepts the kinds listed in `ApplicationFaults`. */
   readonly faults?: ApplicationFaultChoice;

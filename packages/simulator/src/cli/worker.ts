@@ -62,6 +62,7 @@ async function runRegisters(seed: number, task: CliTask): Promise<Run> {
     durationMs: task.durationMs,
     thinkMs: task.thinkMs,
     faults: task.faults,
+    revertsLeader: task.faults === "swarm" && seed % 10 === 0,
     ...(await loadBuilds(task.builds)),
     ...registers(),
   });

@@ -29,7 +29,9 @@ export function classifyFailedStart(
   if (isCorrupt && node.disk.isCorrupted) return "corruptionRejected";
   if (code === "QUORATE_CLUSTER_MISMATCH" && hasWrongName) return "identityRejected";
   if (code === "QUORATE_NODE_MISMATCH" && hasClonedStore(node)) return "clonesRejected";
-  if (code === "QUORATE_STORE_OUTDATED" && mayBeOutdated(node)) return "oldCopiesRejected";
+  const hasLostEntries = node.disk.durable.parsedMetadata.rejection?.lastIndex !== undefined;
+  const isOutdated = code === (hasLostEntries ? "QUORATE_LOG_CORRUPT" : "QUORATE_STORE_OUTDATED");
+  if (isOutdated && mayBeOutdated(node)) return "oldCopiesRejected";
   return undefined;
 }
 

@@ -25,7 +25,8 @@ export function expandOptions(
   const faultSource = random.fork();
   const tuningSource = random.fork();
   const snapshotSource = random.fork();
-  const { witness = false } = options;
+  const { witness = false, revertsLeader = false } = options;
+  if (typeof revertsLeader !== "boolean") throw optionError("`revertsLeader` must be a boolean");
   if (typeof witness !== "boolean") throw optionError("`witness` must be a boolean");
   const faults = expandFaults(options.faults ?? "swarm", faultSource, witness);
   const leaseReaders = options.leaseReaders ?? drawLeaseReaders(options, faultSource);
@@ -65,6 +66,7 @@ export function expandOptions(
     maxMessageBytes,
   };
   if (witness) settings = { ...settings, witness };
+  if (revertsLeader) settings = { ...settings, revertsLeader };
   if (stretch !== undefined) settings = { ...settings, stretch };
   if (script !== undefined) settings = { ...settings, script };
   checkSettings(settings);

@@ -90,6 +90,11 @@ export type SimulationOptions<Query, QueryResult, Result> = {
    */
   readonly stall?: Stall | false;
   /**
+   * Ends the run by reverting an idle leader's VM to a memory snapshot, after which that leader must
+   * not commit anything. This executes the run twice. Defaults to false.
+   */
+  readonly revertsLeader?: boolean;
+  /**
    * Gives the nodes a `bootstrapUntil` deadline that expires once the cluster has bootstrapped.
    * Without one, nodes reject voter changes that their configured member lists don't cover. By
    * default, this is chosen from the seed if `faults` is `swarm`, and is true otherwise.
@@ -179,4 +184,6 @@ export type Settings = Required<
     | Bootstrap
   >
 > &
-  Pick<AnyOptions, "witness" | "stretch" | "script"> & { readonly faults: FaultOptions };
+  Pick<AnyOptions, "witness" | "revertsLeader" | "stretch" | "script"> & {
+    readonly faults: FaultOptions;
+  };

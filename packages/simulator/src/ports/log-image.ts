@@ -51,7 +51,7 @@ type StoreMetadata = {
     readonly generation: number;
   }[];
   /** Set once a peer has detected that this store was rolled back to an older copy. */
-  readonly rejection?: object;
+  readonly rejection?: { readonly lastIndex?: number };
 };
 
 export class LogImage implements LogContent {

@@ -88,6 +88,8 @@ export class Network {
   /** Extra latency for all messages to or from each node, in milliseconds. */
   readonly #latenciesMs = new Map<NodeId, number>();
   readonly #interceptors = new Map<NodeId, Interceptor | undefined>();
+  /** The networks that receive certain nodes' messages in place of this one. */
+  readonly #redirects = new Map<NodeId, Network>();
   #sent = 0;
   #failures = 0;
 
@@ -145,6 +147,11 @@ export class Network {
     this.#listeners.set(nodeId, listener);
     for (const peer of this.#listeners.keys()) listener.book.disconnect(peer);
     this.#connect();
+  }
+
+  /** From now on, sends messages for `nodeId` over another run's network. */
+  redirect(nodeId: NodeId, network: Network): void {
+    this.#redirects.set(nodeId, network);
   }
 
   /** Detaches a process from the network and closes its connections. */
@@ -270,6 +277,11 @@ export class Network {
   }
 
   #send(sent: Sent): void {
+    const other = this.#redirects.get(sent.message.to);
+    if (other !== undefined) {
+      other.#send(sent);
+      return;
+    }
     const world = this.#world;
     const random = this.#random;
     if (world.strikes("loss", random)) {

@@ -72,7 +72,7 @@ export type SimulationResult = {
   readonly laterHistories: readonly (readonly HistoryEvent[])[];
 };
 
-type Run = {
+export type Run = {
   readonly cluster: Cluster;
   readonly nemesis: Nemesis;
   readonly clients: Clients;
@@ -219,7 +219,7 @@ function recoverUntil(run: Run, condition: () => boolean, problem: string): Prom
   return runUntil(run, condition, { limitMs, finding });
 }
 
-async function runUntil(
+export async function runUntil(
   run: Run,
   condition: () => boolean,
   { limitMs, property = "liveness", finding }: Limit,
@@ -307,7 +307,7 @@ async function* inOneChunk(bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   yield bytes;
 }
 
-function failOnViolation({ cluster, nemesis, clients, endApplication }: Run): void {
+export function failOnViolation({ cluster, nemesis, clients, endApplication }: Run): void {
   const { violation, world, settings, rollout, machines } = cluster;
   if (violation === undefined) return;
   throw new SimulationFailure({

@@ -58,6 +58,7 @@ export async function shrink(failed: Scripted, { fails, maxRuns }: Search): Prom
   }
   if (best.lastingDelay !== false) await attempt({ lastingDelay: false });
   if (best.stall !== false) await attempt({ stall: false });
+  if (best.revertsLeader === true) await attempt({ revertsLeader: false });
   if (best.leaseReaders > 0) await attempt({ leaseReaders: 0 });
   if (best.forwardsProposals) await attempt({ forwardsProposals: false });
   if (best.mixedSettings) await attempt({ mixedSettings: false });

@@ -14,6 +14,7 @@ const {
   leaseReaders = 0,
   deploys,
   stall,
+  revertsLeader = false,
 } = plantedMutant;
 
 async function run(seed: number): Promise<void> {
@@ -33,7 +34,7 @@ async function run(seed: number): Promise<void> {
   const cluster = workload === "pair" ? { witness: true } : { nodes: seed % 2 === 0 ? 3 : 5 };
   const forwardsProposals = workload === "forwarding";
   const options = { seed, ...cluster, forwardsProposals, leaseReaders, shrinkRuns: 0 };
-  await simulate({ ...options, faults, stall: false, ...registers() });
+  await simulate({ ...options, faults, stall: false, revertsLeader, ...registers() });
 }
 
 let finding: Finding = { found: false, seeds: Number(seeds) };

@@ -59,4 +59,18 @@ export const identityMutants: readonly Mutant[] = [
     ],
     faults: { revert: 60, crash: 10, loss: 0.05 },
   },
+  {
+    name: "keeps admitting an idle leader's previous stamp",
+    isFast: true,
+    edits: [
+      {
+        package: "raft",
+        file: "members/members.ts",
+        find: "if (isNewGeneration) this.#loop.raft.probePeers(this.#loop.clock.now());",
+        replace: "",
+      },
+    ],
+    faults: { crash: 30 },
+    revertsLeader: true,
+  },
 ];

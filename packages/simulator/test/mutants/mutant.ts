@@ -21,6 +21,8 @@ export type Mutant = {
   readonly leaseReaders?: number;
   /** If set, this is the only fault. By default there's no stall, because it slows a run down. */
   readonly stall?: Stall;
+  /** Default: false, because it executes each run twice. */
+  readonly revertsLeader?: boolean;
 };
 
 /**

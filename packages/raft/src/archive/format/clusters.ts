@@ -53,10 +53,7 @@ export async function isReplaced(archive: Archive, clusterId: string): Promise<b
   return false;
 }
 
-async function anyObjectOf(
-  archive: Archive,
-  clusterId: string,
-): Promise<Listed | undefined> {
+async function anyObjectOf(archive: Archive, clusterId: string): Promise<Listed | undefined> {
   const snapshot = await firstIn(archive, { clusterId, folder: "snapshots" });
   return snapshot ?? firstIn(archive, { clusterId, folder: "log" });
 }

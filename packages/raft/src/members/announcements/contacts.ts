@@ -23,10 +23,12 @@ export type Contact = {
    * messages that are still in flight.
    *
    * Entries can take much longer on a slow link, and resending them would make their leader look
-   * stuck. They're still in flight until an append request arrives with the current stamp.
+   * stuck. Append requests are therefore valid until `appendsUntilMs`, which moves forward while
+   * other messages arrive with the current stamp. A leader ends that period by sending an append
+   * request as soon as its stamp changes, because a reverted VM would use the previous stamp too.
    */
   readonly previous:
-    | { readonly stamp: number; readonly untilMs: number; hasEntriesInFlight: boolean }
+    | { readonly stamp: number; readonly untilMs: number; appendsUntilMs: number }
     | undefined;
   readonly receivedAtMs: number;
   /**
@@ -98,10 +100,12 @@ export class Contacts {
     const isAppend = type === "appendRequest";
     for (const contact of this.of(from)) {
       const { previous } = contact;
-      if (isAppend && contact.stamp === stamp && previous) previous.hasEntriesInFlight = false;
+      if (contact.stamp === stamp && previous !== undefined && nowMs < previous.appendsUntilMs) {
+        previous.appendsUntilMs = isAppend ? nowMs : nowMs + MAX_DELAY_MS;
+      }
       if (contact.stamp === stamp) return contact;
       if (previous === undefined || previous.stamp !== stamp) continue;
-      if (nowMs < previous.untilMs || (isAppend && previous.hasEntriesInFlight)) return contact;
+      if (nowMs < previous.untilMs || (isAppend && nowMs < previous.appendsUntilMs)) return contact;
     }
     return undefined;
   }
@@ -157,5 +161,6 @@ function previousStamp(
   // If the sender has changed its cluster ID, its earlier messages were meant for a different
   // cluster, so stop accepting the old stamp.
   if (earlier.announcement.clusterId !== announcement.clusterId) return undefined;
-  return { stamp: earlier.stamp, untilMs: nowMs + MAX_DELAY_MS, hasEntriesInFlight: true };
+  const untilMs = nowMs + MAX_DELAY_MS;
+  return { stamp: earlier.stamp, untilMs, appendsUntilMs: announcement.isLeader ? untilMs : nowMs };
 }

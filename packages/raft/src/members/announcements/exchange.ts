@@ -188,9 +188,7 @@ export class AnnouncementExchange {
     // possibly before its last restart.
     const writesMayBeLost = hasAdmittedMessage() || loop.raft.status().term > term;
     const rejection = { nodeId: loop.raft.options.id, peer, writesMayBeLost };
-    // Persist the rejection, because a supervisor will restart this node and the peer that detected
-    // the copy may be down by then. Closing the storage waits for this write to finish.
-    metadataStore.changeBeforeStop({ ...metadataStore.latest, rejection });
+    metadataStore.markUnusable({ rejection });
     this.announceOlderCopy(nowMs);
     throw storeOutdated(rejection);
   }

@@ -33,6 +33,6 @@ export function stopForLostWrites(
   metadataStore: MetadataStore,
   lostWrites: { readonly leaderId: NodeId; readonly commitIndex: number },
 ): never {
-  metadataStore.changeBeforeStop({ ...metadataStore.latest, lostWrites });
+  metadataStore.markUnusable({ lostWrites });
   throw writesLost(lostWrites);
 }

@@ -139,7 +139,7 @@ export class Suspension {
     const { metadataStore } = this.#dependencies;
     const originalAt = this.#cloneDetector.originalAddress;
     if (originalAt === undefined || this.#mayHaveAnnounced) return;
-    metadataStore.changeBeforeStop({ ...metadataStore.latest, originalAt });
+    metadataStore.markUnusable({ originalAt });
     throw copyOfMember(originalAt);
   }
 
