@@ -7,11 +7,15 @@ import type { S3ArchiveOptions } from "./options.ts";
 import { defaultRegion } from "./region.ts";
 
 /**
- * Without this, the SDK caches a failure to read the credentials file for the life of the process.
+ * Without this, the SDK caches the credentials file, or a failure to read it, for the life of the
+ * process.
  */
 const credentialFileOptions = { ignoreCache: true };
 
-export async function createClient(options: S3ArchiveOptions): Promise<S3> {
+export async function createClient(
+  options: S3ArchiveOptions,
+  requestHandler?: S3["config"]["requestHandler"],
+): Promise<S3> {
   const sdk = await import("@aws-sdk/client-s3");
   const { env } = process;
   const { endpoint, credentials } = options;
@@ -20,6 +24,7 @@ export async function createClient(options: S3ArchiveOptions): Promise<S3> {
   const client = new sdk.S3({
     ...credentialFileOptions,
     region,
+    ...(requestHandler !== undefined && { requestHandler }),
     ...(endpoint !== undefined && { endpoint }),
     // Pass a copy because the SDK mutates this object. An empty session token is treated as no
     // token.

@@ -36,8 +36,11 @@ const remedies: Readonly<Record<string, string>> = {
 const WRONG_REGION = /Redirect$|^AuthorizationHeaderMalformed$|Region|LocationConstraint/;
 
 /** These errors are worth retrying even though they have a 4xx status. */
-const TRANSIENT_NAMES = new Set(["RequestTimeout", "BadDigest", "IncompleteBody", "NoSuchUpload"]);
-const TRANSIENT_STATUSES = new Set([408, 409, 429, 499]);
+const TRANSIENT_NAME = /^(RequestTimeout|BadDigest|IncompleteBody|NoSuchUpload)/;
+/** A resumed download gets 412 or 416 if the object has been replaced in the meantime. */
+const TRANSIENT_STATUSES = new Set([408, 409, 412, 416, 429, 499]);
+/** S3, KMS and STS all have their own names for throttling, and some use the status 400 or 403. */
+const THROTTLING_NAME = /Throttl|SlowDown|TooManyRequests|(Limit|Throughput)Exceeded/;
 
 /**
  * Returns a `catch` handler that throws `QUORATE_ARCHIVE_FAILED`, or the abort reason if the call
@@ -65,11 +68,19 @@ export function isMissing(error: unknown): boolean {
   return Object(error).name === "NoSuchKey";
 }
 
+/** Returns true if the server rejected a request in a way that other credentials might fix. */
+export function isRejection(thrown: unknown): boolean {
+  const error: SdkError = Object(thrown);
+  const status = error.$metadata?.httpStatusCode ?? 0;
+  return [400, 401, 403].includes(status) && remedyOf(error) !== undefined;
+}
+
 /** Returns a hint for fixing the error, or undefined if the error may be transient. */
 function remedyOf(error: SdkError): string | undefined {
   const { name = "" } = error;
   const status = error.$metadata?.httpStatusCode ?? 0;
   if (Object.hasOwn(remedies, name)) return remedies[name];
+  if (THROTTLING_NAME.test(name)) return undefined;
   if (WRONG_REGION.test(name)) {
     const region = error.$response?.headers["x-amz-bucket-region"] ?? error.Region;
     return `set the \`region\` option or \`AWS_REGION\` to ${region ?? "the bucket's region"}`;
@@ -84,7 +95,7 @@ function remedyOf(error: SdkError): string | undefined {
       "if you use one"
     );
   }
-  if (TRANSIENT_NAMES.has(name) || TRANSIENT_STATUSES.has(status)) return undefined;
+  if (TRANSIENT_NAME.test(name) || TRANSIENT_STATUSES.has(status)) return undefined;
   const isRejected = (status >= 300 && status < 500) || status === 501;
   return isRejected
     ? "check that the endpoint is an S3 server and that it supports the archive options you've set"

@@ -2,9 +2,10 @@
 // don't (rclone sorts by time, for example), which would make the leader misjudge where the archive
 // ends.
 
-import type { ListObjectsV2Output, S3 } from "@aws-sdk/client-s3";
+import type { ListObjectsV2Output } from "@aws-sdk/client-s3";
 import type { ArchiveObject } from "@quorate/contracts";
 import { archiveKey } from "@quorate/contracts/adapter-kit";
+import type { Connection } from "./connection.ts";
 import { invalidListing } from "./listing-check.ts";
 
 type Listing = {
@@ -19,10 +20,13 @@ type Listing = {
  * Streams pages as long as they arrive in order. After the first unsorted page, buffers and sorts
  * the remaining objects.
  */
-export async function* listObjects(client: S3, listing: Listing): AsyncIterable<ArchiveObject> {
+export async function* listObjects(
+  connection: Connection,
+  listing: Listing,
+): AsyncIterable<ArchiveObject> {
   const unsorted: ArchiveObject[] = [];
   let lastYielded = "";
-  for await (const page of pagesOf(client, listing)) {
+  for await (const page of pagesOf(connection, listing)) {
     if (page.some(({ key }) => key <= lastYielded)) {
       throw new Error("the server doesn't list objects in key order");
     }
@@ -37,7 +41,7 @@ export async function* listObjects(client: S3, listing: Listing): AsyncIterable<
   yield* unsorted.toSorted((one, other) => (one.key < other.key ? -1 : 1));
 }
 
-async function* pagesOf(client: S3, { object, prefix, after, sending }: Listing) {
+async function* pagesOf(connection: Connection, { object, prefix, after, sending }: Listing) {
   // Start just before `after`, because if `StartAfter` is an existing key, rclone skips all older
   // objects.
   const StartAfter = after.length > 1 ? prefix + after.slice(0, -1) : undefined;
@@ -45,7 +49,7 @@ async function* pagesOf(client: S3, { object, prefix, after, sending }: Listing)
   for (;;) {
     const start = ContinuationToken === undefined ? { StartAfter } : { ContinuationToken };
     const request = { Bucket: object.Bucket, Prefix: object.Key, ...start };
-    const page = await client.listObjectsV2(request, sending);
+    const page = await connection.send((client) => client.listObjectsV2(request, sending));
     checkPage(page, object.Key);
     const objects = (page.Contents ?? []).map(({ Key = "", Size = 0 }) => ({
       key: Key.slice(prefix.length),

@@ -1,6 +1,5 @@
 // An archive backed by a bucket on Amazon S3 or an S3-compatible server.
 
-import type { S3 } from "@aws-sdk/client-s3";
 import type {
   Archive,
   ArchiveCallOptions,
@@ -15,7 +14,8 @@ import {
   checkArgument,
   portable,
 } from "@quorate/contracts/adapter-kit";
-import { createClient } from "./client.ts";
+import { Connection } from "./connection.ts";
+import { downloadObject } from "./download.ts";
 import { failedTo, isMissing } from "./failure.ts";
 import { listObjects } from "./listing.ts";
 import { keyPrefixOf, parseOptions, type S3ArchiveOptions } from "./options.ts";
@@ -39,29 +39,27 @@ class S3Archive implements Archive {
   readonly name: string;
   readonly #options: S3ArchiveOptions;
   readonly #prefix: string;
-  #client: S3 | undefined;
+  readonly #connection: Connection;
 
   constructor(options: S3ArchiveOptions) {
     this.#options = options;
+    this.#connection = new Connection(options);
     this.#prefix = keyPrefixOf(options);
     this.name = `s3://${options.bucket}/${this.#prefix}`.slice(0, -1);
   }
 
   async put(key: string, chunks: AsyncIterable<Uint8Array>, options: ArchivePutOptions) {
     checkArgument(archiveKey, "key", key);
-    const { client, ...call } = await this.#begin("put", key, options);
+    const call = this.#begin("put", key, options);
     const { sizeBytes } = options;
-    await uploadObject(client, { ...call, options: this.#options, chunks, sizeBytes });
+    await uploadObject(this.#connection, { ...call, options: this.#options, chunks, sizeBytes });
   }
 
   async *get(key: string, options: ArchiveCallOptions = {}): AsyncIterable<Uint8Array> {
     checkArgument(archiveKey, "key", key);
-    const { client, object, sending, fail } = await this.#begin("get", key, options);
+    const { object, sending, fail } = this.#begin("get", key, options);
     try {
-      const { Body } = await client.getObject(object, sending);
-      // In Node.js the body is a stream, and its connection is closed if the caller stops iterating
-      // early.
-      yield* Body as AsyncIterable<Uint8Array>;
+      yield* downloadObject(this.#connection, { object, sending });
     } catch (error) {
       fail(error);
     }
@@ -69,10 +67,10 @@ class S3Archive implements Archive {
 
   async *list(folder: string, options: ArchiveListOptions = {}): AsyncIterable<ArchiveObject> {
     checkArgument(archiveFolder, "folder", folder);
-    const { client, object, sending, fail } = await this.#begin("list", folder, options);
+    const { object, sending, fail } = this.#begin("list", folder, options);
     const { after = "" } = options;
     try {
-      yield* listObjects(client, { object, prefix: this.#prefix, after, sending });
+      yield* listObjects(this.#connection, { object, prefix: this.#prefix, after, sending });
     } catch (error) {
       fail(error);
     }
@@ -80,23 +78,19 @@ class S3Archive implements Archive {
 
   async delete(key: string, options: ArchiveCallOptions = {}): Promise<void> {
     checkArgument(archiveKey, "key", key);
-    const { client, object, sending, fail } = await this.#begin("delete", key, options);
-    await client.deleteObject(object, sending).catch((error: unknown) => {
+    const { object, sending, fail } = this.#begin("delete", key, options);
+    const deleting = this.#connection.send((client) => client.deleteObject(object, sending));
+    await deleting.catch((error: unknown) => {
       // Amazon S3 ignores deletes of missing objects, but some compatible servers return an error.
       if (!isMissing(error)) fail(error);
     });
   }
 
-  /**
-   * Creates the client if necessary, and returns it with the parameters shared by this call's
-   * requests.
-   */
-  async #begin(action: ArchiveFailure["action"], key: string, { signal }: ArchiveCallOptions) {
+  /** Returns the parameters shared by this call's requests. */
+  #begin(action: ArchiveFailure["action"], key: string, { signal }: ArchiveCallOptions) {
     signal?.throwIfAborted();
     const fail = failedTo({ archive: this.name, action, key, signal });
-    this.#client ??= await createClient(this.#options).catch(fail);
     return {
-      client: this.#client,
       object: { Bucket: this.#options.bucket, Key: this.#prefix + key },
       sending: signal === undefined ? {} : { abortSignal: signal },
       fail,

@@ -3,7 +3,8 @@
 // request with a stream body.
 
 import { createHash } from "node:crypto";
-import type { CompletedPart, S3 } from "@aws-sdk/client-s3";
+import type { CompletedPart } from "@aws-sdk/client-s3";
+import type { Connection } from "./connection.ts";
 import type { S3ArchiveOptions } from "./options.ts";
 
 type Upload = {
@@ -21,37 +22,63 @@ const MIN_PART_BYTES = 8 * 2 ** 20;
 const MAX_PARTS = 10_000;
 const ABORT_WITHIN_MS = 3_000;
 
-export async function uploadObject(client: S3, upload: Upload): Promise<void> {
-  if (upload.sizeBytes > MIN_PART_BYTES) return uploadInParts(client, upload);
+export async function uploadObject(connection: Connection, upload: Upload): Promise<void> {
+  if (upload.sizeBytes > MIN_PART_BYTES) return uploadInParts(connection, upload);
   const chunks: Uint8Array[] = [];
   for await (const chunk of upload.chunks) chunks.push(chunk);
   const body = bodyOf(Buffer.concat(chunks));
   const request = { ...upload.object, ...encryptionOf(upload.options), ...body };
-  await client.putObject(request, upload.sending).catch(upload.fail);
+  await connection
+    .send((client) => client.putObject(request, upload.sending))
+    .then(confirmedBy("ETag"))
+    .catch(upload.fail);
 }
 
-async function uploadInParts(client: S3, upload: Upload): Promise<void> {
+async function uploadInParts(connection: Connection, upload: Upload): Promise<void> {
   const { object, sending, fail } = upload;
   const partBytes = Math.max(MIN_PART_BYTES, Math.ceil(upload.sizeBytes / MAX_PARTS));
   const creation = { ...object, ...encryptionOf(upload.options) };
-  const { UploadId } = await client.createMultipartUpload(creation, sending).catch(fail);
+  const UploadId = await connection
+    .send((client) => client.createMultipartUpload(creation, sending))
+    .then(confirmedBy("UploadId"))
+    .catch(fail);
   try {
     const Parts: CompletedPart[] = [];
     for await (const part of partsOf(upload.chunks, partBytes)) {
       const PartNumber = Parts.length + 1;
       const request = { ...object, UploadId, PartNumber, ...bodyOf(part) };
-      const { ETag } = await client.uploadPart(request, sending).catch(fail);
+      const ETag = await connection
+        .send((client) => client.uploadPart(request, sending))
+        .then(confirmedBy("ETag"))
+        .catch(fail);
       Parts.push({ PartNumber, ETag });
     }
     const completion = { ...object, UploadId, MultipartUpload: { Parts } };
-    await client.completeMultipartUpload(completion, sending).catch(fail);
+    await connection
+      .send((client) => client.completeMultipartUpload(completion, sending))
+      .then(confirmedBy("ETag"))
+      .catch(fail);
   } catch (error) {
     // Abort the upload, since S3 would otherwise keep the parts and charge for them. Use a separate
     // signal, because the caller's signal may be what caused the failure.
     const abortSignal = AbortSignal.timeout(ABORT_WITHIN_MS);
-    await client.abortMultipartUpload({ ...object, UploadId }, { abortSignal }).catch(() => {});
+    await connection
+      .send((client) => client.abortMultipartUpload({ ...object, UploadId }, { abortSignal }))
+      .catch(() => {});
     throw error;
   }
+}
+
+/**
+ * Returns a function that reads a required field from a response. The SDK accepts almost any
+ * response with the status 200, even a proxy's login page, although nothing has been stored.
+ */
+function confirmedBy<Field extends "ETag" | "UploadId">(field: Field) {
+  return (response: { readonly [Name in Field]?: string | undefined }): string => {
+    const value = response[field];
+    if (value) return value;
+    throw new Error(`the server didn't confirm the upload (its response has no ${field})`);
+  };
 }
 
 /**
