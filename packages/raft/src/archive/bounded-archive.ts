@@ -24,11 +24,17 @@ type Bounds = {
    * overloaded host.
    */
   readonly excludesPauses?: boolean;
+  /**
+   * How many times in a row a listing may stall before it fails. Defaults to 1. In a versioned
+   * bucket, it can take minutes to scan past the delete markers that precede the next object.
+   */
+  readonly maxListingStalls?: number;
 };
 
 type Call = Pick<ArchiveFailure, "action" | "key"> & {
   readonly ending: AbortController;
   progressAtMs: number;
+  hasStalled?: boolean;
 };
 
 const MIN_STALL_MS = 10_000;
@@ -88,9 +94,25 @@ export class BoundedArchive implements Archive {
     return this.#iterate(newCall("get", key), (signal) => this.#archive.get(key, { signal }));
   }
 
-  list(folder: string, { after }: ArchiveListOptions = {}): AsyncIterable<ArchiveObject> {
-    const call = newCall("list", folder);
-    return this.#iterate(call, (signal) => this.#archive.list(folder, { after, signal }));
+  async *list(folder: string, options: ArchiveListOptions = {}): AsyncIterable<ArchiveObject> {
+    const { maxListingStalls = 1 } = this.#bounds;
+    let { after } = options;
+    let stalls = 0;
+    const open = (signal: AbortSignal) => this.#archive.list(folder, { after, signal });
+    for (;;) {
+      const call = newCall("list", folder);
+      try {
+        for await (const object of this.#iterate(call, open)) {
+          after = object.key;
+          stalls = 0;
+          yield object;
+        }
+        return;
+      } catch (error) {
+        stalls += 1;
+        if (call.hasStalled !== true || stalls >= maxListingStalls) throw error;
+      }
+    }
   }
 
   delete(key: string): Promise<void> {
@@ -150,6 +172,7 @@ export class BoundedArchive implements Archive {
         cancelTimer = clock.schedule(checkAtMs, check);
         return;
       }
+      call.hasStalled = true;
       this.#stallMs = Math.min(2 * stallMs, MAX_STALL_MS);
       end(this.#unreachable(call, `no progress for ${stallMs} ms`));
     };

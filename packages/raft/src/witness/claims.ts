@@ -20,6 +20,7 @@ import {
   ownObjects,
   wasCreatedIn,
 } from "./objects.ts";
+import { Pacer } from "./pacer.ts";
 
 /** The reason why this node hasn't won the ticket. */
 export type Obstacle =
@@ -63,7 +64,7 @@ export class Claims {
   constructor(access: ArchiveAccess, random: Random, signal: AbortSignal) {
     this.#access = access;
     this.#signal = signal;
-    this.#objects = ownObjects(access, signal);
+    this.#objects = new Pacer(access.loop.clock).pace(ownObjects(access, signal), signal);
     this.#ownPrefix = `${MARK_PREFIX}${randomId(random)}.`;
   }
 

@@ -7,7 +7,7 @@ import type { Objects } from "./objects.ts";
 
 /**
  * Returns true if each node can see an object that the other has just written. `newFolder` must
- * return an unused folder on every call.
+ * return an unused folder on every call. The caller has to delete the objects afterwards.
  */
 export async function probe(
   [one, other]: readonly [Objects, Objects],
@@ -25,18 +25,5 @@ async function sees(reader: Objects, writer: Objects, folder: string): Promise<b
   await reader.list(folder);
   await writer.put(`${folder}probe-2`);
   const names = await reader.list(folder);
-  await reader.delete(`${folder}probe-1`);
-  await writer.delete(`${folder}probe-2`);
   return names.includes("probe-2");
-}
-
-/**
- * Checks that each node can write and delete objects, and rejects if not. Listing isn't a
- * sufficient test, because it still works when the bucket is over quota. The same keys are used
- * every time, so that a bucket that refuses deletes doesn't fill up.
- */
-export async function checkAccess(nodes: readonly Objects[], folder: string): Promise<void> {
-  const pathOf = (position: number) => `${folder}probe-${position + 1}`;
-  await Promise.all(nodes.map((node, position) => node.put(pathOf(position))));
-  await Promise.all(nodes.map((node, position) => node.delete(pathOf(position))));
 }

@@ -6,6 +6,7 @@ import { messageOf, type Random } from "@quorate/contracts";
 import { sleep } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { PeerCalls } from "../loop/peer-calls.ts";
+import { Leftovers } from "./leftovers.ts";
 import {
   type ArchiveAccess,
   MARK_PREFIX,
@@ -16,8 +17,9 @@ import {
   termOf,
   wasCreatedIn,
 } from "./objects.ts";
+import { Pacer } from "./pacer.ts";
 import { Partner, PartnerError } from "./partner.ts";
-import { checkAccess, probe } from "./probe.ts";
+import { probe } from "./probe.ts";
 
 /** The leader's current term, committed ticket and partner. */
 export type Situation = {
@@ -42,6 +44,8 @@ type Parts = ArchiveAccess & {
 
 type Task = Situation & {
   readonly own: Objects;
+  /** The partner's view of the objects, or this node's own if it doesn't have a partner. */
+  readonly partner: Objects;
   readonly signal: AbortSignal;
   hasOffered: boolean;
 };
@@ -69,12 +73,17 @@ export class Tickets {
   confirmed: Pick<Situation, "ticket" | "partnerRun"> | undefined;
   problem: Problem | undefined;
   readonly #parts: Parts;
+  readonly #pacer: Pacer;
+  readonly #leftovers = new Leftovers();
+  #accessPathCount = 0;
+  #tidiedTerm: number | undefined;
   #probed: Pick<Situation, "partnerRun"> | undefined;
   #hasProbeFailed = false;
   #nextTicketAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(parts: Parts) {
     this.#parts = parts;
+    this.#pacer = new Pacer(parts.loop.clock);
   }
 
   /**
@@ -83,21 +92,44 @@ export class Tickets {
    */
   async maintain(situation: Situation, sinceMs: number, signal: AbortSignal): Promise<void> {
     const { loop } = this.#parts;
-    const own = ownObjects(this.#parts, signal);
-    const task = { ...situation, own, signal, hasOffered: false };
+    const task = this.#newTask(situation, signal);
     void this.#limitPromotionWait(task, sinceMs + PROMOTION_WAIT_MS);
     let retryMs = RETRY_MS;
     while (!signal.aborted) {
-      const result = await this.#round(task).catch((error) => this.#problemOf(error));
+      let result = await this.#report(task, this.#round(task));
+      const nextCheckAtMs = loop.clock.now() + CHECK_EVERY_MS;
+      // Deleting the probes takes a second, so don't make the ticket wait for it.
+      result ??= await this.#report(task, this.#deleteProbes(task));
       if (signal.aborted) return;
-      if (result !== "silent") this.#onResult(result, task);
       if (result === undefined && task.partnerId === undefined) return;
-      await sleep(loop.clock, result === undefined ? CHECK_EVERY_MS : retryMs, signal);
+      const untilCheckMs = Math.max(0, nextCheckAtMs - loop.clock.now());
+      await sleep(loop.clock, result === undefined ? untilCheckMs : retryMs, signal);
       // Back off unless the archive is merely unreachable. A failed probe won't pass until an
       // operator intervenes, and every request costs money.
       const backsOff = this.problem !== undefined && this.problem.reason !== "unreachable";
       retryMs = backsOff ? Math.min(2 * retryMs, CHECK_EVERY_MS) : RETRY_MS;
     }
+  }
+
+  #newTask(situation: Situation, signal: AbortSignal): Task {
+    const { partnerId } = situation;
+    const own = this.#pacer.pace(ownObjects(this.#parts, signal), signal);
+    const partner =
+      partnerId === undefined
+        ? own
+        : this.#pacer.pace(new Partner(partnerId, this.#parts.peerCalls, signal), signal);
+    return { ...situation, own, partner, signal, hasOffered: false };
+  }
+
+  /** Waits for one step of a check, and acts on its result unless the check has been cancelled. */
+  async #report(
+    task: Task,
+    step: Promise<Problem | void>,
+  ): Promise<Problem | "silent" | undefined> {
+    const result = (await step.catch((error) => this.#problemOf(error))) ?? undefined;
+    if (task.signal.aborted) return "silent";
+    if (result !== "silent") this.#onResult(result, task);
+    return result;
   }
 
   /**
@@ -120,13 +152,18 @@ export class Tickets {
   }
 
   async #round(task: Task): Promise<Problem | undefined> {
-    const { loop, archive, peerCalls } = this.#parts;
-    const { partnerId, partnerRun, own, signal } = task;
+    const { loop, archive } = this.#parts;
+    const { partnerId, partnerRun, own, partner, signal } = task;
     if (task.ticket === undefined) await this.#closeOldTickets(task);
     if (partnerId === undefined) return undefined;
-    const partner = new Partner(partnerId, peerCalls, signal);
-    await checkAccess([partner, own], `${task.term}-access/`);
-    if (!(await this.#passesProbe(task, partner))) return { reason: "probeFailed", id: partnerId };
+    // Delete earlier probes before writing more, so that a bucket that refuses deletes doesn't fill
+    // up.
+    await this.#leftovers.delete(task, (path) => this.#pacer.isDue(path));
+    // Listing isn't a sufficient test of access, because it works when the bucket is over quota.
+    await Promise.all(this.#probers(task).map((node) => node.put(this.#newAccessPath(task))));
+    if (!(await this.#passesProbe(task, partnerId))) {
+      return { reason: "probeFailed", id: partnerId };
+    }
 
     const ticket = task.ticket ?? (await this.#createTicket(task));
     const { id } = loop.raft.options;
@@ -164,19 +201,39 @@ export class Tickets {
       // This leader may have been deposed without knowing it, so it must not close tickets from
       // later terms.
       const isOld = termOf(path) <= term;
-      if (isOld && !path.includes(`/${MARK_PREFIX}`)) await own.delete(path);
+      if (!isOld || path.includes(`/${MARK_PREFIX}`) || this.#leftovers.has(path)) continue;
+      await own.delete(path);
     }
   }
 
-  async #passesProbe({ own, term, partnerRun }: Task, partner: Partner): Promise<boolean> {
+  async #deleteProbes(task: Task): Promise<void> {
+    await this.#leftovers.delete(task);
+    // Without a ticket, `#closeOldTickets` has already removed earlier leaders' probes.
+    if (task.ticket === undefined || this.#tidiedTerm === task.term) return;
+    // This is only housekeeping, so a failure doesn't make the witness unusable.
+    await this.#deleteEarlierProbes(task).catch(() => {});
+  }
+
+  /** Deletes probes from earlier leaders that stepped down within a second of writing them. */
+  async #deleteEarlierProbes({ own, term }: Task): Promise<void> {
+    for (const path of await own.list("")) {
+      if (termOf(path) < term && path.includes("/probe-")) await own.delete(path);
+    }
+    this.#tidiedTerm = term;
+  }
+
+  async #passesProbe(task: Task, partnerId: NodeId): Promise<boolean> {
+    const { own, partner, term, partnerRun, signal } = task;
     if (this.#probed !== undefined && this.#probed.partnerRun === partnerRun) return true;
     const probes = this.#hasProbeFailed ? PROBES_AFTER_FAILURE : 1;
     for (let passed = 0; passed < probes; passed += 1) {
-      if (await probe([partner, own], () => `${this.#newName(term)}/`)) continue;
+      if (await probe(this.#probers(task), () => `${this.#newName(term)}/`)) continue;
       this.#hasProbeFailed = true;
       return false;
     }
-    await partner.reportProbePassed();
+    // It's too soon to delete the probes, so check that permission on keys that don't exist.
+    await Promise.all([partner, own].map((node) => node.delete(this.#newAccessPath(task))));
+    await new Partner(partnerId, this.#parts.peerCalls, signal).reportProbePassed();
     this.#parts.onProbePassed();
     this.#hasProbeFailed = false;
     this.#probed = { partnerRun };
@@ -190,6 +247,17 @@ export class Tickets {
     await own.put(`${ticket}/${OPEN}`);
     this.#nextTicketAtMs = clock.now() + TICKET_PAUSE_MS;
     return ticket;
+  }
+
+  /** Returns both nodes' views of the objects, for writing probes that will be deleted later. */
+  #probers({ own, partner }: Task): readonly [Objects, Objects] {
+    return [this.#leftovers.track(partner, "partner"), this.#leftovers.track(own, "own")];
+  }
+
+  /** Keys aren't reused, because some servers limit the number of versions that a key can have. */
+  #newAccessPath({ term }: Task): string {
+    this.#accessPathCount += 1;
+    return `${term}-access/probe-${this.#accessPathCount}`;
   }
 
   #newName(term: number): string {

@@ -231,6 +231,8 @@ export class ScriptedPair {
     const pair = new ScriptedPair();
     await pair.b.run();
     await pair.a.lead();
+    // Let the leader delete its probes.
+    await pair.a.run(1000);
     pair.a.core.leaderId = undefined;
     await pair.a.run();
     for (const node of [pair.a, pair.b]) node.requests.length = 0;

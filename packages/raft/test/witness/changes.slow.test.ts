@@ -22,6 +22,7 @@ test("a rolling restart doesn't claim the ticket, and works without the bucket",
   const pair = new Pair();
   const both = await deploy(pair, await pair.form());
   await pair.whole();
+  await pair.until(() => !pair.kinds.includes("probe"));
   expect(pair.kinds).toEqual(["open"]);
   pair.isBucketDown = true;
   await deploy(pair, both);

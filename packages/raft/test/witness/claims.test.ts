@@ -61,5 +61,5 @@ test("a VM that may have been reverted to a memory snapshot waits before claimin
   pair.clock.moveWallTime(60_000);
   pair.partition([1], [2]);
   await pair.run(1000);
-  expect(pair.kinds).toEqual(["open"]);
+  expect(pair.kinds.filter((kind) => kind !== "probe")).toEqual(["open"]);
 });

@@ -180,7 +180,11 @@ test.each(["put", "list", "delete"])(
     await pair.until(() => healthOf(leader).tolerates === 0);
     expect(reported(leader).at(-1)).toMatch(`"${follower.id}" can't use the archive`);
     await pair.run(5000);
-    expect(pair.kinds.length).toBeLessThan(4);
+    // The ticket and the follower's probes from the first two checks remain, but no more are added.
+    expect(pair.kinds.length).toBeLessThanOrEqual(5);
+    const { kinds } = pair;
+    await pair.run(5000);
+    expect(pair.kinds).toEqual(kinds);
   },
 );
 

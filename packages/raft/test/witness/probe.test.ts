@@ -49,7 +49,7 @@ test.each([1, 2])("the probe fails if only node %i uses cached listings", async 
   await pair.start(3 - number);
   const [leader] = await pair.rolesWhen(hasFailedProbe);
   expect(ticketOf(leader)).toBeUndefined();
-  expect(pair.kinds).toEqual([]);
+  expect(new Set(pair.kinds)).toEqual(new Set(["probe"]));
 });
 
 test("the ticket is dropped when a node restarts with a copy of the bucket", async () => {

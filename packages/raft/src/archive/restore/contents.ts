@@ -73,7 +73,8 @@ export async function openArchive(
   const { clock = systemClock } = options;
   const keyring = await loadKeyring(options.archiveKey);
   const decrypted = encryptedArchive({ archive, keyring, clock });
-  return new BoundedArchive(decrypted, { clock, signal: options.signal, stallMs: 60_000 });
+  const bounds = { clock, signal: options.signal, stallMs: 60_000, maxListingStalls: 3 };
+  return new BoundedArchive(decrypted, bounds);
 }
 
 export async function* objectsOf(archive: Archive, clusterId: string): AsyncIterable<Listed> {

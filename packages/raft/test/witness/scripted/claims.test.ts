@@ -34,6 +34,7 @@ test("if both nodes see each other's marks, the second voter withdraws", async (
   const responses = [a.holdBack("after", /put/), b.holdBack("after", /put/)];
   for (const release of [...puts, ...responses]) await release();
   expect([...a.core.won, ...b.core.won]).toEqual([]);
+  await pair.clock.run(1000);
   expect([a.count(/delete/), b.count(/delete/)]).toEqual([0, 1]);
   await pair.clock.run(1000);
   expect([a.core.won, b.core.won]).toEqual([[TICKET], []]);
@@ -59,7 +60,7 @@ test("a delayed delete of an earlier mark doesn't remove the winning one", async
   const remove = b.holdBack("before", /delete/);
   await respond();
   pair.objects.delete(OTHER_MARK);
-  await pair.clock.run(6000);
+  await pair.clock.run(7000);
   await remove();
   expect(b.core.won).toEqual([TICKET]);
   expect(pair.marks).toEqual([expect.stringMatching(/\.1$/)]);
@@ -69,6 +70,7 @@ test("a node withdraws its mark if the ticket is closed during the claim", async
   const pair = await ScriptedPair.afterProbe();
   pair.a.before = (action) => action === "put" && pair.objects.delete(OPEN);
   await pair.a.claim();
+  await pair.clock.run(1000);
   expect([pair.a.core.won, pair.paths]).toEqual([[], []]);
   expect(pair.a.work.advice?.detail).toContain("missing from the archive");
 });
@@ -139,7 +141,8 @@ test("retries back off from 25 ms to 1 s, and start again for a new ticket", asy
   await clock.run(3574);
   a.core.ticketToClaim = "next";
   await clock.run(30);
-  expect(times).toEqual([0, 25, 75, 175, 375, 775, 1575, 2575, 3575, 3600]);
+  const sinceFirst = times.map((timeMs) => timeMs - (times[0] ?? 0));
+  expect(sinceFirst).toEqual([0, 25, 75, 175, 375, 775, 1575, 2575, 3575, 3600]);
   expect(a.work.advice).toBeUndefined();
 });
 

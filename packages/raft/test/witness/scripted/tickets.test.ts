@@ -1,6 +1,6 @@
 // Tests how the leader creates, checks and closes tickets while its situation keeps changing.
 
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { encodeJson } from "../../../src/loop/json.ts";
 import {
   ALONE,
@@ -40,6 +40,7 @@ test("a leader checks its ticket every 30 s, but only probes each partner once",
   expect([a.count(ROUNDS), b.count(ROUNDS), a.count(PROBES), b.count(PROBES)]).toEqual([
     2, 2, 1, 1,
   ]);
+  await a.run(1000);
   expect([pair.paths, a.offer?.ticket]).toEqual([[`${TICKET}/open`], undefined]);
   expect(a.requests[0]).toBe(`put ${FOLDER}${TERM}-access/probe-2`);
   expect(b.requests[0]).toBe(`put ${FOLDER}${TERM}-access/probe-1`);
@@ -196,9 +197,12 @@ test.each(["a", "b"] as const)("an outage on %s keeps the ticket and is retried"
   const pair = new ScriptedPair();
   const { a } = pair;
   await a.lead();
-  pair[id].before = refuse;
-  await a.run(33_000);
-  expect([a.core.dropped, a.count(ROUNDS), a.work.status.isReady]).toEqual([[], 5, false]);
+  await a.run(1000);
+  const refusing = vi.fn(refuse);
+  pair[id].before = refusing;
+  await a.run(32_000);
+  expect([a.core.dropped, a.work.status.isReady]).toEqual([[], false]);
+  expect(refusing).toHaveBeenCalledTimes(4);
   expect(a.events).toHaveLength(1);
   expect(a.work.conditions[0]?.detail).toMatch(new RegExp(`node "${id}" can't use.*refused`));
   pair[id].before = () => {};
@@ -217,9 +221,12 @@ test("a partner has time to report that its requests hang", async () => {
 test("a silent partner says nothing about the witness, and is asked again", async () => {
   const { a, b } = new ScriptedPair();
   await a.lead();
-  b.serve = () => Promise.reject(new Error("no response"));
-  await a.run(33_000);
-  expect([a.events, a.work.status.isReady, a.count(ROUNDS)]).toEqual([[], true, 5]);
+  await a.run(1000);
+  b.serve = vi.fn(() => Promise.reject(new Error("no response")));
+  await a.run(32_000);
+  expect([a.events, a.work.status.isReady]).toEqual([[], true]);
+  // Each of the four rounds sends its call three times.
+  expect(b.serve).toHaveBeenCalledTimes(4 * 3);
 });
 
 test("a leader stops calling a silent partner when it stops", async () => {
@@ -236,11 +243,12 @@ test("a failed probe allows a promotion at once, and is retried less and less of
   const { a } = pair;
   hideProbes(pair, pair.b);
   await a.lead(ALONE);
-  expect([a.offer, pair.paths]).toEqual([WITHOUT_TICKET, []]);
+  expect([a.offer, a.count(/put .*open/)]).toEqual([WITHOUT_TICKET, 0]);
   await a.run(60_999);
   expect(a.count(ROUNDS)).toBe(6);
   await a.run(1);
-  expect(a.count(ROUNDS)).toBe(7);
+  // Only the latest round's probes are left.
+  expect([a.count(ROUNDS), pair.paths.length]).toEqual([7, 5]);
 });
 
 test("ten probes must pass after a failure, and one is enough after that", async () => {
@@ -261,7 +269,8 @@ test("a probe fills the reader's cache before the other node writes", async () =
   const pair = new ScriptedPair();
   const seen: string[][] = [];
   const nameOf = (path: string) => path.slice(path.indexOf("/") + 1);
-  pair.b.after = (action) => action === "list" && seen.push(pair.paths.map(nameOf));
+  const names = () => pair.paths.filter((path) => !path.includes("-access/")).map(nameOf);
+  pair.b.after = (action) => action === "list" && seen.push(names());
   await pair.a.lead();
   expect(seen.slice(0, 2)).toEqual([
     ["open", "probe-1"],
