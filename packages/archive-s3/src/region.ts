@@ -14,7 +14,7 @@ export async function defaultRegion(hasEndpoint: boolean): Promise<string> {
   const files = config.NODE_REGION_CONFIG_FILE_OPTIONS;
   const fallback = process.env["AWS_DEFAULT_REGION"] || undefined;
   const forEndpoint = fallback ?? LAST_RESORT;
-  const region = config.loadConfig<string>(
+  const region = config.loadConfig(
     {
       environmentVariableSelector: sources.environmentVariableSelector,
       configFileSelector: (profile) =>

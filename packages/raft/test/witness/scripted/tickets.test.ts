@@ -198,7 +198,7 @@ test.each(["a", "b"] as const)("an outage on %s keeps the ticket and is retried"
   const { a } = pair;
   await a.lead();
   await a.run(1000);
-  const refusing = vi.fn(refuse);
+  const refusing = vi.fn<typeof refuse>(refuse);
   pair[id].before = refusing;
   await a.run(32_000);
   expect([a.core.dropped, a.work.status.isReady]).toEqual([[], false]);
@@ -222,7 +222,7 @@ test("a silent partner says nothing about the witness, and is asked again", asyn
   const { a, b } = new ScriptedPair();
   await a.lead();
   await a.run(1000);
-  b.serve = vi.fn(() => Promise.reject(new Error("no response")));
+  b.serve = vi.fn<typeof b.serve>(() => Promise.reject(new Error("no response")));
   await a.run(32_000);
   expect([a.events, a.work.status.isReady]).toEqual([[], true]);
   // Each of the four rounds sends its call three times.
