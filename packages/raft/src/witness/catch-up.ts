@@ -12,6 +12,7 @@
 
 import type { Archive } from "@quorate/contracts";
 import { sleep } from "@quorate/contracts/internal";
+import { branchesOf } from "../archive/format/branches.ts";
 import { isReplaced } from "../archive/format/clusters.ts";
 import { type Listed, objectsFrom } from "../archive/format/keys.ts";
 import { ROUND_MS } from "../archive/upload/segment-plan.ts";
@@ -96,11 +97,18 @@ export class CatchUp {
 }
 
 /**
- * Lists the archived objects that extend beyond this node's log. Returns one listing for segments
- * and another for snapshots.
+ * Lists the archived objects that extend beyond this node's log. Returns independent listings for
+ * segments, snapshots and any later branches, since the node can't tell which branch is its own.
  */
 export function laterObjects(archive: Archive, loop: Loop): AsyncIterable<Listed>[] {
-  const next = { clusterId: loop.clusterId(), index: loop.raft.status().lastIndex + 1 };
+  const ownId = loop.clusterId();
+  const index = loop.raft.status().lastIndex + 1;
   const folders = ["log", "snapshots"] as const;
-  return folders.map((folder) => objectsFrom(archive, { ...next, folder }));
+  const inBranch = (clusterId: string) =>
+    folders.map((folder) => objectsFrom(archive, { clusterId, folder, index }));
+  async function* inLaterBranches(): AsyncIterable<Listed> {
+    const [, ...branchIds] = await branchesOf(archive, ownId);
+    for (const objects of branchIds.flatMap(inBranch)) yield* objects;
+  }
+  return [...inBranch(ownId), inLaterBranches()];
 }

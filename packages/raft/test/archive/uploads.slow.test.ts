@@ -1,7 +1,6 @@
 // Tests how the leader uploads to the archive, including during leadership changes, shutdowns and
 // archive outages.
 import { archiveFailed } from "@quorate/contracts/adapter-kit";
-import { memoryDisk } from "@quorate/memory";
 import { expect, test } from "vitest";
 import { ArchivedCluster } from "../support/archived-cluster.ts";
 
@@ -267,78 +266,6 @@ test("a leader starts a new period if the last segment is corrupted", async () =
   await cluster.write("cd");
 
   expect(await cluster.restore()).toBe("abcd");
-});
-
-test.each([
-  { situation: "that is behind the archive", letters: "", restarts: 0 },
-  { situation: "that has overtaken the archive", letters: "uvwxyz", restarts: 0 },
-  { situation: "with different entries in the same term", letters: "uvwxyz", restarts: 1 },
-])("a reverted node $situation doesn't upload", async ({ letters, restarts }) => {
-  const cluster = await new ArchivedCluster(1).startAll();
-  await cluster.write("ab");
-  await cluster.stop("n1");
-  const older = structuredClone(cluster.disks.get("n1")) ?? memoryDisk();
-  await cluster.start("n1");
-  await cluster.write("cd");
-  await cluster.stop("n1");
-  cluster.disks.set("n1", older);
-  cluster.isAway = true;
-  await cluster.start("n1");
-  await cluster.write(letters);
-  if (restarts > 0) await cluster.stop("n1").then(() => cluster.start("n1"));
-
-  cluster.isAway = false;
-  await cluster.clock.run(10_000);
-
-  expect(cluster.reports).toContain("n1 QUORATE_ARCHIVE_FAILED/diverged");
-  expect(await cluster.restore()).toBe("abcd");
-});
-
-test("a reverted node doesn't upload even after log compaction and a restart", async () => {
-  const snapshots = { ...shortLog, retainBytes: 4, pinnedBytes: 4 };
-  const cluster = await new ArchivedCluster(1, { snapshots }).startAll();
-  await cluster.write("a");
-  const older = structuredClone(cluster.disks.get("n1")) ?? memoryDisk();
-  await cluster.write("bc");
-  await cluster.stop("n1");
-  cluster.disks.set("n1", older);
-  await cluster.start("n1");
-  await cluster.write("xxxxxxxxxx");
-
-  await cluster.stop("n1");
-  await cluster.start("n1");
-  await cluster.write("yy");
-
-  expect(await cluster.restore()).toBe("abc");
-});
-
-test("an older copy of a node's disk doesn't stop the original from uploading", async () => {
-  const cluster = await new ArchivedCluster(1).startAll();
-  const copy = new ArchivedCluster(1, { archive: cluster.archive });
-  copy.disks.set("n1", structuredClone(cluster.disks.get("n1")) ?? memoryDisk());
-  await cluster.write("ab");
-  await cluster.stop("n1");
-  await copy.startAll();
-  await copy.write("xyz");
-
-  await cluster.start("n1");
-  await cluster.write("c");
-
-  expect(await cluster.restore()).toBe("abc");
-});
-
-test("a leader that can't read the latest objects resumes uploading after them", async () => {
-  const cluster = await new ArchivedCluster(1).startAll();
-  await cluster.write("a");
-  await cluster.stop("n1");
-  cluster.before = (action, key) => {
-    if (action === "get") throw archiveFailed({ archive: "cold", action, key, reason: "denied" });
-  };
-
-  await cluster.start("n1");
-  await cluster.write("b");
-
-  expect(await cluster.restore()).toBe("ab");
 });
 
 test("a long outage doesn't lengthen the timeout for a later upload that hangs", async () => {

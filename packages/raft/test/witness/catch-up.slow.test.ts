@@ -38,6 +38,22 @@ test("a copy that lists itself as the only voter waits, and explains the ways ou
   expect(reported(copy).at(-1)).toMatch(/start the node.*restoreCluster.*loses.*clone.*empty/);
 });
 
+test("a copy also waits if the newer entries are in a later branch", async () => {
+  const { pair, leader, disk } = await copyThatRanAlone();
+  const { clusterId } = leader.raft;
+  for (const [key, content] of new Map(pair.objects)) {
+    if (!key.startsWith(`${clusterId}/`)) continue;
+    pair.objects.delete(key);
+    pair.objects.set(key.replace("/", "_second/"), content);
+  }
+  pair.objects.set(`branches/${clusterId}_second`, new Uint8Array(0));
+
+  const copy = await pair.restart(leader, { disk });
+  await pair.run(6000);
+
+  expect(hasLed(copy)).toBe(false);
+});
+
 test("a copy waits for a slow bucket, and keeps waiting if the bucket then fails", async () => {
   const { pair, leader, disk } = await copyThatRanAlone();
   pair.before = () => pair.wait(4000);

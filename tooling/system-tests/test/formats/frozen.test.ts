@@ -12,6 +12,7 @@ const SAMPLES = join(import.meta.dirname, "../../samples");
 /** Only ever add to this list. */
 const hashes: Readonly<Record<string, string>> = {
   "format-1": "3251cf63209edc153573347f4f558c98a68fbcb86c34032af3b27ee3f0f0c43c",
+  "format-2": "22bbcf99f22efb7addecf0df5c83ca58913ce7f61c5913aaee7e0a2a077f2aa4",
 };
 
 function hashOf(format: string): string {

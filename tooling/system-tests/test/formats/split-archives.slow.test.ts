@@ -1,5 +1,6 @@
 // Opens archives in which an earlier release left more than one history.
 
+import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { runProgram } from "@quorate/cli/fixtures";
 import { program } from "@quorate/counter/main";
@@ -50,4 +51,23 @@ test("an archive that a clone took over has the shared history and the clone's",
 test("the original node has the writes that never reached the archive", async () => {
   const orders = await ordersAfterWrite(copy("original"));
   expect(orders).toEqual(["original", "original-2", "shared", "today"]);
+});
+
+test("the original node starts a branch in an archive that a clone took over", async () => {
+  const archive = copy("diverged");
+  const options = { data: copy("original"), archive, archiveKey: "none", logger };
+  const node = await start({ cluster: "shop", state: shopState, ...options });
+  await node.ready();
+  await node.close({ timeoutMs: Infinity });
+
+  const [branchId = ""] = readdirSync(join(archive, "branches"));
+  const orders = await ordersAfterWrite(await restore(archive, "--cluster-id", branchId));
+  expect(orders).toEqual(["original", "original-2", "shared", "today"]);
+});
+
+test.each(["clone", "original"] as const)("the %s's branch can be restored", async (side) => {
+  const archive = join(copySample("format-2", "branches"), "archive");
+  const ids = recordedWith("format-2", "branches") as Record<typeof side, string>;
+  const data = await restore(archive, "--cluster-id", ids[side]);
+  expect(await ordersAfterWrite(data)).toEqual([side, "shared", "today"]);
 });

@@ -2,6 +2,7 @@
 
 import type { Archive } from "@quorate/contracts";
 import type { Descent } from "../../members/identity/descent.ts";
+import { branchesOf, clusterOfBranch, markedBranchesIn } from "./branches.ts";
 import { descentsIn } from "./descents.ts";
 import { firstIn, type Listed, listFolder } from "./keys.ts";
 import { addToRanges, segmentsFrom } from "./segment-ranges.ts";
@@ -45,10 +46,18 @@ export async function isReplaced(archive: Archive, clusterId: string): Promise<b
   const family = new Set([clusterId]);
   for (const ancestorId of family) {
     for (const [successorId, { parentId }] of descents) {
-      if (parentId !== ancestorId) continue;
+      if (parentId !== ancestorId && clusterOfBranch(parentId) !== ancestorId) continue;
       if ((await anyObjectOf(archive, successorId)) !== undefined) return true;
       family.add(successorId);
     }
+  }
+  return false;
+}
+
+/** Returns true if the archive has objects from another history of the same cluster. */
+export async function hasOtherBranch(archive: Archive, branchId: string): Promise<boolean> {
+  for (const otherId of await branchesOf(archive, clusterOfBranch(branchId))) {
+    if (otherId !== branchId && (await anyObjectOf(archive, otherId)) !== undefined) return true;
   }
   return false;
 }
@@ -62,11 +71,12 @@ async function anyObjectOf(archive: Archive, clusterId: string): Promise<Listed 
 export async function clustersIn(archive: Archive): Promise<readonly Cluster[]> {
   const folders: string[] = [];
   for await (const folder of foldersIn(archive)) folders.push(folder);
+  folders.push(...(await markedBranchesIn(archive)));
   // A cluster uploads its descent before anything else, so listing descents after folders
   // guarantees that we see the descent for every folder found above.
   const descents = await descentsIn(archive);
   const clusters: ListedCluster[] = [];
-  // Include cluster IDs from descents too, because `foldersIn` can miss a successor if the server
+  // Include cluster IDs from markers too, because `foldersIn` can miss a folder if the server
   // lists objects by time rather than by key.
   for (const clusterId of new Set([...folders, ...descents.keys()])) {
     const cluster = await readCluster(archive, clusterId, descents.get(clusterId));

@@ -6,10 +6,12 @@
 //
 // 1. A parent kept uploading after the restore. For example, A was only partitioned, not lost, when
 //    B replaced it.
-// 2. There's more than one head. For example, B and C were both restored from A.
+// 2. There's more than one head. For example, B and C were both restored from A, or a copy of A's
+//    disks has started a second branch (see branches.ts).
 //
 // Leaders report forks but keep uploading. Restores fail until an operator picks a cluster.
 
+import { clusterOfBranch } from "./branches.ts";
 import type { Cluster } from "./clusters.ts";
 
 /**
@@ -49,11 +51,13 @@ export function forksOf(clusters: readonly Cluster[]): readonly Fork[] {
       `${clusterId} replaced it at index ${ancestry.parentEndIndex}`;
     forks.push({ clusterId, problem });
   }
-  const [firstId, ...otherIds] = headsOf(clusters).map(({ clusterId }) => clusterId);
+  const [firstId = "", ...otherIds] = headsOf(clusters).map(({ clusterId }) => clusterId);
   for (const clusterId of otherIds) {
-    const problem =
-      `clusters ${firstId} and ${clusterId} both exist, but ` +
-      "neither was restored from the other";
+    const relation =
+      clusterOfBranch(firstId) === clusterOfBranch(clusterId)
+        ? "are branches of one cluster, whose disks may have been cloned or reverted"
+        : "both exist, but neither was restored from the other";
+    const problem = `clusters ${firstId} and ${clusterId} ${relation}`;
     forks.push({ clusterId, problem });
   }
   return forks;

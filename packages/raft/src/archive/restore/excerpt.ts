@@ -39,7 +39,7 @@ export async function excerptOf(
       if (period !== undefined && period.last.index >= lastIndex) break;
     }
   }
-  // Leaders stop uploading snapshots once histories diverge, so any divergence is visible in the
+  // Leaders move to another branch once histories diverge, so any divergence is visible in the
   // segments after the latest snapshot.
   const divergence = findDivergence([...snapshots, ...objects, ...tail]);
   return { ...scope, clusterId, periods: periodsOf(objects), divergence };

@@ -56,13 +56,18 @@ export class LineageKeeper {
   }
 
   /**
-   * Must be called before the first upload. Rejects if the archive belongs to a different lineage.
+   * Must be called before the first upload to a branch. If the cluster is new to the archive,
+   * rejects if the archive belongs to a different lineage.
    */
-  async enter(archive: Archive): Promise<void> {
+  async enter(archive: Archive, isNewcomer: boolean): Promise<void> {
     const { source, loop, cluster } = this.#parts;
     const { clusterId } = source;
-    await checkOwnership(archive, { cluster, clusterId, descent: loop.descent() });
+    if (isNewcomer) await checkOwnership(archive, { cluster, clusterId, descent: loop.descent() });
     await this.#putDescent(archive);
+    // A new branch is a fork, so report it promptly.
+    this.#aloneAtIndex = undefined;
+    this.#dueAtMs = 0;
+    this.#pauseMs = FIRST_PAUSE_MS;
   }
 
   /**
@@ -84,7 +89,7 @@ export class LineageKeeper {
   async #check(endIndex: number): Promise<void> {
     const { archive, source, loop } = this.#parts;
     const clusters = await clustersIn(archive);
-    const own = findCluster(clusters, source.clusterId);
+    const own = findCluster(clusters, source.branchId);
     if (own === undefined) return;
     if (own.descent === undefined && loop.descent() !== undefined) {
       // Something else deleted our descent marker. Upload it again, or the lineage would appear to
@@ -112,7 +117,7 @@ export class LineageKeeper {
     const { source, loop } = this.#parts;
     const descent = loop.descent();
     if (descent === undefined) return;
-    await putMarker(archive, descentKeyOf(source.clusterId, descent), descent);
+    await putMarker(archive, descentKeyOf(source.branchId, descent), descent);
   }
 }
 

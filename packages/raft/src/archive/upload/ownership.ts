@@ -5,6 +5,7 @@
 import { type Archive, QuorateError, reasonOf } from "@quorate/contracts";
 import type { Descent } from "../../members/identity/descent.ts";
 import { isWrongKey } from "../encryption/wrong-key.ts";
+import { clusterOfBranch } from "../format/branches.ts";
 import { clustersIn, type ListedCluster, readCluster } from "../format/clusters.ts";
 import { firstIn } from "../format/keys.ts";
 import { readHeader } from "../format/object.ts";
@@ -38,7 +39,8 @@ export async function checkOwnership(archive: Archive, newcomer: Newcomer): Prom
 async function foreignCluster(archive: Archive, ownId: string): Promise<ListedCluster | undefined> {
   const clusters = await clustersIn(archive);
   const ids = clusters.flatMap(({ clusterId, descent }) => [clusterId, descent?.parentId]);
-  return ids.includes(ownId) ? undefined : clusters.at(-1);
+  const isKnown = ids.some((id) => id !== undefined && clusterOfBranch(id) === ownId);
+  return isKnown ? undefined : clusters.at(-1);
 }
 
 /**

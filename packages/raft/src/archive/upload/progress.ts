@@ -16,6 +16,8 @@ type Reached = {
   readonly intervalMs: number;
   /** The ID of the key that the leader encrypts with, or undefined if it doesn't encrypt. */
   readonly keyId?: string | undefined;
+  /** The branch that the leader uploads to. Leaders that predate branches don't send it. */
+  readonly branchId?: string | undefined;
   /** The last restorable index, or 0 if there is none. */
   readonly archivedIndex: number;
   /**
@@ -40,6 +42,7 @@ const reachedSchema = object<Reached>({
   name: text,
   intervalMs: count,
   keyId: optional(text),
+  branchId: optional(text),
   archivedIndex: count,
   settledIndex: count,
   neededIndex: count,
@@ -58,9 +61,14 @@ export class Progress {
     peers.handle(CALL_TYPE, () => encodeJson(this.reached));
   }
 
-  onArchived(index: number): void {
+  /** The branch of this node's archive that the most recent leader used, if that's known. */
+  get branchId(): string | undefined {
+    return this.reached.name === this.#settings.name ? this.reached.branchId : undefined;
+  }
+
+  onArchived(index: number, branchId: string): void {
     const indexes = { archivedIndex: index, settledIndex: index, neededIndex: index };
-    this.reached = { ...this.#settings, ...indexes };
+    this.reached = { ...this.#settings, ...indexes, branchId };
   }
 
   onIdleUpTo(settledIndex: number): void {

@@ -29,11 +29,16 @@ export class Retention {
 
   /**
    * Deletes everything before the latest snapshot whose `elapsedMs` is at most `expiredMs`.
-   * `snapshots` must list all of the cluster's snapshots in index order.
+   * `snapshots` must list all of the cluster's snapshots in index order. Deletes nothing if
+   * `isShared`, which is only called if something may have expired, resolves to true.
    */
-  async deleteExpired(snapshots: readonly Listed[], expiredMs: number): Promise<void> {
+  async deleteExpired(
+    snapshots: readonly Listed[],
+    expiredMs: number,
+    isShared: () => Promise<boolean>,
+  ): Promise<void> {
     const kept = snapshots.findLast(({ elapsedMs }) => elapsedMs <= expiredMs);
-    if (kept === undefined || kept.index === this.#clearedIndex) return;
+    if (kept === undefined || kept.index === this.#clearedIndex || (await isShared())) return;
     for await (const { key } of this.#objectsBefore(kept, snapshots)) {
       await this.#checkIntact(kept);
       await this.#archive.delete(key);

@@ -1,18 +1,28 @@
-// A *survey* lists a cluster's most recent objects to find out where uploads should resume, and
-// checks that the archived history matches the leader's log.
+// A *survey* lists a branch's most recent objects to find out where uploads should resume, and
+// whether the archived history matches the leader's log.
 
-import { type Archive, codeOf, QuorateError, reasonOf } from "@quorate/contracts";
-import { isWrongKey } from "../encryption/wrong-key.ts";
+import { type Archive, QuorateError, reasonOf } from "@quorate/contracts";
 import { findDivergence } from "../format/diverged-histories.ts";
 import { type Listed, listFolder } from "../format/keys.ts";
 import { putMarker } from "../format/object.ts";
 import { periodsOf } from "../format/periods.ts";
 import { isSameEntry, readSegment } from "../format/segment.ts";
+import { isRefusal, REFUSAL_PATIENCE_MS } from "./refusals.ts";
 import type { Source } from "./source.ts";
 
+/**
+ * How a branch relates to the leader's log. It's `unknown` if they have no entries in common to
+ * compare, and `unreadable` if the archive keeps refusing to return those entries.
+ */
+type Match = "same" | "different" | "unknown" | "unreadable" | "empty";
+
 export type Survey = {
-  /** All of the cluster's snapshots, in index order. */
+  readonly branchId: string;
+  readonly match: Match;
+  /** All of the branch's snapshots, in index order. */
   readonly snapshots: readonly Listed[];
+  /** The snapshots, and the segments from the latest snapshot onwards. */
+  readonly objects: readonly Listed[];
   /** The object that a restore of the latest state would start from, if there is one. */
   readonly base: Listed | undefined;
   /** The contiguous segments that follow the latest snapshot. */
@@ -28,117 +38,134 @@ export type Survey = {
   readonly corrupted: Listed | undefined;
 };
 
-type Comparison = "same" | "different" | "corrupt" | "unknown";
+type Comparison =
+  | { readonly type: "same" | "different" | "corrupt" | "unknown" }
+  | { readonly type: "refused"; readonly error: unknown; readonly refusedMs: number };
 
 /**
  * Compare several segments, because a segment may hold just one entry, which could be identical in
  * two histories by chance.
  */
 const COMPARED_SEGMENTS = 3;
+/** How long to retry an older segment if the newest one matches. */
+const OLDER_PATIENCE_MS = 3000;
 
-/**
- * Surveys the archive. Rejects with `QUORATE_ARCHIVE_FAILED/diverged` if its history conflicts with
- * the leader's log.
- */
-export async function surveyArchive(archive: Archive, source: Source): Promise<Survey> {
-  const { clusterId, writer } = source;
+/** Surveys a branch. Rejects if a download was refused and is still worth retrying. */
+export async function surveyBranch(
+  archive: Archive,
+  source: Source,
+  branchId: string,
+): Promise<Survey> {
+  const clusterId = branchId;
   const snapshots = await listFolder(archive, { clusterId, folder: "snapshots", index: 0 });
   const index = snapshots.at(-1)?.index ?? 0;
   const recent = await listFolder(archive, { clusterId, folder: "log", index });
   const objects = [...snapshots, ...recent];
+  if (objects.length === 0) return emptySurvey(branchId);
   const { last, segments = [] } = periodsOf(objects).at(-1) ?? {};
   const endIndex = last?.index ?? 0;
-
-  const own = { writer, firstIndex: writer.inheritedIndex + 1, index: source.commitIndex };
-  if (findDivergence([...objects, own]) !== undefined) {
-    throw await markDiverged(archive, source, endIndex);
-  }
-  // Don't upload a divergence marker in this case, because a recently deposed leader would also see
-  // objects beyond its commit index.
-  if (objects.some((object) => object.index > source.commitIndex)) throw diverged(archive, source);
-
-  const isOwnEnd = last === undefined || last.writer.id === writer.id;
-  const tail = recent.filter((segment) => segment.index <= endIndex).slice(-COMPARED_SEGMENTS);
-  const corrupted = isOwnEnd ? undefined : await checkTail(archive, source, { tail, endIndex });
-
-  source.continueAfter(objects);
-  return {
+  const survey: Survey = {
+    branchId,
+    match: "unknown",
     snapshots,
+    objects,
     base: snapshots.at(-1) ?? recent[0],
     segments: segments.filter((segment) => segment.index > index),
     endIndex,
     afterLoss: recent.find(({ firstIndex }) => firstIndex > endIndex + 1),
-    corrupted: corrupted !== undefined && corrupted.index > index ? corrupted : undefined,
+    corrupted: undefined,
+  };
+  if (contradictsLeader(objects, source)) return { ...survey, match: "different" };
+  if (last === undefined) return survey;
+  if (last.writer.id === source.writer.id) return { ...survey, match: "same" };
+
+  // Comparing terms isn't enough, because a node that was reverted to an older disk may have
+  // written different entries in the same terms.
+  const tail = recent.filter((segment) => segment.index <= endIndex).slice(-COMPARED_SEGMENTS);
+  const comparisons = await Promise.all(tail.map((segment) => compare(archive, source, segment)));
+  const match = matchOf(comparisons);
+  if (match === "unknown" && (await isMarked(archive, survey))) {
+    return { ...survey, match: "different" };
+  }
+  const corrupted = tail[comparisons.findLastIndex(({ type }) => type === "corrupt")];
+  return { ...survey, match, corrupted: (corrupted?.index ?? 0) > index ? corrupted : undefined };
+}
+
+export function emptySurvey(branchId: string): Survey {
+  return {
+    branchId,
+    match: "empty",
+    snapshots: [],
+    objects: [],
+    base: undefined,
+    segments: [],
+    endIndex: 0,
+    afterLoss: undefined,
+    corrupted: undefined,
   };
 }
 
-/**
- * Compares the most recent segments with the log, and returns the last corrupted segment, if any.
- * Comparing terms isn't enough, because a node that was reverted to an older disk may have written
- * different entries in the same terms.
- */
-async function checkTail(
-  archive: Archive,
-  source: Source,
-  { tail, endIndex }: { readonly tail: readonly Listed[]; readonly endIndex: number },
-): Promise<Listed | undefined> {
-  const comparisons = await Promise.all(tail.map((segment) => compare(archive, source, segment)));
-  if (comparisons.includes("different")) throw await markDiverged(archive, source, endIndex);
-  if (!comparisons.includes("same")) {
-    for await (const _ of archive.list(markerFolder(source, endIndex))) {
-      throw diverged(archive, source);
-    }
-  }
-  return tail[comparisons.lastIndexOf("corrupt")];
+function contradictsLeader(objects: readonly Listed[], { writer, commitIndex }: Source): boolean {
+  const own = { writer, firstIndex: writer.inheritedIndex + 1, index: commitIndex };
+  if (findDivergence([...objects, own]) !== undefined) return true;
+  return objects.some(({ index }) => index > commitIndex);
+}
+
+function matchOf(comparisons: readonly Comparison[]): Match {
+  const types = comparisons.map(({ type }) => type);
+  if (types.includes("different")) return "different";
+  const refused = comparisons.filter((comparison) => comparison.type === "refused");
+  if (refused.length === 0) return types.includes("same") ? "same" : "unknown";
+  const isEndSame = types.at(-1) === "same";
+  const patienceMs = isEndSame ? OLDER_PATIENCE_MS : REFUSAL_PATIENCE_MS;
+  const recent = refused.find(({ refusedMs }) => refusedMs < patienceMs);
+  if (recent !== undefined) throw recent.error;
+  return isEndSame ? "same" : "unreadable";
 }
 
 async function compare(archive: Archive, source: Source, segment: Listed): Promise<Comparison> {
   try {
     const archived = await readSegment(archive, segment);
-    if (segment.index < source.firstIndex) return "unknown";
+    source.refusals.onRead(segment.key);
+    if (segment.index < source.firstIndex) return { type: "unknown" };
     const own = await source.read(Math.max(segment.firstIndex, source.firstIndex), segment.index);
     const isSame = own.every((entry) => {
       const other = archived[entry.index - segment.firstIndex];
       return other !== undefined && isSameEntry(entry, other);
     });
-    return isSame ? "same" : "different";
+    return { type: isSame ? "same" : "different" };
   } catch (error) {
-    if (reasonOf(error) === "corrupt") return "corrupt";
-    if (isWrongKey(error)) throw error;
-    // Don't block uploads just because an object is in cold storage or was written by a newer
-    // release that has since been rolled back.
-    if (codeOf(error) === "QUORATE_VERSION_MISMATCH" || reasonOf(error) === "denied") {
-      return "unknown";
-    }
-    throw error;
+    if (reasonOf(error) === "corrupt") return { type: "corrupt" };
+    if (!isRefusal(error)) throw error;
+    if (segment.index < source.firstIndex) return { type: "unknown" };
+    return { type: "refused", error, refusedMs: source.refusals.onRefused(segment.key) };
   }
 }
 
 /**
- * Uploads a marker that stops future leaders from uploading too, and returns the error to throw.
- * Once the log is compacted, those leaders have no entries left to compare, so without the marker
- * they would upload a snapshot and let the other history expire.
+ * Uploads a marker that keeps this history's later leaders out of the branch. Once the log is
+ * compacted, they have no entries left to compare, so if they didn't find a branch of their own,
+ * they would upload a snapshot here and let the other history expire.
  *
- * The marker only applies while the archive ends at `endIndex`, so a copy of a cluster can't block
- * the original.
+ * The marker only applies while the branch ends at `endIndex`, and only to leaders that can't
+ * compare, so it doesn't affect the history that owns the branch.
  */
-async function markDiverged(archive: Archive, source: Source, endIndex: number): Promise<Error> {
-  if (!source.hasPutMarker) {
-    const key = `${markerFolder(source, endIndex)}mark`;
-    const [put] = await Promise.allSettled([putMarker(archive, key, { endIndex })]);
-    source.hasPutMarker = put.status === "fulfilled";
-  }
-  return diverged(archive, source);
+export function markDiverged(archive: Archive, survey: Survey): Promise<void> {
+  return putMarker(archive, `${markerFolder(survey)}mark`, { endIndex: survey.endIndex });
 }
 
-function markerFolder({ clusterId }: Source, endIndex: number): string {
-  return `${clusterId}/diverged/${endIndex}/`;
+async function isMarked(archive: Archive, survey: Survey): Promise<boolean> {
+  for await (const _ of archive.list(markerFolder(survey))) return true;
+  return false;
 }
 
-function diverged({ name }: Archive, { clusterId }: Source): QuorateError {
+function markerFolder({ branchId, endIndex }: Survey): string {
+  return `${branchId}/diverged/${endIndex}/`;
+}
+
+export function diverged({ name }: Archive, { branchId }: Source): QuorateError {
   const message =
-    `refusing to upload: archive "${name}" has entries for cluster ${clusterId} that this ` +
-    "leader doesn't have; either these nodes were started from older disks, or a copy of their " +
-    "disks is also running";
+    `archive "${name}" has entries for cluster ${branchId} that don't match this leader's log, ` +
+    "and the leader hasn't been able to start a separate branch yet";
   return new QuorateError({ code: "QUORATE_ARCHIVE_FAILED", reason: "diverged", message });
 }

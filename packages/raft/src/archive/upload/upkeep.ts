@@ -2,10 +2,12 @@
 // objects. The check matters because if something else deletes an object, all later segments become
 // useless.
 
-import { type Archive, type Clock, QuorateError, reasonOf } from "@quorate/contracts";
+import { type Archive, type Clock, QuorateError } from "@quorate/contracts";
+import { hasOtherBranch } from "../format/clusters.ts";
+import { objectsFrom } from "../format/keys.ts";
 import { Retention } from "./retention.ts";
 import type { Source } from "./source.ts";
-import { type Survey, surveyArchive } from "./survey.ts";
+import { diverged, type Survey, surveyBranch } from "./survey.ts";
 
 type Parts = {
   readonly archive: Archive;
@@ -31,6 +33,12 @@ const INTERVAL_PER_SEGMENT_MS = 10;
  * A list request costs as much as an upload, so survey less often when `archiveIntervalMs` is long.
  */
 const MIN_UPLOADS_PER_SURVEY = 30;
+/**
+ * Between surveys, a busy leader lists just the newest segments. If a copy of the cluster is using
+ * the same branch, neither side's new writes can be restored until it has moved to its own.
+ */
+const GLANCE_INTERVAL_MS = 10_000;
+const MIN_UPLOADS_PER_GLANCE = 10;
 
 export class Upkeep {
   /**
@@ -45,6 +53,7 @@ export class Upkeep {
    * twice.
    */
   #lastCheck: Record<"atMs" | "endIndex" | "segments", number> | undefined;
+  #lastGlance = { atMs: -Infinity, endIndex: 0 };
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -62,26 +71,45 @@ export class Upkeep {
    * are failing, because it's the only way to free up space in a full archive.
    */
   async runIfDue(endIndex: number): Promise<void> {
-    const { source, clock, retentionMs } = this.#parts;
-    if (!this.#isDue(endIndex)) return;
+    const { archive, source, clock, retentionMs } = this.#parts;
+    if (!this.#isDue(endIndex) && !(await this.#seesOtherWriter(endIndex))) return;
     const { snapshots, segments } = await this.checkEnd(endIndex);
-    await this.#retention.deleteExpired(snapshots, source.elapsedMs - retentionMs);
+    // A branch's older objects may also be the only copy of another branch's past.
+    const isShared = () => hasOtherBranch(archive, source.branchId);
+    await this.#retention.deleteExpired(snapshots, source.elapsedMs - retentionMs, isShared);
+    this.#lastGlance = { atMs: clock.now(), endIndex };
     this.#lastCheck = { atMs: clock.now(), endIndex, segments: segments.length };
   }
 
   /** Rejects unless the archive contains this leader's history up to `endIndex`. */
   async checkEnd(endIndex: number): Promise<Survey> {
     const { archive, source } = this.#parts;
-    const survey = await surveyArchive(archive, source).catch((error: unknown) => {
-      this.needsSurvey ||= reasonOf(error) === "diverged";
-      throw error;
-    });
+    const survey = await surveyBranch(archive, source, source.branchId);
+    if (survey.match === "different" || survey.match === "unreadable") {
+      this.needsSurvey = true;
+      throw diverged(archive, source);
+    }
+    source.continueAfter(survey.objects);
     if (survey.endIndex >= endIndex) return survey;
     this.needsSurvey = true;
     const message =
       `archive "${archive.name}" has lost objects that are needed ` +
       `to restore index ${endIndex}`;
     throw new QuorateError({ code: "QUORATE_ARCHIVE_FAILED", reason: "missing", message });
+  }
+
+  async #seesOtherWriter(endIndex: number): Promise<boolean> {
+    const { archive, source, clock, uploadIntervalMs } = this.#parts;
+    const last = this.#lastGlance;
+    const intervalMs = Math.max(GLANCE_INTERVAL_MS, MIN_UPLOADS_PER_GLANCE * uploadIntervalMs);
+    if (this.#lastCheck === undefined || endIndex === 0 || endIndex === last.endIndex) return false;
+    if (intervalMs >= BUSY_INTERVAL_MS || clock.now() - last.atMs < intervalMs) return false;
+    const from = { clusterId: source.branchId, folder: "log", index: last.endIndex + 1 } as const;
+    for await (const { writer } of objectsFrom(archive, from)) {
+      if (writer.id !== source.writer.id) return true;
+    }
+    this.#lastGlance = { atMs: clock.now(), endIndex };
+    return false;
   }
 
   #isDue(endIndex: number): boolean {

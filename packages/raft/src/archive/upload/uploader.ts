@@ -14,34 +14,39 @@ import { sleep } from "@quorate/contracts/internal";
 import { BoundedArchive } from "../bounded-archive.ts";
 import type { KeyGuard, KeyMarker } from "../encryption/key-guard.ts";
 import { isWrongKey } from "../encryption/wrong-key.ts";
-import { isReplaced } from "../format/clusters.ts";
+import { hasOtherBranch, isReplaced } from "../format/clusters.ts";
 import type { Listed, Writer } from "../format/keys.ts";
-import { tryReadHeader } from "../format/object.ts";
+import { readHeader } from "../format/object.ts";
+import { type BranchParts, chooseBranch } from "./choose-branch.ts";
 import { LineageKeeper } from "./lineage-keeper.ts";
 import type { Progress } from "./progress.ts";
+import { isRefusal, REFUSAL_PATIENCE_MS } from "./refusals.ts";
 import type { Reports } from "./reports.ts";
 import { ROUND_MS, type SegmentPlan } from "./segment-plan.ts";
 import { SnapshotPlan } from "./snapshot-plan.ts";
 import { Source, type SourceParts } from "./source.ts";
-import { type Survey, surveyArchive } from "./survey.ts";
+import type { Survey } from "./survey.ts";
 import { Upkeep } from "./upkeep.ts";
 
-export type UploaderParts = SourceParts & {
-  readonly archive: Archive;
-  readonly keyGuard: KeyGuard;
-  readonly retentionMs: number;
-  readonly segmentPlan: SegmentPlan;
-  readonly progress: Progress;
-  readonly reports: Reports;
-  /** See `SnapshotWork.open`. Undefined if the node doesn't have a snapshot store. */
-  readonly openSnapshot: ((minIndex: number) => Promise<SnapshotReader>) | undefined;
-};
+export type UploaderParts = SourceParts &
+  BranchParts & {
+    readonly archive: Archive;
+    readonly keyGuard: KeyGuard;
+    readonly retentionMs: number;
+    readonly segmentPlan: SegmentPlan;
+    readonly progress: Progress;
+    readonly reports: Reports;
+    /** See `SnapshotWork.open`. Undefined if the node doesn't have a snapshot store. */
+    readonly openSnapshot: ((minIndex: number) => Promise<SnapshotReader>) | undefined;
+  };
 
 /** The maximum retry backoff for each task. */
 const MAX_RETRY_MS = { log: 4000, snapshot: 120_000, upkeep: 30_000, lineage: 30_000 };
 const MAX_WAITING_ROUNDS = 300;
 /** The initial retry delay in `finish`. It's short because `close` is waiting for those retries. */
 const LAST_RETRY_MS = 100;
+/** How many entries to upload with the snapshot that starts a branch. */
+const EVIDENCE_ENTRIES = 100;
 
 export class Uploader {
   readonly source: Source;
@@ -78,7 +83,7 @@ export class Uploader {
   #snapshotIndex = 0;
 
   constructor(parts: UploaderParts, writer: Writer) {
-    this.source = new Source(parts, writer);
+    this.source = new Source(parts, writer, parts.progress.branchId);
     this.#parts = parts;
     this.#snapshotPlan = new SnapshotPlan(parts.retentionMs);
     this.#logArchive = this.#bounded(this.#finishing);
@@ -184,39 +189,69 @@ export class Uploader {
     this.#afterLoss = undefined;
     const { keyGuard } = this.#parts;
     const keyMarker = await keyGuard.check(this.#logArchive);
-    const survey = await surveyArchive(this.#logArchive, source);
+    const { survey, isNewcomer } = await chooseBranch(this.#logArchive, source, this.#parts);
+    source.branchId = survey.branchId;
+    source.knowsBranch = true;
+    source.continueAfter(survey.objects);
     this.#snapshotPlan.onSurvey(survey);
     await this.#checkKeyOfBase(survey, keyMarker);
     this.#parts.segmentPlan.onSurvey();
     this.#upkeep.onSurvey();
-    if (survey.endIndex === 0) await this.#lineage.enter(this.#logArchive);
+    if (survey.endIndex === 0) await this.#lineage.enter(this.#logArchive, isNewcomer);
     // Don't change the key until we know the archive is ours, or we could lock out its real owner.
-    await keyGuard.mark(this.#logArchive, keyMarker);
+    // All branches share the key markers, so wait until this is the only one.
+    const changesKey = keyGuard.needsMarker(keyMarker);
+    if (changesKey && !(await hasOtherBranch(this.#logArchive, source.branchId))) {
+      await keyGuard.mark(this.#logArchive, keyMarker);
+    }
     if (survey.corrupted === undefined && survey.endIndex + 1 >= source.firstIndex) {
       this.#afterLoss = survey.afterLoss;
       return this.#advanceEndIndex(survey.endIndex);
     }
     const endIndex = survey.corrupted ? survey.corrupted.firstIndex - 1 : survey.endIndex;
-    this.#progress?.onArchived(endIndex);
+    this.#progress?.onArchived(endIndex, source.branchId);
     const nextIndex = await this.#uploadSnapshot(this.#logArchive, survey.endIndex, (index) =>
       this.#progress?.onPeriodBegins(index),
     );
     if (survey.endIndex > 0) this.#parts.reports.onGap({ endIndex, nextIndex });
+    else if (source.branchId !== source.clusterId) await this.#uploadEvidence(nextIndex);
     return this.#advanceEndIndex(nextIndex);
+  }
+
+  /**
+   * Uploads the entries that lead up to a branch's first snapshot. Later leaders recognize their
+   * branch by comparing entries, and there may not be any more before the next election.
+   */
+  async #uploadEvidence(snapshotIndex: number): Promise<void> {
+    const { source } = this;
+    let index = Math.max(source.firstIndex - 1, snapshotIndex - EVIDENCE_ENTRIES);
+    while (index < snapshotIndex) {
+      ({ index } = await source.putSegment(this.#logArchive, index + 1, undefined));
+    }
   }
 
   /**
    * Checks that this node can decrypt the object that a restore would start from. If it can't, an
    * old key has been dropped too early, so upload a new snapshot to make the latest state
-   * restorable again. That's only safe if a marker confirms that we have the current key.
+   * restorable again. That's only safe if a marker confirms that we have the current key. An object
+   * that can't be read at all is replaced in the same way.
    */
-  async #checkKeyOfBase({ base }: Survey, keyMarker: KeyMarker | undefined): Promise<void> {
-    if (base === undefined || base.writer.id === this.source.writer.id) return;
+  async #checkKeyOfBase({ base, match }: Survey, keyMarker: KeyMarker | undefined): Promise<void> {
+    const { source } = this;
+    if (base === undefined || base.writer.id === source.writer.id) return;
+    const canReplace = this.#parts.openSnapshot !== undefined;
     try {
-      await tryReadHeader(this.#logArchive, base.key);
+      await readHeader(this.#logArchive, base.key);
     } catch (error) {
-      const canReplace = keyMarker !== undefined && this.#parts.openSnapshot !== undefined;
-      if (!isWrongKey(error) || !canReplace) throw error;
+      if (isWrongKey(error)) {
+        if (keyMarker === undefined || !canReplace) throw error;
+      } else if (isRefusal(error)) {
+        // A matching segment shows that we have the right key, just as a marker does.
+        const isKeyKnown = keyMarker !== undefined || match === "same";
+        if (!isKeyKnown && source.refusals.onRefused(base.key) < REFUSAL_PATIENCE_MS) throw error;
+      } else if (reasonOf(error) !== "corrupt") {
+        throw error;
+      }
       this.#snapshotPlan.isRequired = true;
     }
   }
@@ -255,7 +290,7 @@ export class Uploader {
   }
 
   async #isReplaced(endIndex: number): Promise<boolean> {
-    return endIndex > 0 && isReplaced(this.#logArchive, this.source.clusterId);
+    return endIndex > 0 && isReplaced(this.#logArchive, this.source.branchId);
   }
 
   async #uploadSnapshotIfDue(archive: Archive): Promise<void> {
@@ -324,7 +359,7 @@ export class Uploader {
 
   #advanceEndIndex(index: number): number {
     this.#endIndex = index;
-    this.#progress?.onArchived(index);
+    this.#progress?.onArchived(index, this.source.branchId);
     return index;
   }
 
