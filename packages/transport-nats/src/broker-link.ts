@@ -1,20 +1,15 @@
 // Manages the connection to the NATS broker. The link only counts as up while the broker is
 // responding, has accepted our subscriptions, and allows messages as large as ours.
 
-import { setTimeout as delay } from "node:timers/promises";
-import {
-  connect,
-  type ConnectionOptions,
-  type Msg,
-  type NatsConnection,
-  type Subscription,
-} from "@nats-io/transport-node";
+import { setTimeout as delay, setImmediate as nextTurn } from "node:timers/promises";
+import type { Msg, NatsConnection, Subscription } from "@nats-io/transport-node";
 import { fullCodeOf, type QuorateError, type TransportEvent } from "@quorate/contracts";
+import { Dialler } from "./dialler.ts";
 import { describeBrokerError, type Failure, startError } from "./failure.ts";
 import { Liveness } from "./liveness.ts";
 import type { BrokerOptions, Settings } from "./options.ts";
 import { OwnedSockets } from "./owned-sockets.ts";
-import { authenticatorOf, checkLoginFiles } from "./login-files.ts";
+import { checkLoginFiles } from "./login-files.ts";
 import { connectionClosed, hasEnded, untilEnded } from "./shared-connection.ts";
 
 /**
@@ -63,6 +58,11 @@ export class BrokerLink {
   #connection: NatsConnection | undefined;
   #statuses: ReturnType<NatsConnection["status"]> | undefined;
   readonly #subscriptions = new Map<string, Subscription>();
+  /**
+   * Rejects each pending `confirm`. The NATS client never settles a `flush` whose connection has
+   * closed.
+   */
+  readonly #confirmations = new Set<(error: Error) => void>();
   /** Set if the broker has rejected one of our subscriptions. */
   #rejection: Obstacle | undefined;
   #reported: string | undefined;
@@ -142,7 +142,12 @@ export class BrokerLink {
    * is lost first.
    */
   async confirm(): Promise<void> {
-    await this.#connection?.flush();
+    const connection = this.#connection;
+    if (connection === undefined) throw new Error(`not connected to ${this.broker}`);
+    const { promise, resolve, reject } = Promise.withResolvers<void>();
+    this.#confirmations.add(reject);
+    connection.flush().then(resolve, reject);
+    await promise.finally(() => this.#confirmations.delete(reject));
   }
 
   /**
@@ -194,24 +199,38 @@ export class BrokerLink {
   }
 
   async #keepConnected(connectTo: BrokerOptions): Promise<void> {
+    const { settings, clientName } = this.#owner;
+    const dialler = new Dialler({
+      connectTo,
+      timeouts: settings.timeouts,
+      clientName,
+      sockets: this.#sockets,
+      closing: this.#closing.signal,
+    });
+    let hasConnected = false;
     while (!this.#isClosed) {
+      const dialledAtMs = performance.now();
       try {
-        const connection = await this.#sockets.run(() => connect(this.#connectOptions(connectTo)));
+        const connection = await dialler.dial();
+        hasConnected = true;
         if (this.#isClosed) await connection.close();
-        else await this.#use(connection);
+        else await this.#use(connection, dialler);
+        if (!this.#isClosed) this.#connection = undefined;
       } catch (cause) {
-        this.#fail({ failure: this.#describe(cause), cause });
-        this.#sockets.destroyAll();
+        const failure = this.#describe(cause);
+        // After a connection is lost, `brokerDisconnected` has already reported the outage.
+        if (!hasConnected || failure.reason !== "unavailable") this.#fail({ failure, cause });
       }
-      await this.#pause();
+      // Count the time since we dialled, so that a long-lived connection is replaced immediately.
+      await this.#pause(performance.now() - dialledAtMs);
     }
   }
 
   /**
-   * Uses a connection and tracks its status across reconnects, returning once it's permanently
-   * closed.
+   * Uses a connection and tracks its status, returning once it's permanently closed. Only the
+   * application's connection reconnects by itself.
    */
-  async #use(connection: NatsConnection): Promise<void> {
+  async #use(connection: NatsConnection, dialler?: Dialler): Promise<void> {
     this.#connection = connection;
     this.#subscriptions.clear();
     this.#statuses = connection.status();
@@ -221,14 +240,13 @@ export class BrokerLink {
       if (this.#isClosed) break;
       if (status.type === "staleConnection") isSilent = true;
       if (status.type === "ping" && this.#isDead(connection, status.pendingPings - 1)) {
-        isSilent = true;
-        connection.reconnect().catch(ignore);
-        // The client would first wait for its write buffer to drain, which may never happen.
-        this.#sockets.newest?.destroy();
+        this.#lose("the broker stopped responding");
+        connection.close().catch(ignore);
       }
       if (status.type === "disconnect") {
         this.#lose(isSilent ? "the broker stopped responding" : "the connection was lost");
       }
+      if (status.type === "update") dialler?.rememberAdvertised(connection);
       if (status.type === "error") this.#onError(status.error);
       if (status.type === "reconnect") {
         isSilent = false;
@@ -249,8 +267,8 @@ export class BrokerLink {
   }
 
   /**
-   * Subscribes on a new connection and marks the link as up. If the broker refuses, keeps retrying
-   * for as long as the connection lasts.
+   * Subscribes on a new connection and marks the link as up. If the broker refuses, closes our own
+   * connection, or keeps retrying on the application's for as long as it lasts.
    */
   async #establish(connection: NatsConnection): Promise<void> {
     const epoch = this.epoch;
@@ -264,8 +282,9 @@ export class BrokerLink {
           this.#subscriptions.set(subject, this.#subscribe(connection, subject));
         }
         // Wait for a round trip to the broker. If it rejects a subscription, the error will arrive
-        // before `flush` resolves.
-        await connection.flush();
+        // before the confirmation, but may stay in the client's status queue until the next turn.
+        await this.confirm();
+        await nextTurn();
         if (isCurrent() && this.#rejection === undefined) await this.#owner.onSubscribed();
       } catch {
         // The connection was lost. There's no need to retry here, because this method is called
@@ -282,12 +301,12 @@ export class BrokerLink {
         return;
       }
       this.#fail(obstacle);
-      await this.#pause();
-      // The broker only announces `max_payload` to new connections, so we'd miss a reload.
-      const isOwn = !("connection" in this.#owner.settings.connectTo);
-      if (obstacle.failure.reason === "payloadLimit" && isOwn && isCurrent()) {
-        return connection.reconnect();
+      // Another broker may accept us. Also, a broker only announces `max_payload` to new
+      // connections, so we'd miss a reload if we stayed.
+      if (!("connection" in this.#owner.settings.connectTo)) {
+        return connection.close().catch(ignore);
       }
+      await this.#pause();
     }
   }
 
@@ -320,12 +339,29 @@ export class BrokerLink {
       OwnedSockets.outside(() => this.#owner.onPublishRejected(subject, failure));
       return;
     }
-    // The only error we need to report here is a login being rejected during a reconnect. Any other
-    // error is followed by a disconnect, which is reported separately.
+    if (/maximum subscriptions/i.test(error.message)) {
+      this.#onSubscriptionLimit(error);
+      return;
+    }
+    // The only other error we need to report is a login being rejected during a reconnect. The rest
+    // either leave our subscriptions intact or are followed by a disconnect.
     const failure = this.#describe(error);
     if (fullCodeOf(failure) === "QUORATE_BROKER_FAILED/rejected" && !this.#isUp) {
       this.#fail({ failure, cause: error });
     }
+  }
+
+  /**
+   * The broker keeps the connection open and doesn't say which subscription it refused, so we have
+   * to redo all of ours. If the link is up, they've been confirmed and it was the application's.
+   */
+  #onSubscriptionLimit(cause: Error): void {
+    if (this.#isUp) return;
+    const action = `subscribe to "${this.#owner.inbox}"`;
+    const limit = "the connection has reached its subscription limit (`max_subscriptions`)";
+    this.#rejection ??= { failure: this.#notPermitted(`${action}: ${limit}`), cause };
+    for (const subscription of this.#subscriptions.values()) subscription.unsubscribe();
+    this.#subscriptions.clear();
   }
 
   #succeed(): void {
@@ -347,6 +383,7 @@ export class BrokerLink {
   #lose(reason: string): void {
     this.epoch += 1;
     const detail = `disconnected from ${this.broker} (inbox "${this.#owner.inbox}"): ${reason}`;
+    for (const reject of this.#confirmations) reject(new Error(detail));
     if (this.#isUp) this.#drop({ code: "QUORATE_BROKER_FAILED", reason: "unavailable", detail });
   }
 
@@ -404,34 +441,10 @@ export class BrokerLink {
     return connectTo.servers.map((address) => `nats://${address}`).join(", ");
   }
 
-  #pause(): Promise<void> {
-    return delay(this.#pauseMs(), undefined, { signal: this.#closing.signal }).catch(ignore);
-  }
-
-  #pauseMs(): number {
+  #pause(elapsedMs = 0): Promise<void> {
     const { minMs, maxMs } = this.#owner.settings.reconnect;
-    return minMs + Math.random() * (maxMs - minMs);
-  }
-
-  #connectOptions({ credentialsFile, ...connectTo }: BrokerOptions): ConnectionOptions {
-    const { connectMs, pingMs } = this.#owner.settings.timeouts;
-    return {
-      ignoreClusterUpdates: true,
-      ...connectTo,
-      ...(credentialsFile !== undefined && { authenticator: authenticatorOf(credentialsFile) }),
-      servers: [...connectTo.servers],
-      name: this.#owner.clientName,
-      noEcho: true,
-      timeout: connectMs,
-      pingInterval: pingMs,
-      maxPingOut: Infinity, // `Liveness` decides when to hang up.
-      maxReconnectAttempts: -1,
-      reconnectDelayHandler: () => Math.round(this.#pauseMs()),
-      // Keep retrying after authentication errors, because logins may be rejected temporarily while
-      // a broker is being set up.
-      ignoreAuthErrorAbort: true,
-      noAsyncTraces: true,
-    };
+    const pauseMs = Math.max(0, minMs + Math.random() * (maxMs - minMs) - elapsedMs);
+    return delay(pauseMs, undefined, { signal: this.#closing.signal }).catch(ignore);
   }
 }
 

@@ -16,10 +16,8 @@ export function describeBrokerError(
   error: unknown,
   { broker, inbox }: { broker: string; inbox: string },
 ): Failure {
-  const isRejection =
-    error instanceof Error && /^(Authorization|UserAuthenticationExpired)Error$/.test(error.name);
   const problem = `(inbox "${inbox}"): ${describeCause(error)}`;
-  if (isRejection) {
+  if (isLoginRejection(error)) {
     return {
       code: "QUORATE_BROKER_FAILED",
       reason: "rejected",
@@ -31,6 +29,12 @@ export function describeBrokerError(
     reason: "unavailable",
     detail: `can't reach ${broker} ${problem}`,
   };
+}
+
+export function isLoginRejection(error: unknown): boolean {
+  return (
+    error instanceof Error && /^(Authorization|UserAuthenticationExpired)Error$/.test(error.name)
+  );
 }
 
 /**
@@ -46,8 +50,8 @@ export function startError(
     reason === "payloadLimit"
       ? `Set \`max_payload\` to at least ${neededBytes} in the broker's configuration, or ` +
         "lower `limits.maxMessageBytes` on every node to match the broker's `max_payload`."
-      : "Check the credentials and the user's permissions in the broker's configuration. The " +
-        "README lists the required permissions.";
+      : "Check the credentials and the user's permissions and limits in the broker's " +
+        "configuration. The README lists the required permissions.";
   return new QuorateError({ code, reason, message: `${detail}.`, hint, cause });
 }
 

@@ -47,12 +47,24 @@ export function checkLoginFiles(options: {
 }): void {
   const { credentialsFile, tls } = options;
   if (credentialsFile !== undefined) authenticatorOf(credentialsFile)("a trial nonce");
+  if (tls) withFilesLoaded(tls);
+}
+
+/**
+ * Replaces the `*File` options with the files' contents. The NATS client would read them while its
+ * socket has no error listener, so a connection reset at that moment would crash the process.
+ */
+export function withFilesLoaded(tls: TlsOptions): TlsOptions {
+  const result = { ...tls };
   for (const name of PEM_OPTIONS) {
-    const file = tls?.[`${name}File`];
+    const file = tls[`${name}File`];
     if (file === undefined) continue;
-    const content = read(`tls.${name}`, file);
+    const content = read(`tls.${name}`, file).toString();
     if (!content.includes(PEM_START)) throw unusable(`tls.${name}`, "isn't in PEM format");
+    result[name] = content;
+    delete result[`${name}File`];
   }
+  return result;
 }
 
 function read(option: string, file: string): Buffer {

@@ -55,7 +55,8 @@ export type NatsLimits = {
 };
 
 /**
- * Timeouts in milliseconds. If you pass your own `connection`, only `startMs` and `closeMs` apply.
+ * Timeouts in milliseconds, which are capped at about 24 days. If you pass your own `connection`,
+ * only `startMs` and `closeMs` apply.
  */
 export type NatsTimeouts = {
   /** The timeout for each attempt to connect to a broker. Defaults to 2000. */
@@ -163,6 +164,8 @@ export type Settings = {
 };
 
 const defaultPort = 4222;
+/** The longest delay that Node.js timers support. They turn anything longer into 1 ms. */
+const maxTimerMs = 2 ** 31 - 1;
 const KiB = 1024;
 const MiB = 1024 * KiB;
 
@@ -322,7 +325,7 @@ function readLimits(given: NatsLimits, defaultMessageBytes: number): Required<Na
 }
 
 function readTimeouts(given: NatsTimeouts = {}): Required<NatsTimeouts> {
-  const read = wholeNumbersOf("timeouts", given, hint);
+  const read = delaysOf("timeouts", given);
   return {
     connectMs: read("connectMs", 2000),
     startMs: read("startMs", 2000),
@@ -332,9 +335,18 @@ function readTimeouts(given: NatsTimeouts = {}): Required<NatsTimeouts> {
 }
 
 function readReconnect(given: NatsReconnect = {}): Required<NatsReconnect> {
-  const read = wholeNumbersOf("reconnect", given, hint);
+  const read = delaysOf("reconnect", given);
   const minMs = read("minMs", 100);
   return { minMs, maxMs: read("maxMs", 300, { from: minMs }) };
+}
+
+/** Like `wholeNumbersOf`, but caps each value at the longest delay that a timer supports. */
+function delaysOf<Name extends string>(
+  group: string,
+  given: { readonly [Key in Name]?: number },
+): ReturnType<typeof wholeNumbersOf<Name>> {
+  const read = wholeNumbersOf(group, given, hint);
+  return (...option) => Math.min(read(...option), maxTimerMs);
 }
 
 /**
