@@ -1,5 +1,6 @@
 // A node that finds its store unsafe stops at once, but only says so after it has marked the store.
 
+import { Readable } from "node:stream";
 import type { LogStorage, Message } from "@quorate/contracts";
 import { afterEach, describe, expect, test } from "vitest";
 import { TestCluster, word } from "../support/cluster.ts";
@@ -46,7 +47,7 @@ async function startCopy({ restarted }: { readonly restarted: boolean }) {
       (error) => heard.push(`${name}: ${error.code}`),
     );
   listen("ready", node.ready());
-  listen("status", Array.fromAsync(node.status()));
+  listen("status", Readable.from(node.status()).toArray());
   await cluster.clock.run(2000);
   return { id, node, disk, sent, heard, listen };
 }
@@ -88,7 +89,7 @@ describe.each([
 
 test("closing the node while it waits doesn't hide the failure", async () => {
   const { node, disk } = await startCopy({ restarted: true });
-  const events = Array.fromAsync(node.events());
+  const events = Readable.from(node.events()).toArray();
   const closing = node.close();
   await cluster.clock.run(100);
   disk.resolve();
