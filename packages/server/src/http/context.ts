@@ -75,6 +75,8 @@ export type RequestScope = {
    */
   checkBody: ((body: unknown) => void) | undefined;
   readonly writes: RequestWrites;
+  /** True once the route has begun to open a watch or change feed, even if that then fails. */
+  isStream: boolean;
   /** True once the handler and all middleware have returned. */
   hasResponded: boolean;
   /** The most recent error, if its response tells the client that the request had no effect. */
@@ -95,6 +97,7 @@ export function openScope(c: Context, service: Service, caller: Caller): void {
     start: hasKey ? service.node.machine.layer.noteStart() : undefined,
     checkBody: undefined,
     writes: outgoing === undefined ? new RequestWrites() : writesOf(outgoing),
+    isStream: false,
     hasResponded: false,
     errorWithoutEffect: undefined,
   };

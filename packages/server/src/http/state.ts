@@ -280,9 +280,10 @@ async function runRequest(
 }
 
 async function permitStream(c: Context, actions: readonly Action[]): Promise<void> {
-  const { caller, streamedActions } = scopeOf(c);
-  await caller.permissions?.require(actions);
-  streamedActions.push(...actions);
+  const scope = scopeOf(c);
+  scope.isStream = true;
+  await scope.caller.permissions?.require(actions);
+  scope.streamedActions.push(...actions);
 }
 
 function latestDetails(c: Context): ResponseDetails {

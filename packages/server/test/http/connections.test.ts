@@ -139,6 +139,16 @@ test("watches leave connections for health checks, and other requests are 503", 
   expect(client.text).toContain('"code":"QUORATE_BUSY"');
 });
 
+test("an EventSource that finds no free connection gets an empty stream", async () => {
+  await listen({ maxConnections: 2, probeConnections: 1 });
+  await new TestClient().send(watch).received(200);
+  const url = `http://127.0.0.1:${listener.address.port}/v1/watch?counter=hits`;
+  const headers = { accept: "text/event-stream", "last-event-id": "1" };
+  const response = await fetch(url, { headers });
+  expect(response.headers.get("content-type")).toBe("text/event-stream");
+  expect([response.status, await response.text()]).toEqual([200, ""]);
+});
+
 test("one watch more than allowed is 503 and says what to do", async () => {
   await listen({ maxWatches: 1 });
   await new TestClient().send(watch).received(200);

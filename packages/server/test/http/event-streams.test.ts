@@ -1,6 +1,7 @@
 // Watches over HTTP: what their events say, what slow readers get, and how they end.
 
 import { QuorateError } from "@quorate/contracts";
+import type { MiddlewareHandler } from "hono";
 import { expect, test } from "vitest";
 import { fakeClusterId, FakeService } from "../support/fake-service.ts";
 import { watch } from "../support/watch.ts";
@@ -79,4 +80,47 @@ test("further watches than allowed are rejected until one ends", async () => {
   expect(rejected).toMatchObject({ status: 503, json: { code: "QUORATE_BUSY", retryable: true } });
   await events.leave();
   await (await watch(service, "counter=hits")).leave();
+});
+
+const eventSource = { accept: "text/event-stream", "cache-control": "no-cache" };
+
+test.each([
+  [{ "last-event-id": "1" }, 200],
+  [eventSource, 200],
+  [{ accept: "text/event-stream" }, 503],
+])("a full node responds to a watch that has the headers %j with %i", async (headers, status) => {
+  const service = new FakeService({ limits: { maxWatches: 1 } });
+  const events = await watch(service, "counter=hits");
+  const reply = await service.request("GET", "/v1/watch?counter=hits", { headers });
+  expect(reply.status).toBe(status);
+  await events.leave();
+});
+
+/** A service whose middleware sets a CORS header, and then refuses every request. */
+function refusing(code: string): FakeService {
+  const refuse: MiddlewareHandler = (c) => {
+    c.header("access-control-allow-origin", "*");
+    throw new QuorateError({ code, message: "refused", outcome: "none" });
+  };
+  return new FakeService({ beforeAuthentication: [refuse] });
+}
+
+test.each(["QUORATE_NO_LEADER", "QUORATE_CLOSED", "QUORATE_RATE_LIMITED", "QUORATE_READ_TIMEOUT"])(
+  "an EventSource gets an empty stream instead of %s, so that it asks again",
+  async (code) => {
+    const request = new Request("http://localhost/any-stream", { headers: eventSource });
+    const response = await refusing(code).handle(request);
+    expect([response.status, await response.text()]).toEqual([200, ""]);
+    expect(Object.fromEntries(response.headers)).toMatchObject({
+      "content-type": "text/event-stream",
+      "access-control-allow-origin": "*",
+    });
+  },
+);
+
+test.each([
+  ["QUORATE_FORBIDDEN", "/v1/watch?counter=hits", eventSource, 403],
+  ["QUORATE_BUSY", "/v1/counters/hits", { "last-event-id": "1" }, 503],
+])("%s is still an error for %s", async (code, path, headers, status) => {
+  expect(await refusing(code).request("GET", path, { headers })).toMatchObject({ status });
 });

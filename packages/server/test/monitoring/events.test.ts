@@ -128,6 +128,9 @@ test("the number of readers is limited, and one that leaves makes room", async (
   const open = () => cluster.fetch("http://n1.test/v1/events");
   const [first] = await Promise.all(Array.from({ length: 64 }, open));
   expect(await (await open()).json()).toMatchObject({ code: "QUORATE_BUSY" });
+  const headers = { "last-event-id": "1" };
+  const resumed = await cluster.fetch("http://n1.test/v1/events", { headers });
+  expect([resumed.status, await resumed.text()]).toEqual([200, ""]);
   await first?.body?.cancel();
   expect((await open()).status).toBe(200);
 });

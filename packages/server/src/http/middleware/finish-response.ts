@@ -2,11 +2,14 @@
 // errors. It doesn't see responses that the listener sends itself, such as those for malformed HTTP
 // (see ../responses/early-problems.ts).
 
-import type { MiddlewareHandler } from "hono";
-import { replaceResponse } from "../responses/success.ts";
+import type { Context, MiddlewareHandler } from "hono";
+import { matchedRoutes } from "hono/route";
+import { eventStreamHeaders, replaceResponse } from "../responses/success.ts";
 import { findScope } from "../context.ts";
 import { errorResponse, settleOutcome } from "../responses/errors.ts";
+import { declarationOf } from "../route-list.ts";
 import type { Service } from "../service.ts";
+import { temporaryStatuses, willReconnect } from "../streams/reconnection.ts";
 
 export function finishResponse(service: Service): MiddlewareHandler {
   return async (c, next) => {
@@ -17,6 +20,7 @@ export function finishResponse(service: Service): MiddlewareHandler {
       replaceResponse(c, errorResponse(c, service, error));
     }
     settleOutcome(c, service);
+    if (temporaryStatuses.has(c.res.status) && isEventSource(c)) sendEmptyStream(c);
     const scope = findScope(c);
     if (scope !== undefined) scope.hasResponded = true;
     if (service.closesConnections()) c.header("connection", "close");
@@ -24,4 +28,22 @@ export function finishResponse(service: Service): MiddlewareHandler {
     // open.
     if (c.req.method === "HEAD") c.res.body?.cancel().catch(() => {});
   };
+}
+
+function isEventSource(c: Context): boolean {
+  if (c.req.method !== "GET") return false;
+  const isStreamRoute =
+    findScope(c)?.isStream === true ||
+    matchedRoutes(c).some(({ handler }) => declarationOf(handler).sendsEvents === true);
+  return willReconnect((name) => c.req.header(name), { isStreamRoute });
+}
+
+/** Replaces the response, but keeps the headers that middleware has set, such as those for CORS. */
+function sendEmptyStream(c: Context): void {
+  const headers = new Headers(c.res.headers);
+  headers.delete("content-length");
+  headers.delete("content-encoding");
+  for (const [name, value] of Object.entries(eventStreamHeaders)) headers.set(name, value);
+  c.res.body?.cancel().catch(() => {});
+  replaceResponse(c, new Response("", { headers }));
 }

@@ -8,8 +8,10 @@
 import type { ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
 import { codeOf, fullCodeOf } from "@quorate/contracts";
+import { temporaryStatuses, willReconnect } from "../streams/reconnection.ts";
 import { jsonLine, problemHeaders } from "./format.ts";
 import { describeProblem, problemType } from "./problem-catalogue.ts";
+import { eventStreamHeaders } from "./success.ts";
 
 /** How long to give a client to read the final response and close the connection. */
 const LINGER_MS = 1000;
@@ -29,13 +31,21 @@ export function earlyProblem(code: string, detail: string, details: Details = {}
 
 /** Sends an error response for a request that won't be passed to the Hono app. */
 export function sendProblem(outgoing: ServerResponse, code: string, detail: string): void {
+  const { method, headers: sent } = outgoing.req;
+  const header = (name: string): string | undefined => sent[name]?.toString();
+  const { status } = describeProblem(code);
+  const mayResume = method === "GET" && temporaryStatuses.has(status);
+  if (mayResume && willReconnect(header, { isStreamRoute: false })) {
+    outgoing.writeHead(200, { ...eventStreamHeaders, "content-length": 0 }).end();
+    return;
+  }
   const text = problemText(code, detail);
   const headers = {
     ...problemHeaders,
     "retry-after": "1",
     "content-length": Buffer.byteLength(text),
   };
-  outgoing.writeHead(describeProblem(code).status, headers).end(text);
+  outgoing.writeHead(status, headers).end(text);
 }
 
 /**
