@@ -34,6 +34,7 @@ test.each(["leader", "follower"] as const)(
     await runLongStatement(cluster);
     await cluster.clock.run(500);
     await runLongStatement(cluster);
+    expect(await cluster.settle(kept.wasLost())).toBe(false);
 
     for (let second = 0; second < 30; second += 1) {
       expect(await cluster.settle(others.tryAcquire("migration"))).toBeUndefined();
@@ -43,3 +44,21 @@ test.each(["leader", "follower"] as const)(
     expect(await cluster.settle(others.tryAcquire("migration"))).toBeDefined();
   },
 );
+
+test("a partitioned node never assumes that it still has the lock", async () => {
+  const cluster = await VirtualCluster.start([], options);
+  const { follower, leader } = cluster;
+  const own = locksOf(cluster, follower);
+  const kept = new KeptLock(own, await cluster.settle(own.acquire("migration")));
+
+  for (const id of cluster.running.keys()) {
+    cluster.network.cut({ from: follower.node.id, to: id });
+    cluster.network.cut({ from: id, to: follower.node.id });
+  }
+  await cluster.clock.run(60_000);
+  expect(await cluster.settle(locksOf(cluster, leader).tryAcquire("migration"))).toBeDefined();
+  await expect(cluster.settle(kept.wasLost())).rejects.toMatchObject({ retryable: true });
+
+  cluster.network.heal();
+  expect(await cluster.settle(kept.wasLost())).toBe(true);
+});

@@ -1,6 +1,16 @@
 // Scaffolds a new package by copying a template and generating a package.json from its imports.
 
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import {
+  closeSync,
+  existsSync,
+  fsyncSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
 import { QuorateError } from "@quorate/contracts";
 
@@ -109,8 +119,32 @@ export function createPackage({
   const manifest = JSON.stringify({ name, ...manifestOf(template, chosen, files) }, undefined, 2);
   for (const { path, text } of [...files, { path: "package.json", text: `${manifest}\n` }]) {
     const target = join(folder, renamedFiles[path] ?? path);
-    mkdirSync(dirname(target), { recursive: true });
-    writeFileSync(target, text.replaceAll("PACKAGE_NAME", name).replace("NODE_VERSIONS", nodes));
+    writeDurably(target, text.replaceAll("PACKAGE_NAME", name).replace("NODE_VERSIONS", nodes));
+  }
+}
+
+/** Writes a file and any missing directories, and flushes them all to disk. */
+function writeDurably(path: string, text: string): void {
+  const directory = dirname(resolve(path));
+  const firstMade = mkdirSync(directory, { recursive: true });
+  writeFileSync(path, text, { flush: true });
+  syncDirectory(directory);
+  if (firstMade === undefined) return;
+  for (let made = directory; made.length >= firstMade.length; made = dirname(made)) {
+    syncDirectory(dirname(made));
+  }
+}
+
+/** Fsyncs a directory so that its new files survive a power failure, if the system allows that. */
+function syncDirectory(path: string): void {
+  let descriptor: number | undefined;
+  try {
+    descriptor = openSync(path, "r");
+    fsyncSync(descriptor);
+  } catch (error) {
+    if (!["EACCES", "EINVAL", "EPERM", "EROFS"].includes(Object(error).code)) throw error;
+  } finally {
+    if (descriptor !== undefined) closeSync(descriptor);
   }
 }
 

@@ -3,7 +3,17 @@
 // match.
 
 import { isUtf8 } from "node:buffer";
-import { readFileSync, readlinkSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import {
+  closeSync,
+  fsyncSync,
+  openSync,
+  readFileSync,
+  readlinkSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { dirname, isAbsolute } from "node:path";
 import { parseArgs } from "node:util";
 import { type CheckResult, checkHistory } from "./check.ts";
@@ -168,6 +178,20 @@ function writeOutputFile(path: string, text: string): void {
     renameSync(partial, target);
   } finally {
     rmSync(partial, { force: true });
+  }
+  syncDirectory(dirname(target));
+}
+
+/** Fsyncs a directory so that its new files survive a power failure, if the system allows that. */
+function syncDirectory(path: string): void {
+  let descriptor: number | undefined;
+  try {
+    descriptor = openSync(path, "r");
+    fsyncSync(descriptor);
+  } catch (error) {
+    if (!["EACCES", "EINVAL", "EPERM", "EROFS"].includes(Object(error).code)) throw error;
+  } finally {
+    if (descriptor !== undefined) closeSync(descriptor);
   }
 }
 

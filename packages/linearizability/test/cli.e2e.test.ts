@@ -3,6 +3,7 @@
 import { spawnSync } from "node:child_process";
 import { lstatSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { traceFlushes } from "@quorate/testkit/flushes";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";
 import type { HistoryEvent } from "../src/index.ts";
@@ -175,3 +176,12 @@ function lines(history: readonly HistoryEvent[]): string {
 function lastLine(text: string): string {
   return text.trimEnd().split("\n").at(-1) ?? "";
 }
+
+test.runIf(process.platform === "linux")("the picture and its directory are flushed", async () => {
+  const html = join(folder, "flushed.html");
+  const args = ["check", "--model", "register", file("wrong", wrong), "--html", html];
+  const cli = join(import.meta.dirname, "../src/cli.ts");
+  const { created, unflushed } = await traceFlushes(folder, [cli, ...args]);
+  expect(created).toContain(html);
+  expect(unflushed).toEqual([]);
+});

@@ -1,9 +1,8 @@
 // Creates a backup file by copying the pages of the latest snapshot into a regular SQLite database.
 
-import { randomUUID } from "node:crypto";
-import { existsSync, statSync } from "node:fs";
-import { realpath, rename, rm } from "node:fs/promises";
-import { dirname, resolve } from "node:path";
+import { statSync } from "node:fs";
+import { realpath } from "node:fs/promises";
+import { basename, dirname, resolve } from "node:path";
 import {
   codeOf,
   isQuorateError,
@@ -12,7 +11,12 @@ import {
   type SnapshotReader,
 } from "@quorate/contracts";
 import type { NodeStatus } from "@quorate/raft";
-import { nodeFileSystem, type OpenFile } from "@quorate/storage-file/internal";
+import {
+  nodeFileSystem,
+  pathExists,
+  replaceFile,
+  type OpenFile,
+} from "@quorate/storage-file/internal";
 import { PAGE_BYTES, setJournalMode } from "./pages/page.ts";
 import { decodeHeader, decodeRecord, HEADER_BYTES, RECORD_BYTES } from "./pages/page-stream.ts";
 import { committedRecords } from "./replication/committed-pages.ts";
@@ -25,26 +29,29 @@ const PAGES_PER_READ = 256;
  * disk.
  */
 const PAGES_PER_SYNC = 16 * PAGES_PER_READ;
+/** Earlier releases wrote the backup to PATH.UUID.tmp. */
+const oldPartialSuffix = /\.[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}\.tmp$/;
 
 export async function writeBackup(
   engine: DatabaseEngine,
   path: string,
   signal: AbortSignal | undefined,
 ): Promise<void> {
-  const unfinished = `${path}.${randomUUID()}.tmp`;
-  try {
-    await checkTarget(path, engine.directory);
+  const write = async (partial: string): Promise<void> => {
     checkSpace(dirname(path), engine);
-    const file = await nodeFileSystem.open(unfinished, "create");
+    const file = await nodeFileSystem.open(partial, "create");
     try {
       await copyPages(engine, file, signal);
     } finally {
       await file.close();
     }
-    await rename(unfinished, path);
-    await nodeFileSystem.syncDirectory(dirname(path));
+  };
+  const isOldPartial = (other: string): boolean =>
+    basename(other).replace(oldPartialSuffix, "/") === `${basename(path)}/`;
+  try {
+    await checkTarget(path, engine.directory);
+    await replaceFile(path, { mode: 0o600, write, isOldPartial });
   } catch (cause) {
-    await rm(unfinished, { force: true }).catch(() => {});
     throw isQuorateError(cause) ? cause : backupFailed(path, cause, signal);
   }
 }
@@ -62,11 +69,11 @@ export function isAloneWithLostFiles({ id, configuration, conditions }: NodeStat
 
 async function checkTarget(path: string, ownDirectory: string): Promise<void> {
   const directory = await realpath(dirname(resolve(path)));
-  if (existsSync(ownDirectory) && directory === (await realpath(ownDirectory))) {
+  if (pathExists(ownDirectory) && directory === (await realpath(ownDirectory))) {
     throw invalidPath(`backup path "${path}" is in the running database's own directory`);
   }
   // SQLite would replay a leftover journal into the new file and corrupt it.
-  const journal = [`${path}-wal`, `${path}-journal`].find((each) => existsSync(each));
+  const journal = [`${path}-wal`, `${path}-journal`].find((each) => pathExists(each));
   if (journal !== undefined) {
     throw invalidPath(`"${path}" may be in use, because "${journal}" exists`);
   }
@@ -78,7 +85,7 @@ async function checkTarget(path: string, ownDirectory: string): Promise<void> {
  */
 function checkSpace(directory: string, engine: DatabaseEngine): void {
   const own = engine.directory;
-  const isOwnDisk = existsSync(own) && statSync(directory).dev === statSync(own).dev;
+  const isOwnDisk = pathExists(own) && statSync(directory).dev === statSync(own).dev;
   const keptBytes = isOwnDisk ? spaceIn(own).reserveBytes + engine.owedFrames * PAGE_BYTES : 0;
   const sizeBytes = engine.summary.pageCount * PAGE_BYTES + keptBytes;
   checkFits({ work: "the backup", directory, sizeBytes });

@@ -2,10 +2,11 @@
 // marker lets a node that's started without `@quorate/sqlite` fail early. Otherwise the node would
 // only notice the database when it read the log, by which time it may have voted and written.
 
-import { existsSync } from "node:fs";
-import { mkdir, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { QuorateError } from "@quorate/contracts";
+import { nodeFileSystem } from "./disk/file-system.ts";
+import { pathExists } from "./disk/path-exists.ts";
 
 const MARK_TEXT =
   "These files belong to a node of a cluster. Start it with openDatabase of @quorate/sqlite.\n" +
@@ -33,15 +34,16 @@ export class DatabaseFolder {
    */
   async mark(): Promise<void> {
     try {
-      await mkdir(this.path, { recursive: true, mode: 0o700 });
-      await writeFile(this.#markFile, MARK_TEXT, { flag: "wx", mode: 0o600 });
+      await nodeFileSystem.makeDirectory(this.path);
+      await writeFile(this.#markFile, MARK_TEXT, { flag: "wx", mode: 0o600, flush: true });
+      await nodeFileSystem.syncDirectory(this.path);
     } catch {
       // The usual cause is that the marker already exists.
     }
   }
 
   isMarked(): boolean {
-    return existsSync(this.#markFile);
+    return pathExists(this.#markFile);
   }
 
   /** Throws `QUORATE_STORAGE_MISMATCH/database` if the marker file exists. */

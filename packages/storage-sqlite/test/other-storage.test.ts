@@ -1,11 +1,13 @@
 // A directory that another log storage has written to.
 
 import { readdirSync, writeFileSync } from "node:fs";
+import promises from "node:fs/promises";
+import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
 import { checkStorageKind } from "@quorate/contracts/adapter-kit";
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { sqliteLogStorage } from "../src/index.ts";
 
 test("the log of another storage is rejected, and nothing is written beside it", async () => {
@@ -30,4 +32,20 @@ test("other storages recognise a directory of this one by its database", async (
   expect(() => checkStorageKind({ directory, names, kind: "other" })).toThrow(
     'written by the "sqlite"',
   );
+});
+
+test("nothing is written to a directory that can't be listed", async () => {
+  const directory = temporaryDirectory();
+  writeFileSync(join(directory, "raft-log.other"), "{}");
+  const failure = Object.assign(new Error("I/O error"), { code: "EIO" });
+  const readdir = vi.spyOn(promises, "readdir").mockRejectedValueOnce(failure);
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    readdir.mockRestore();
+    syncBuiltinESMExports();
+  });
+  const storage = sqliteLogStorage({ directory });
+  expect(await rejectionOf(storage.load())).toMatchObject({ code: "QUORATE_STORAGE_FAILED" });
+  await storage.close();
+  expect(readdirSync(directory)).toEqual(["raft-log.other"]);
 });

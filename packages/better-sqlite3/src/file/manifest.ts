@@ -2,8 +2,9 @@
 // application's database file. It's only written once the database exists, so a failed import
 // doesn't leave one behind.
 
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
+import { pathExists } from "@quorate/storage-file/internal";
 import { errorOf } from "../errors.ts";
 import { type DatabasePaths, defaultDirectoryOf } from "./paths.ts";
 import { replaceFile } from "./replace.ts";
@@ -23,7 +24,7 @@ export function manifestPathIn(directory: string): string {
 
 export function readManifest(directory: string): Manifest | undefined {
   const path = manifestPathIn(directory);
-  if (!existsSync(path)) return undefined;
+  if (!pathExists(path)) return undefined;
   try {
     const manifest: Manifest = JSON.parse(readFileSync(path, "utf8"));
     if (typeof manifest.path === "string") return manifest;

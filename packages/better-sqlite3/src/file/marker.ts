@@ -4,6 +4,7 @@
 
 import { closeSync, existsSync, mkdirSync, openSync, readSync } from "node:fs";
 import { dirname } from "node:path";
+import { pathExists } from "@quorate/storage-file/internal";
 import { unsupported } from "../errors.ts";
 import { isManifestOf, manifestPathIn, readManifest } from "./manifest.ts";
 import type { DatabasePaths } from "./paths.ts";
@@ -49,8 +50,8 @@ export function writeMarker(file: string): void {
  * marker.
  */
 export function restoreMarker(paths: DatabasePaths): void {
-  if (existsSync(paths.file) || existsSync(`${paths.file}-wal`)) return;
   try {
+    if (pathExists(paths.file) || pathExists(`${paths.file}-wal`)) return;
     const manifest = readManifest(paths.directory);
     if (manifest !== undefined && isManifestOf(paths, manifest)) writeMarker(paths.file);
   } catch {
@@ -70,7 +71,7 @@ export function rememberIfExists(file: string): void {
  */
 export function checkNotDeleted({ file, directory }: DatabasePaths): void {
   rememberIfExists(file);
-  if (seenFiles.has(file) && !existsSync(file) && existsSync(manifestPathIn(directory))) {
+  if (seenFiles.has(file) && !pathExists(file) && pathExists(manifestPathIn(directory))) {
     throw unsupported(
       `"${file}" was deleted, but it was only a marker file and the database still contains ` +
         "its data",

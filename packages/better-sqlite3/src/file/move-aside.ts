@@ -9,7 +9,7 @@ import { constants, existsSync, linkSync, readFileSync, rmSync, statSync } from 
 import { copyFile, link, open } from "node:fs/promises";
 import { dirname } from "node:path";
 import { codeOf } from "@quorate/contracts";
-import { nodeFileSystem } from "@quorate/storage-file/internal";
+import { nodeFileSystem, pathExists } from "@quorate/storage-file/internal";
 import { contentOf, writeMarker } from "./marker.ts";
 
 /**
@@ -19,7 +19,7 @@ import { contentOf, writeMarker } from "./marker.ts";
 const JOURNALS = ["-wal", "-journal"];
 
 export function hasJournal(file: string): boolean {
-  return JOURNALS.some((suffix) => existsSync(file + suffix));
+  return JOURNALS.some((suffix) => pathExists(file + suffix));
 }
 
 /**
@@ -31,13 +31,13 @@ export async function replaceWithMarker(file: string): Promise<string | undefine
   for (const suffix of parts) await keep(file + suffix, aside + suffix);
   // If another node wrote the marker first, we've linked to the marker rather than to the data.
   if (contentOf(aside) === "marker") rmSync(aside, { force: true });
-  if (existsSync(aside)) await nodeFileSystem.syncDirectory(dirname(file));
+  if (pathExists(aside)) await nodeFileSystem.syncDirectory(dirname(file));
   writeMarker(file);
   // Fsync before deleting the WAL, or a power failure could bring the old file back without it. If
   // the marker didn't replace any data we can skip this, since the next startup would rewrite it.
-  if (existsSync(aside)) await nodeFileSystem.syncDirectory(dirname(file));
+  if (pathExists(aside)) await nodeFileSystem.syncDirectory(dirname(file));
   for (const suffix of [...JOURNALS, "-shm"]) rmSync(file + suffix, { force: true });
-  return parts.includes("") && existsSync(aside) ? aside : undefined;
+  return parts.includes("") && pathExists(aside) ? aside : undefined;
 }
 
 /**
@@ -73,10 +73,10 @@ function freeNameFor(file: string, parts: readonly string[]): string {
   for (let number = 1; ; number += 1) {
     const name = `${file}.before-quorate${number === 1 ? "" : `-${number}`}`;
     const isKept = (suffix: string) =>
-      existsSync(name + suffix) && inodeOf(name + suffix) === inodeOf(file + suffix);
+      pathExists(name + suffix) && inodeOf(name + suffix) === inodeOf(file + suffix);
     // This check must come before `isKept`. Otherwise, if another node created the link between the
     // two checks, we'd make a second copy.
-    const isUnused = !existsSync(name) && !hasJournal(name);
+    const isUnused = !pathExists(name) && !hasJournal(name);
     if (isUnused || parts.some(isKept)) return name;
   }
 }

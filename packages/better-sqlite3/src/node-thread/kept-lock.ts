@@ -8,13 +8,19 @@
 // This doesn't help if it's our own process that was paused, because the lock then really does
 // expire.
 
+import { codeOf } from "@quorate/contracts";
 import type { Lock, Locks } from "@quorate/locks";
+
+/** The errors of a query that has waited in vain for a leader's response. */
+const silenceCodes = new Set<string | undefined>(["QUORATE_READ_TIMEOUT", "QUORATE_NO_LEADER"]);
 
 export class KeptLock {
   readonly #locks: Locks;
   readonly #claims: Lock[] = [];
   readonly #released = new AbortController();
   #wasLost = Promise.resolve(false);
+  /** The claims whose leases ran out, and that the cluster hasn't told us about yet. */
+  readonly #inDoubt = new Set<Lock>();
 
   constructor(locks: Locks, lock: Lock) {
     this.#locks = locks;
@@ -23,12 +29,17 @@ export class KeptLock {
 
   /**
    * Resolves with true if the lock really expired, which means another process may have held it.
+   * Rejects if that's in doubt and the cluster doesn't respond.
    */
   wasLost(): Promise<boolean> {
     // The lease may have expired without its timer having fired yet. Reading `aborted` has the side
     // effect of making the lock check its lease immediately.
     void this.#claims.at(-1)?.signal.aborted;
-    return this.#wasLost;
+    const [doubted] = this.#inDoubt;
+    if (doubted === undefined) return this.#wasLost;
+    // This query only limits how long the caller waits.
+    const responded = this.#locks.inspect(doubted.name);
+    return Promise.race([this.#wasLost, responded.then(() => this.#wasLost)]);
   }
 
   async release(): Promise<void> {
@@ -42,11 +53,8 @@ export class KeptLock {
     if (signal.aborted) void this.release();
     lock.signal.addEventListener("abort", () => {
       if (signal.aborted) return;
-      // If the cluster doesn't respond, its clock has probably stopped too.
-      const hasExpired = this.#locks.inspect(lock.name).then(
-        (holder) => holder?.token !== lock.token,
-        () => false,
-      );
+      this.#inDoubt.add(lock);
+      const hasExpired = this.#hasExpired(lock).finally(() => this.#inDoubt.delete(lock));
       this.#wasLost = this.#wasLost.then((wasLost) => wasLost || hasExpired);
       // This only fails if the lock has been released or the node has stopped.
       this.#locks.acquire(lock.name, { signal }).then(
@@ -54,5 +62,17 @@ export class KeptLock {
         () => {},
       );
     });
+  }
+
+  /** Asks until the cluster responds, because a blocked leader looks the same as a partition. */
+  async #hasExpired({ name, token }: Lock): Promise<boolean> {
+    while (!this.#released.signal.aborted) {
+      try {
+        return (await this.#locks.inspect(name))?.token !== token;
+      } catch (error) {
+        if (!silenceCodes.has(codeOf(error))) break;
+      }
+    }
+    return true;
   }
 }

@@ -4,6 +4,7 @@
 import { fullCodeOf, QuorateError, reasonOf } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import type { TakenSnapshot } from "@quorate/server/http";
+import { isOldPartial } from "../files/old-partials.ts";
 import { isStream, writeOutputFile } from "../files/output-file.ts";
 import type { Cli } from "../program/cli.ts";
 import { describeCause } from "./http.ts";
@@ -15,6 +16,7 @@ type SnapshotRequest = {
   readonly method?: "POST";
   readonly endpoint: string;
   readonly path: string;
+  readonly signal?: AbortSignal;
 };
 
 const SNAPSHOT_PATH = "/v1/cluster/snapshot";
@@ -56,7 +58,10 @@ export async function* takeSnapshots(cli: Cli): AsyncIterable<TakenSnapshot> {
   throw copyError(first, { message: problems.map(({ message }) => message).join(" ") });
 }
 
-/** Downloads a snapshot to `file`, trying each node in turn until one returns a complete copy. */
+/**
+ * Downloads a snapshot to `file`, trying each node in turn until one returns a complete copy. On
+ * SIGINT or SIGTERM, it deletes the partial file and rejects with `QUORATE_ABORTED`.
+ */
 export async function saveSnapshot(
   cli: Cli,
   file: string,
@@ -65,15 +70,19 @@ export async function saveSnapshot(
   const query = isStale ? "consistency=stale" : maxWaitParameter(cli.timeoutMs(DEFAULT_TIMEOUT_MS));
   const path = `${SNAPSHOT_PATH}?${query}`;
   const problems: QuorateError[] = [];
-  for (const endpoint of await skipHungEndpoints(cli)) {
+  const endpoints = await skipHungEndpoints(cli);
+  // A pipe leaves nothing to clean up, and a write that's blocked on one can't be aborted.
+  const signal = isStream(file) ? undefined : cli.io.catchInterrupt?.();
+  for (const endpoint of endpoints) {
     let response: Response | undefined;
     try {
-      response = await requestSnapshot(cli, { endpoint, path });
-      await writeOutputFile(file, completeBody(response, endpoint), 0o600);
+      response = await requestSnapshot(cli, { endpoint, path, ...(signal && { signal }) });
+      await writeOutputFile(file, completeBody(response, endpoint), 0o600, isOldPartial);
       const { headers } = response;
       const clusterId = headers.get("raft-cluster-id") ?? "unknown";
       return { clusterId, index: Number(headers.get("raft-index")), from: endpoint };
     } catch (error) {
+      signal?.throwIfAborted();
       // Don't try another node after writing to a pipe, because the second snapshot would be
       // appended to the partial first one.
       const hasPartialOutput = response !== undefined && isStream(file);

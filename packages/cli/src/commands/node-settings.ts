@@ -2,9 +2,9 @@
 // read from the same flags, environment variables and config file as for `start`. Apart from the
 // archive's encryption key, all other config keys are ignored.
 
-import { existsSync } from "node:fs";
 import type { Command } from "commander";
 import type { ArchiveKeyOptions } from "quorate/internal";
+import { pathExists } from "@quorate/storage-file/internal";
 import { override, variablesOf } from "../config/flags.ts";
 import { isObject, type Unchecked } from "../config/json.ts";
 import { configKeys } from "../config/keys.ts";
@@ -77,7 +77,7 @@ export function storageSectionOf({ storage = {} }: Unchecked): StorageSection {
  */
 function fileOfVariable({ io }: Cli): string | undefined {
   const file = io.env["QUORATE_CONFIG"] || undefined;
-  if (file === undefined || existsSync(file)) return file;
+  if (file === undefined || pathExists(file)) return file;
   io.stderr(
     `Config file "${file}" (from QUORATE_CONFIG) doesn't exist, so its \`data\` and ` +
       "`storage` keys can't be used.\n",

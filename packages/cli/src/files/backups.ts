@@ -8,7 +8,7 @@
 import { readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { verifySnapshotFile } from "@quorate/server/snapshot-file/internal";
-import { nodeFileSystem } from "@quorate/storage-file/internal";
+import { nodeFileSystem, partialPathIn } from "@quorate/storage-file/internal";
 import { renameDurably } from "./output-file.ts";
 
 /**
@@ -41,7 +41,7 @@ export async function backUp(
   save: (file: string) => Promise<unknown>,
 ): Promise<Backup> {
   await nodeFileSystem.makeDirectory(directory);
-  const unverified = join(directory, `${crypto.randomUUID()}.partial`);
+  const unverified = partialPathIn(directory);
   try {
     await save(unverified);
     const { cluster, clusterId, index } = await verifySnapshotFile(unverified);

@@ -1,12 +1,12 @@
 // Writes output files at paths given on the command line. A path might be a device, pipe or
 // symlink, so we have to be careful not to replace it with a regular file.
 
-import { createReadStream, existsSync, fstatSync, fsyncSync, type Stats, statSync } from "node:fs";
+import { createReadStream, fstatSync, fsyncSync, type Stats, statSync } from "node:fs";
 import { chmod, chown, mkdtemp, open, readlink, rename, rm } from "node:fs/promises";
 import { dirname, isAbsolute } from "node:path";
 import { codeOf } from "@quorate/contracts";
 import { invalidOption } from "@quorate/contracts/adapter-kit";
-import { nodeFileSystem } from "@quorate/storage-file/internal";
+import { nodeFileSystem, pathExists, replaceFile } from "@quorate/storage-file/internal";
 import { withPath } from "./system-errors.ts";
 
 type Content = Iterable<string | Uint8Array> | AsyncIterable<string | Uint8Array>;
@@ -31,17 +31,24 @@ export async function rejectOtherFile(path: string, { name, pattern }: FileKind)
 
 /** Returns true if `writeOutputFile` would replace an existing file. */
 export function wouldReplace(path: string): boolean {
-  return existsSync(path) && !isStream(path);
+  return pathExists(path) && !isStream(path);
 }
 
 /**
  * Writes `content` to `path`.
  *
- * A regular file, or the target of a symlink, is replaced atomically once all the content is on
- * disk. An existing file keeps its permissions and owner, while a new file is created with `mode`.
- * For a device or pipe, the content is streamed as it arrives.
+ * A regular file, or the target of a symlink, is replaced atomically, and is on disk when this
+ * resolves. An existing file keeps its permissions and owner, while a new file is created with
+ * `mode`. For a device or pipe, the content is streamed as it arrives.
+ *
+ * `isOldPartial` recognizes the partial files that earlier releases left next to the target.
  */
-export async function writeOutputFile(path: string, content: Content, mode: number): Promise<void> {
+export async function writeOutputFile(
+  path: string,
+  content: Content,
+  mode: number,
+  isOldPartial?: (file: { path: string; target: string }) => Promise<boolean>,
+): Promise<void> {
   const found = statSync(path, { throwIfNoEntry: false });
   if (isStream(path)) {
     await writeChunks(path, content, { flag: "a", mode }).catch((error: unknown) => {
@@ -49,16 +56,16 @@ export async function writeOutputFile(path: string, content: Content, mode: numb
     });
     return;
   }
+  const write = (partial: string) =>
+    writeChunks(partial, content, { flag: "w", mode, like: found });
   const target = await followLinks(path);
-  const partial = `${target}.${process.pid}.partial`;
-  try {
-    await writeChunks(partial, content, { flag: "w", mode });
-    if (found !== undefined) await copyAccess(found, partial);
-    await rename(partial, target);
-  } catch (error) {
-    await rm(partial, { force: true });
+  await replaceFile(target, {
+    mode,
+    write,
+    isOldPartial: isOldPartial && ((other) => isOldPartial({ path: other, target })),
+  }).catch((error: unknown) => {
     throw withPath(error, path);
-  }
+  });
 }
 
 /**
@@ -117,11 +124,12 @@ export function isStandardOutput(path: string): boolean {
 async function writeChunks(
   path: string,
   content: Content,
-  { flag, mode }: { flag: "a" | "w"; mode: number },
+  { flag, mode, like }: { flag: "a" | "w"; mode: number; like?: Stats | undefined },
 ): Promise<void> {
   const file = await open(path, flag, mode);
   try {
     for await (const chunk of content) await file.appendFile(chunk);
+    if (like !== undefined) await copyAccess(like, path);
     // Only fsync regular files, since the call fails on pipes and devices.
     if (fstatSync(file.fd).isFile()) fsyncSync(file.fd);
   } finally {

@@ -2,14 +2,14 @@
 // refers to the database files rather than containing them, so `recover` has to copy those files
 // too.
 
-import { createReadStream, existsSync } from "node:fs";
+import { createReadStream } from "node:fs";
 import { basename, join } from "node:path";
 import { fullCodeOf, QuorateError } from "@quorate/contracts";
 import { DATABASE_PREFIX, replayDatabase } from "@quorate/node/internal";
 import type { ClusterData, SnapshotSource } from "@quorate/raft";
 import { openSnapshotFile } from "@quorate/server/snapshot-file/internal";
 import type { DatabaseReport } from "@quorate/sqlite/offline/internal";
-import { nodeFileSystem } from "@quorate/storage-file/internal";
+import { nodeFileSystem, pathExists } from "@quorate/storage-file/internal";
 import { copyDurably } from "../files/output-file.ts";
 import { DatabaseFolder, type SnapshotReport } from "./storages.ts";
 import { importSqlite } from "./sqlite-package.ts";
@@ -36,7 +36,7 @@ export async function copyDatabase(
   const newFolder = new DatabaseFolder(to);
   if (report !== undefined || original.isMarked()) await newFolder.mark();
   // If the node was restored from a backup, it may have stopped before importing the file.
-  if (existsSync(original.restoredFile)) await copySqliteFile({ file: original.restoredFile, to });
+  if (pathExists(original.restoredFile)) await copySqliteFile({ file: original.restoredFile, to });
   if (report === undefined) return;
   checkIntact(report);
   const folder = newFolder.path;

@@ -5,12 +5,11 @@
 // location, so it has to write to the target directly. In that case, the directory's storage record
 // marks it as unfinished if we crash partway through.
 
-import { existsSync } from "node:fs";
 import { mkdir, readdir, realpath, rename, rm, stat } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { codeOf, fullCodeOf, QuorateError, type StoreIdentity } from "@quorate/contracts";
 import { invalidOption } from "@quorate/contracts/adapter-kit";
-import { nodeFileSystem } from "@quorate/storage-file/internal";
+import { nodeFileSystem, pathExists } from "@quorate/storage-file/internal";
 import { createScratch, renameDurably } from "../files/output-file.ts";
 import { lockDirectory, markUsed, listWithoutLockFiles } from "./claim.ts";
 import type { Place } from "./old-stores.ts";
@@ -46,7 +45,7 @@ export async function createDirectory<Result>(
   }
   // Resolve symlinks first. Otherwise the rename would replace the link itself, and the data would
   // end up outside the volume it points to.
-  const target = existsSync(directory) ? await realpath(directory) : directory;
+  const target = pathExists(directory) ? await realpath(directory) : directory;
   await rejectMountPoint(target);
   await nodeFileSystem.makeDirectory(dirname(target));
   await using scratch = await createScratch(`${target}.partial-`);
@@ -66,7 +65,7 @@ export async function createDirectory<Result>(
  */
 async function fillInPlace<Result>(into: Place, fill: Fill<Result>) {
   const { directory, storage } = into;
-  const wasMissing = !existsSync(directory);
+  const wasMissing = !pathExists(directory);
   await using _ = await lockDirectory(directory);
   // Another command may have written to the directory before we acquired the lock.
   if ((await listWithoutLockFiles(directory)).length > 0) throw notEmpty(directory);

@@ -11,6 +11,7 @@ import type { DatabaseSync } from "node:sqlite";
 import { pathToFileURL } from "node:url";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { invalidOption } from "@quorate/contracts/adapter-kit";
+import { nodeFileSystem } from "@quorate/storage-file/internal";
 import { copyDurably } from "../files/output-file.ts";
 import { checkNoWalIsMissing, DatabaseFolder } from "./storages.ts";
 
@@ -48,6 +49,7 @@ export async function copySqliteFile({ file, to }: { file: string; to: string })
   const database = new DatabaseFolder(to);
   await database.mark();
   await copyDurably({ from: file, to: database.restoredFile });
+  await nodeFileSystem.syncDirectory(to);
 }
 
 /**

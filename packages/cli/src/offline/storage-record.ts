@@ -8,7 +8,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { codeOf, QuorateError, type StoreIdentity } from "@quorate/contracts";
-import { nodeFileSystem } from "@quorate/storage-file/internal";
 import * as v from "valibot";
 import { writeOutputFile } from "../files/output-file.ts";
 
@@ -50,7 +49,6 @@ export function readRecord(directory: string): StorageRecord | undefined {
 /** Writes the storage record and flushes it to disk. */
 export async function writeRecord(directory: string, record: StorageRecord): Promise<void> {
   await writeOutputFile(join(directory, RECORD_NAME), [`${JSON.stringify(record)}\n`], 0o600);
-  await nodeFileSystem.syncDirectory(directory);
 }
 
 /**

@@ -3,13 +3,13 @@
 // certificates, so we use node-forge for those.
 
 import { createPrivateKey, generateKeyPair, randomBytes, X509Certificate } from "node:crypto";
-import { existsSync } from "node:fs";
 import { isIP } from "node:net";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { CertificateArranger } from "@quorate/connection";
 import { QuorateError } from "@quorate/contracts";
 import forge from "node-forge";
+import { pathExists } from "@quorate/storage-file/internal";
 import { rejectOtherFile, writeOutputFile } from "../files/output-file.ts";
 import { readTextFile } from "../files/system-errors.ts";
 
@@ -93,8 +93,8 @@ export function issueCertificate(options: {
  * them exists, or if no certificate matches the key.
  */
 export function readAuthority(files: Pair): Pair | undefined {
-  if (!existsSync(files.cert) && !existsSync(files.key)) return undefined;
-  const read = (file: string): string => (existsSync(file) ? readTextFile(file) : "");
+  if (!pathExists(files.cert) && !pathExists(files.key)) return undefined;
+  const read = (file: string): string => (pathExists(file) ? readTextFile(file) : "");
   const key = read(files.key);
   const certificate = certificateOfKey({ cert: read(files.cert), key });
   if (certificate !== undefined) return { cert: String(certificate), key };

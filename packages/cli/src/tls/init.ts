@@ -2,11 +2,10 @@
 // client. Running it again adds any files that are missing.
 
 import { X509Certificate } from "node:crypto";
-import { existsSync } from "node:fs";
 import { isIP } from "node:net";
 import { certificateIdentity, identitiesOf } from "@quorate/connection/certificates";
 import { QuorateError } from "@quorate/contracts";
-import { nodeFileSystem } from "@quorate/storage-file/internal";
+import { nodeFileSystem, pathExists } from "@quorate/storage-file/internal";
 import { nameHint, namePattern } from "../config/values.ts";
 import { readTextFile } from "../files/system-errors.ts";
 import {
@@ -104,7 +103,7 @@ type CertificateNames = { subject: string; identity?: string; hosts?: string[] }
 const hostPattern = /^(\*\.)?[\w-]+(\.[\w-]+)*$/;
 
 function needsIssuing(files: Pair, { renew }: InitOptions): boolean {
-  return renew || !existsSync(files.cert) || !existsSync(files.key);
+  return renew || !pathExists(files.cert) || !pathExists(files.key);
 }
 
 /**
@@ -149,9 +148,9 @@ function sharedHosts({ directory, nodes, hostsOf }: InitOptions): readonly strin
 }
 
 function currentCertificate(files: Pair): X509Certificate | undefined {
-  if (!existsSync(files.cert)) return undefined;
+  if (!pathExists(files.cert)) return undefined;
   const cert = readTextFile(files.cert);
-  const key = existsSync(files.key) ? readTextFile(files.key) : "";
+  const key = pathExists(files.key) ? readTextFile(files.key) : "";
   try {
     return certificateOfKey({ cert, key }) ?? new X509Certificate(cert);
   } catch {

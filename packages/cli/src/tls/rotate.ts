@@ -9,10 +9,11 @@
 // This lets an interrupted rotation resume with the same two CAs.
 
 import { X509Certificate } from "node:crypto";
-import { existsSync, readdirSync, rmSync } from "node:fs";
+import { readdirSync, rmSync } from "node:fs";
 import { certificatesIn } from "@quorate/connection";
 import { identitiesOf, formatDistinguishedName } from "@quorate/connection/certificates";
 import { type LoadedCertificate, QuorateError } from "@quorate/contracts";
+import { pathExists } from "@quorate/storage-file/internal";
 import { writeOutputFile } from "../files/output-file.ts";
 import { readTextFile } from "../files/system-errors.ts";
 import {
@@ -60,7 +61,7 @@ export async function* rotationSteps(
 ): AsyncIterable<RotationStep> {
   const ca = filesOf(directory, "ca");
   const caNext = filesOf(directory, "ca-next");
-  if (!existsSync(caNext.cert)) {
+  if (!pathExists(caNext.cert)) {
     await writePair(caNext, await createSuccessor(ca, validDays));
   }
   const [successor, old] = readCertificates(caNext.cert);
@@ -131,7 +132,7 @@ async function createSuccessor(ca: Pair, validDays: number): Promise<Pair> {
 async function reissue(rotation: Rotation, fileName: string): Promise<void> {
   const { directory, next, old, validDays } = rotation;
   const files = filesOf(directory, fileName.replace(/-key\.pem$/, ""));
-  if (!fileName.endsWith("-key.pem") || !existsSync(files.cert)) return;
+  if (!fileName.endsWith("-key.pem") || !pathExists(files.cert)) return;
   const pair = { cert: readTextFile(files.cert), key: readTextFile(files.key) };
   // The key might not match, because an interrupted run could have replaced the key but not the
   // certificate.

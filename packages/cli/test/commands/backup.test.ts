@@ -1,6 +1,6 @@
 // quorate backup: which files it keeps, and that a failure deletes none.
 
-import { readdirSync, statSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, statSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { crc32 } from "node:zlib";
@@ -90,4 +90,35 @@ test("a new cluster with the same name expires no backup of the old one, and war
 
 test("keeping no backup is a usage error", async () => {
   expect(await backUp(nodeWith("state"), "--keep", "0")).toMatchObject({ exitCode: 2 });
+});
+
+test("old partial files of earlier releases are deleted, but not similar or recent files", async () => {
+  const directory = temporaryDirectory();
+  const latest = join(directory, "latest");
+  await run(["snapshot", "save", latest], nodeWith("state"));
+  const whole = readFileSync(latest, "utf8");
+  const cut = whole.slice(0, -2);
+  const abandoned = {
+    [`${crypto.randomUUID()}.partial.7.partial`]: "",
+    [`${crypto.randomUUID()}.partial`]: whole,
+    "monday.7.partial": cut,
+    "latest.7.partial": "",
+  };
+  const usersFiles = {
+    [`${crypto.randomUUID()}.partial`]: "a video",
+    "notes.2024.partial": "",
+    "latest.8.partial": "notes",
+    "saved.1.partial": whole,
+    "copy.partial": cut,
+  };
+  for (const [name, content] of Object.entries({ ...abandoned, ...usersFiles })) {
+    writeFileSync(join(directory, name), content);
+    utimesSync(join(directory, name), 0, 0);
+  }
+  writeFileSync(join(directory, "latest.9.partial"), cut);
+
+  expect(await run(["snapshot", "save", latest], nodeWith("state"))).toMatchObject({ exitCode: 0 });
+  expect(new Set(readdirSync(directory))).toEqual(
+    new Set(["latest", "latest.9.partial", ...Object.keys(usersFiles)]),
+  );
 });

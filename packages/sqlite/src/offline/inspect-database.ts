@@ -1,11 +1,11 @@
 // Verifies a stopped node's database files without modifying them.
 
-import { createReadStream, existsSync } from "node:fs";
+import { createReadStream } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { crc32 } from "node:zlib";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Corruption } from "@quorate/storage-file";
-import { DatabaseFolder, nodeFileSystem } from "@quorate/storage-file/internal";
+import { DatabaseFolder, nodeFileSystem, pathExists } from "@quorate/storage-file/internal";
 import { CHECKSUM_BYTES, checksumOf, PAGE_BYTES } from "../pages/page.ts";
 import { decodeHeader, decodeRecord, RECORD_BYTES } from "../pages/page-stream.ts";
 import { exportStep } from "../pages/remedies.ts";
@@ -46,7 +46,7 @@ export async function inspectDatabase(
   const paths = pathsOf(place, generation);
   const path = journalPath(place, snapshot.index);
   // There's only a journal if the node stopped in the middle of a checkpoint.
-  const recordCount = existsSync(path) ? manifest.journal.recordCount : 0;
+  const recordCount = pathExists(path) ? manifest.journal.recordCount : 0;
   const journal = await readJournal(path, recordCount);
   const corruption =
     recordCount > 0 && journal.checksum !== manifest.journal.checksum
@@ -117,7 +117,7 @@ async function* piecesOf(
   path: string,
   { sizeBytes, count }: { readonly sizeBytes: number; readonly count: number },
 ): AsyncGenerator<Buffer> {
-  if (count === 0 || !existsSync(path)) return;
+  if (count === 0 || !pathExists(path)) return;
   let rest = Buffer.alloc(0);
   const range = { end: count * sizeBytes - 1, highWaterMark: 256 * sizeBytes };
   for await (const chunk of createReadStream(path, range)) {

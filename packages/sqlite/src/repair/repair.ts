@@ -211,7 +211,7 @@ export class Repair {
     // Try to apply the log before salvaging, since a node that has just started won't have done so
     // yet. Errors are ignored because catching up is impossible on a full disk.
     if (isAlone) await node.catchUp({ timeoutMs: GIVE_UP_MS }).catch(() => {});
-    const salvaged = salvage(engine.pages);
+    const salvaged = await salvage(engine.pages);
     throw isAlone ? corruptedAlone(page, salvaged) : noCopy(page, GIVE_UP_MS, salvaged);
   }
 

@@ -8,6 +8,7 @@
 import { copyFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { messageOf } from "@quorate/contracts";
+import { nodeFileSystem } from "@quorate/storage-file/internal";
 import { databasePath } from "../pages/file-names.ts";
 import { PAGE_BYTES } from "../pages/page.ts";
 import type { ReplicatedPages } from "../replication/replicated-pages.ts";
@@ -19,7 +20,7 @@ import { OpenFile } from "../wal/open-file.ts";
  * Returns the path of the most complete copy of the database, for use in an error hint. The node's
  * own files are never modified.
  */
-export function salvage({ versions, checkpoints }: ReplicatedPages): string {
+export async function salvage({ versions, checkpoints }: ReplicatedPages): Promise<string> {
   const { name } = versions.files;
   if (checkpoints.unstoredFrames === 0) return databasePath(name);
   const path = join(name.directory, "salvaged.db");
@@ -29,6 +30,7 @@ export function salvage({ versions, checkpoints }: ReplicatedPages): string {
     checkFits({ work: "a complete copy", directory: name.directory, sizeBytes });
     copyFileSync(databasePath(name), path);
     addCommittedFrames(versions, path);
+    await nodeFileSystem.syncDirectory(name.directory);
     return path;
   } catch (error) {
     rmSync(path, { force: true });
@@ -44,6 +46,7 @@ function addCommittedFrames({ files, committed }: Versions, path: string): void 
       files.read(version, page);
       copy.write(page, (version.pageNumber - 1) * PAGE_BYTES);
     }
+    copy.sync();
   } finally {
     copy.close();
   }

@@ -2,8 +2,9 @@
 // the corrupted pages would have valid checksums on every node. The offsets and sizes come from
 // sections 1.3 and 4 of SQLite's "Database File Format".
 
-import { closeSync, existsSync, openSync, readSync, realpathSync, statSync } from "node:fs";
+import { closeSync, openSync, readSync, realpathSync, statSync } from "node:fs";
 import type { DatabaseSync } from "node:sqlite";
+import { pathExists } from "@quorate/storage-file/internal";
 
 const SQLITE_ERROR = 1;
 const WAL_HEADER_BYTES = 32;
@@ -27,7 +28,7 @@ export function checkImport(path: string, source: DatabaseSync): void {
     );
   }
   const walPath = `${realpathSync(path)}-wal`;
-  if (existsSync(walPath)) checkWal(walPath, pageBytes);
+  if (pathExists(walPath)) checkWal(walPath, pageBytes);
   const problem = firstProblemOf(source);
   if (problem !== "ok") throw new Error(`it is corrupted: ${problem.replaceAll("\n", " ")}`);
 }

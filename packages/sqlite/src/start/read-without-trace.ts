@@ -2,10 +2,11 @@
 // a read-only connection creates `-wal` and `-shm` files, which fails on a read-only volume.
 
 import { createHash } from "node:crypto";
-import { closeSync, existsSync, openSync, readSync, realpathSync, rmSync, statSync } from "node:fs";
+import { closeSync, openSync, readSync, realpathSync, rmSync, statSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
+import { pathExists } from "@quorate/storage-file/internal";
 import { PAGE_BYTES } from "../pages/page.ts";
 
 type Place = {
@@ -23,7 +24,7 @@ export async function readWithoutTrace(
   read: (location: string | URL) => Promise<void>,
 ): Promise<void> {
   const file = realpathSync(from);
-  const hasWal = existsSync(`${file}-wal`);
+  const hasWal = pathExists(`${file}-wal`);
   // The offsets come from section 1.3 of SQLite's "Database File Format".
   const header = readStart(file, 20);
   const pageBytes = header.readUInt16BE(16);
@@ -55,7 +56,7 @@ export async function readWithoutTrace(
 export async function hashOfFile(from: string, isEnded: () => boolean): Promise<string> {
   const file = realpathSync(from);
   const hash = createHash("sha256");
-  for (const path of [file, `${file}-wal`].filter((each) => existsSync(each))) {
+  for (const path of [file, `${file}-wal`].filter((each) => pathExists(each))) {
     for await (const chunk of chunksOf(path, isEnded)) hash.update(chunk);
   }
   return hash.digest("hex");

@@ -5,6 +5,7 @@
 import {
   closeSync,
   fstatSync,
+  fsyncSync,
   ftruncateSync,
   openSync,
   readSync,
@@ -51,6 +52,10 @@ export class OpenFile {
 
   truncate(sizeBytes: number): void {
     ftruncateSync(this.#open, sizeBytes);
+  }
+
+  sync(): void {
+    fsyncSync(this.#open);
   }
 
   /** Closes the file. Safe to call more than once. */

@@ -1,6 +1,6 @@
 // The way out: `backup`.
 
-import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, symlinkSync, utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, expect, it, onTestFinished } from "vitest";
@@ -16,6 +16,39 @@ async function openAlone() {
 }
 
 describe("backup", () => {
+  it("deletes the partial files that killed processes have abandoned", async () => {
+    const db = await openAlone();
+    const directory = temporaryDirectory();
+    const id = crypto.randomUUID();
+    for (const name of [`quorate-${id}.partial`, `shop.db.${id}.tmp`, `notes.${id}.tmp`]) {
+      writeFileSync(join(directory, name), "");
+      utimesSync(join(directory, name), 0, 0);
+    }
+    await db.backup(join(directory, "shop.db"));
+    expect(readdirSync(directory).toSorted()).toEqual([`notes.${id}.tmp`, "shop.db"]);
+  });
+
+  it("doesn't replace a file whose WAL can't be examined", async () => {
+    const db = await openAlone();
+    const path = join(temporaryDirectory(), "shop.db");
+    symlinkSync(`${path}-wal`, `${path}-wal`);
+    await expect(db.backup(path)).rejects.toThrow("ELOOP");
+  });
+
+  it("isn't passed over at startup if it was restored but can't be examined", async () => {
+    const data = temporaryDirectory();
+    symlinkSync("restored-backup.db", join(data, "restored-backup.db"));
+    await expect(openDatabase({ data }).then((db) => db.close())).rejects.toThrow("ELOOP");
+  });
+
+  it("isn't imported without a WAL that can't be examined", async () => {
+    const from = join(temporaryDirectory(), "shop.db");
+    await (await openAlone()).backup(from);
+    symlinkSync(`${from}-wal`, `${from}-wal`);
+    const opening = openDatabase({ data: temporaryDirectory(), from });
+    await expect(opening.then((db) => db.close())).rejects.toThrow("ELOOP");
+  });
+
   it("contains every earlier write, while writes, checkpoints and other backups run", async () => {
     const db = await openAlone();
     const directory = temporaryDirectory();

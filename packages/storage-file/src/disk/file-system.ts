@@ -295,13 +295,17 @@ async function makeDirectory(path: string): Promise<void> {
     made.length >= firstMade.length && made !== dirname(made);
     made = dirname(made)
   ) {
-    await syncDirectory(dirname(made)).catch((error: unknown) => {
-      // Skip parent directories that we can't read or that are on a file system without fsync.
-      if (!["EACCES", "EINVAL", "EROFS", "ERR_ACCESS_DENIED"].includes(codeOf(error) ?? "")) {
-        throw error;
-      }
-    });
+    await syncDirectoryIfPossible(dirname(made));
   }
+}
+
+/** Fsyncs a directory, unless we can't read it or it's on a file system without fsync. */
+export async function syncDirectoryIfPossible(path: string): Promise<void> {
+  await syncDirectory(path).catch((error: unknown) => {
+    if (!["EACCES", "EINVAL", "EROFS", "ERR_ACCESS_DENIED"].includes(codeOf(error) ?? "")) {
+      throw error;
+    }
+  });
 }
 
 /**

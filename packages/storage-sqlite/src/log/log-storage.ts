@@ -6,6 +6,7 @@
 
 import { readdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
+import { codeOf } from "@quorate/contracts";
 import type {
   Entry,
   EntryId,
@@ -149,9 +150,12 @@ class SqliteLogStorage implements LogStorage {
   async load(): Promise<StoredState> {
     const { link, stored } = await this.#lifecycle.load(async () => {
       const { directory } = this.#start;
-      // It's safe to ignore errors here, because the worker will create the directory if it's
-      // missing and report an error if it's unreadable.
-      const names = await readdir(directory).catch(() => []);
+      const names = await readdir(directory).catch((error: unknown) => {
+        // The worker creates a missing directory, or explains why it can't. After any other error,
+        // the directory might contain another adapter's data.
+        if (codeOf(error) === "ENOENT" || codeOf(error) === "ENOTDIR") return [];
+        throw error;
+      });
       checkStorageKind({ directory, names, kind: storageKind });
       const worker: Link = new WorkerLink(this.#start);
       const { hasLeftovers, ...found } = await worker.load();
