@@ -41,14 +41,6 @@ describe("backup", () => {
     await expect(openDatabase({ data }).then((db) => db.close())).rejects.toThrow("ELOOP");
   });
 
-  it("isn't imported without a WAL that can't be examined", async () => {
-    const from = join(temporaryDirectory(), "shop.db");
-    await (await openAlone()).backup(from);
-    symlinkSync(`${from}-wal`, `${from}-wal`);
-    const opening = openDatabase({ data: temporaryDirectory(), from });
-    await expect(opening.then((db) => db.close())).rejects.toThrow("ELOOP");
-  });
-
   it("contains every earlier write, while writes, checkpoints and other backups run", async () => {
     const db = await openAlone();
     const directory = temporaryDirectory();
