@@ -20,13 +20,14 @@ import type { Loop } from "../loop/loop.ts";
 import { type ArchiveAccess, bounded } from "./objects.ts";
 
 /** The reason why this node mustn't become leader yet. */
-export type Hold = "checking" | "archiveAhead" | "restored";
+export type Hold = "checking" | "checkFailed" | "archiveAhead" | "restored";
 
 export class CatchUp {
   readonly #access: ArchiveAccess;
   readonly #onChange: () => void;
   /** An empty node doesn't need the check, because it gets its whole log from a leader. */
   #isChecking: boolean;
+  #hasFailed = false;
   /** The highest index seen in the archive. Cleared once the log has caught up with it. */
   #neededIndex: number | undefined;
   #isReplaced = false;
@@ -40,23 +41,25 @@ export class CatchUp {
   get hold(): Hold | undefined {
     if (this.#isReplaced) return "restored";
     if (this.#neededIndex !== undefined) return "archiveAhead";
-    return this.#isChecking ? "checking" : undefined;
+    if (!this.#isChecking) return undefined;
+    return this.#hasFailed ? "checkFailed" : "checking";
   }
 
   /**
-   * Checks the archive once for entries beyond the end of the log. Failed requests are ignored,
-   * because a node that was running alone must be able to restart even if the bucket is
-   * unavailable.
+   * Checks the archive for entries beyond the end of the log. The only voter retries until that
+   * succeeds, because nothing else would stop it. Any other node gives up, so that a pair can
+   * restart while its bucket is down: it can't lead without its partner's vote or the ticket, and
+   * claiming the ticket repeats this check.
    */
   async check(signal: AbortSignal): Promise<void> {
     if (!this.#isChecking) return;
     const { loop } = this.#access;
-    const listings = laterObjects(this.#archive(signal), loop).map(async (objects) => {
-      for await (const { index } of objects) {
-        this.#neededIndex = Math.max(index, this.#neededIndex ?? 0);
-      }
-    });
-    await Promise.allSettled([...listings, this.#checkForSuccessor(signal)]);
+    while (!(await this.#tryCheck(signal)) && this.#isOnlyVoter) {
+      if (signal.aborted) return;
+      this.#hasFailed = true;
+      this.#onChange();
+      await sleep(loop.clock, ROUND_MS, signal);
+    }
     this.#isChecking = false;
     this.#onChange();
     // Keep checking, so that the node can resume if the operator removes the restored cluster.
@@ -67,21 +70,32 @@ export class CatchUp {
     }
   }
 
+  /** Returns false if any request failed. */
+  async #tryCheck(signal: AbortSignal): Promise<boolean> {
+    const listings = laterObjects(this.#archive(signal), this.#access.loop).map(async (objects) => {
+      for await (const { index } of objects) {
+        this.#neededIndex = Math.max(index, this.#neededIndex ?? 0);
+      }
+    });
+    const results = await Promise.allSettled([...listings, this.#checkForSuccessor(signal)]);
+    return results.every(({ status }) => status === "fulfilled");
+  }
+
+  get #isOnlyVoter(): boolean {
+    return this.#access.loop.raft.latestConfiguration.configuration.voters.length <= 1;
+  }
+
   /**
    * Checks whether a restored cluster has replaced this one. Nodes that need a partner's vote skip
    * this, so that a restore drill that wrote to this archive by mistake can't stop a healthy pair.
    * The same check runs when a node claims a ticket (claims.ts).
    */
   async #checkForSuccessor(signal: AbortSignal): Promise<void> {
-    const { loop } = this.#access;
-    if (loop.raft.latestConfiguration.configuration.voters.length > 1) return;
-    this.#isReplaced = await isReplaced(this.#archive(signal), loop.clusterId());
+    if (!this.#isOnlyVoter) return;
+    this.#isReplaced = await isReplaced(this.#archive(signal), this.#access.loop.clusterId());
   }
 
-  /**
-   * A timeout makes us skip the check, so exclude pauses to avoid mistaking a busy host for a slow
-   * bucket.
-   */
+  /** Excludes pauses from the time limit, to avoid mistaking a busy host for a slow bucket. */
   #archive(signal: AbortSignal): Archive {
     return bounded(this.#access, signal, { excludesPauses: true });
   }

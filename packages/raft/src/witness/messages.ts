@@ -55,6 +55,14 @@ export function adviceForHold(hold: Hold, tools: Tools): Advice {
     const detail = "It's still checking whether its log is behind the archive";
     return { reason: "witnessPending", detail, hint: "wait, or check the archive's latency" };
   }
+  if (hold === "checkFailed") {
+    const detail =
+      "It was running alone, and can't list the archive to check that its data isn't an old copy";
+    const hint =
+      "fix this node's access to the archive. If you're sure that it has the latest data, you can " +
+      "restart it without the `witness` option instead, but an old copy would then lose writes";
+    return { reason: "witnessUnusable", detail, hint };
+  }
   if (hold === "restored") return adviceIfRestored(tools);
   const hint =
     "this node may have been started from an old copy of its data, so start the node that has " +

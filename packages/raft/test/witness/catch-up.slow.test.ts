@@ -84,16 +84,42 @@ test("a later snapshot counts even if its entries aren't in the archive", async 
   expect(hasLed(copy)).toBe(false);
 });
 
-test.each([
-  ["works", undefined, 1000],
-  ["is down", () => Promise.reject(new Error("connection refused")), 1000],
-  ["hangs", () => new Promise<void>(() => {}), 6000],
-])("a node that ran alone restarts while the bucket %s", async (_, before, limitMs) => {
+const outages = [
+  ["is down", () => Promise.reject(new Error("connection refused"))],
+  ["hangs", () => new Promise<void>(() => {})],
+] as const;
+
+test.each(outages)("a copy that ran alone doesn't lead while the bucket %s", async (_, before) => {
+  const { pair, leader, disk } = await copyThatRanAlone();
+  const working = pair.before;
+  pair.before = before;
+  const copy = await pair.restart(leader, { disk });
+  await pair.run(20_000);
+  expect(reported(copy).join("\n")).toMatch(/can't list the archive.*without the `witness` option/);
+  pair.before = working;
+  await pair.run(10_000);
+  expect(hasLed(copy)).toBe(false);
+});
+
+test.each(outages)("a node that ran alone outlasts a bucket that %s", async (_, before) => {
   const { pair, leader } = await copyThatRanAlone();
-  if (before !== undefined) pair.before = before;
+  const working = pair.before;
+  pair.before = before;
   const restarted = await pair.restart(leader);
-  await pair.run(limitMs);
+  await pair.run(8000);
+  pair.before = working;
+  await pair.run(7000);
   expect(hasLed(restarted)).toBe(true);
+});
+
+test.each(outages)("both nodes of a pair restart while the bucket %s", async (_, before) => {
+  const pair = new Pair();
+  const nodes = await pair.form();
+  await pair.crash();
+  pair.before = before;
+  const restarted = [await pair.restart(nodes[0]), await pair.restart(nodes[1])];
+  await pair.run(8000);
+  expect(restarted.map(hasLed)).toContain(true);
 });
 
 test("without the witness option, a node doesn't wait for its archive", async () => {

@@ -103,7 +103,7 @@ test("a node that's killed while giving up its vote doesn't stop its partner", a
   expect(await pair.writing([leader])).toHaveLength(1);
 });
 
-test("a node that missed writes waits for its partner, which doesn't need the bucket", async () => {
+test("a node that missed writes waits for its partner", async () => {
   const pair = new Pair();
   const [leader, follower] = await pair.form();
   await pair.crash([follower]);
@@ -112,7 +112,6 @@ test("a node that missed writes waits for its partner, which doesn't need the bu
   const outdated = await pair.restart(follower);
   await pair.until(() => codesOf(outdated).includes("QUORATE_NO_LEADER/partnerRanAlone"));
   expect(reported(outdated).at(-1)).toContain("Either way, you'll lose");
-  pair.isBucketDown = true;
   await pair.restart(leader);
   expect(await pair.settle(outdated.hits())).toBe(1);
 });
