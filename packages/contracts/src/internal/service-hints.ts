@@ -47,8 +47,9 @@ export const serviceHints: Readonly<Record<string, string>> = {
   "QUORATE_ARCHIVE_FAILED/corrupt":
     "Run `quorate archive verify` to see which periods are still intact.",
   "QUORATE_ARCHIVE_FAILED/forked":
-    "Stop the cluster you don't want, and move the folder named after its ID out of the " +
-    "archive. Until then, uploads will continue, but restoring requires `--cluster-id`.",
+    "Stop the cluster you don't want, and give it a different archive. Move the folder named " +
+    "after its ID out of this one, but keep it for its older restore points. Until then, uploads " +
+    "will continue, but restoring requires `--cluster-id`.",
   "QUORATE_NOT_RESTORABLE/severalClusters":
     "Pick a cluster with `quorate restore --cluster-id`, or move the folder named after " +
     "the unwanted cluster's ID out of the archive.",
