@@ -263,6 +263,60 @@ test("a clone's new key doesn't lock production out of an encrypted archive", as
 });
 
 test.each([
+  { own: oldKey, isRestarted: true },
+  { own: oldKey, isRestarted: false },
+  { own: "none", isRestarted: true },
+])("a clone that changes the key first doesn't stop production (%#)", async (settings) => {
+  useSynchronousCrypto();
+  const archiveKey = [newKey, settings.own];
+  const cluster = await archived("ab", 1, { archiveKey: settings.own });
+  await runClone(cluster, "x", { archiveKey });
+
+  if (settings.isRestarted) await restart(cluster);
+  else await cluster.clock.run(15_000);
+  await cluster.write("c", 2000);
+  expect(await histories(cluster, archiveKey)).toEqual(["abc", "abx"]);
+
+  removeBranch(cluster, cluster.node("n1").clusterId);
+  await restart(cluster);
+  await cluster.write("d", 2000);
+  expect(await cluster.restore({ archiveKey: settings.own })).toBe("abcd");
+});
+
+test("a clone whose key was set to none by mistake doesn't upload plain text", async () => {
+  useSynchronousCrypto();
+  const cluster = await archived("ab", 1, { archiveKey: oldKey });
+  const clone = cloneOf(cluster, { archiveKey: "none" });
+  await cluster.write("c");
+  const keys = [...cluster.objects.keys()];
+
+  await clone.startAll();
+  await clone.write("x", 5000);
+
+  expect([...cluster.objects.keys()]).toEqual(keys);
+});
+
+test("a leader that has been idle doesn't add its next write to a clone's history", async () => {
+  const cluster = await archived("ab");
+  await cluster.clock.run(30_000);
+  await runClone(cluster, "x");
+
+  await cluster.write("c", 2000);
+
+  expect(await histories(cluster)).toEqual(["abc", "abx"]);
+});
+
+test("a leader that closes just after a clone's write leaves its own restorable", async () => {
+  const cluster = await archived("ab");
+  await runClone(cluster, "x");
+  await cluster.write("c", 0);
+
+  await cluster.stop("n1");
+
+  expect(await histories(cluster)).toContain("abc");
+});
+
+test.each([
   { situation: "that is behind the archive", letters: "", restarts: 0 },
   { situation: "that has overtaken the archive", letters: "uvwxyz", restarts: 0 },
   { situation: "with different entries in the same term", letters: "uvwxyz", restarts: 1 },

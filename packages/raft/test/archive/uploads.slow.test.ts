@@ -202,7 +202,7 @@ test("writes are still archived if every archive request takes 25 s", async () =
   const { clock } = cluster;
   cluster.before = () => new Promise((resolve) => clock.schedule(clock.now() + 25_000, resolve));
 
-  await cluster.write("a", 60_000);
+  await cluster.write("a", 85_000);
 
   expect(await cluster.restore()).toBe("a");
 });

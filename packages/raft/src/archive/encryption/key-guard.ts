@@ -32,11 +32,17 @@ export class KeyGuard {
    */
   async check(archive: Archive): Promise<KeyMarker | undefined> {
     const { ids } = this.keyring;
-    const latest = await latestMarkerIn(archive);
+    const latest = (await markersIn(archive)).at(-1);
     if (latest !== undefined && !ids.includes(latest.keyId)) {
       throw wrongKey({ archive: archive.name, neededId: latest.keyId, ownIds: ids });
     }
     return latest;
+  }
+
+  /** Returns true if the key that this node encrypts with has ever been the archive's key. */
+  async wasMarked(archive: Archive): Promise<boolean> {
+    const markers = await markersIn(archive);
+    return markers.some(({ keyId }) => keyId === this.keyring.writingId);
   }
 
   /** Returns true if this node encrypts with a different key from the one in `latest`. */
@@ -53,11 +59,11 @@ export class KeyGuard {
   }
 }
 
-async function latestMarkerIn(archive: Archive): Promise<KeyMarker | undefined> {
-  let latest: KeyMarker | undefined;
+async function markersIn(archive: Archive): Promise<readonly KeyMarker[]> {
+  const markers: KeyMarker[] = [];
   for await (const { key } of archive.list(FOLDER)) {
     const [, sequence, keyId] = MARKER.exec(key) ?? [];
-    if (keyId !== undefined) latest = { sequence: Number(sequence), keyId };
+    if (keyId !== undefined) markers.push({ sequence: Number(sequence), keyId });
   }
-  return latest;
+  return markers;
 }

@@ -48,7 +48,10 @@ export async function chooseBranch(
 }
 
 /** Returns refusals instead of throwing them, because they may only affect another history. */
-async function surveyBranches(archive: Archive, source: Source) {
+export async function surveyBranches(
+  archive: Archive,
+  source: Source,
+): Promise<{ readonly surveys: readonly Survey[]; readonly refusal: unknown }> {
   const surveys: Survey[] = [];
   let refusal: unknown;
   const branchIds = await branchesOf(archive, source.clusterId);

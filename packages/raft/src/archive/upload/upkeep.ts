@@ -61,8 +61,9 @@ export class Upkeep {
   }
 
   /** Called whenever the uploader completes a survey. */
-  onSurvey(): void {
+  onSurvey({ endIndex }: Survey): void {
     this.needsSurvey = false;
+    this.#lastGlance = { atMs: this.#parts.clock.now(), endIndex };
     this.#lastCheck ??= { atMs: -Infinity, endIndex: 0, segments: 0 };
   }
 
@@ -72,7 +73,10 @@ export class Upkeep {
    */
   async runIfDue(endIndex: number): Promise<void> {
     const { archive, source, clock, retentionMs } = this.#parts;
-    if (!this.#isDue(endIndex) && !(await this.#seesOtherWriter(endIndex))) return;
+    const needsGlance =
+      this.hasUploadedSinceGlance(endIndex) && this.isGlanceDue(this.#lastGlance.atMs);
+    const isDue = this.#isDue(endIndex) || (needsGlance && (await this.glance(archive, endIndex)));
+    if (!isDue) return;
     const { snapshots, segments } = await this.checkEnd(endIndex);
     // A branch's older objects may also be the only copy of another branch's past.
     const isShared = () => hasOtherBranch(archive, source.branchId);
@@ -98,15 +102,26 @@ export class Upkeep {
     throw new QuorateError({ code: "QUORATE_ARCHIVE_FAILED", reason: "missing", message });
   }
 
-  async #seesOtherWriter(endIndex: number): Promise<boolean> {
-    const { archive, source, clock, uploadIntervalMs } = this.#parts;
-    const last = this.#lastGlance;
+  /** Returns true if the interval between glances has passed since `sinceMs`. */
+  isGlanceDue(sinceMs: number): boolean {
+    const { clock, uploadIntervalMs } = this.#parts;
     const intervalMs = Math.max(GLANCE_INTERVAL_MS, MIN_UPLOADS_PER_GLANCE * uploadIntervalMs);
-    if (this.#lastCheck === undefined || endIndex === 0 || endIndex === last.endIndex) return false;
-    if (intervalMs >= BUSY_INTERVAL_MS || clock.now() - last.atMs < intervalMs) return false;
+    return intervalMs < BUSY_INTERVAL_MS && clock.now() - sinceMs >= intervalMs;
+  }
+
+  hasUploadedSinceGlance(endIndex: number): boolean {
+    return this.#lastCheck !== undefined && endIndex > this.#lastGlance.endIndex;
+  }
+
+  /** Lists the newest segments, and returns true if any of them may be from another history. */
+  async glance(archive: Archive, endIndex: number): Promise<boolean> {
+    const { source, clock } = this.#parts;
+    const last = this.#lastGlance;
     const from = { clusterId: source.branchId, folder: "log", index: last.endIndex + 1 } as const;
     for await (const { writer } of objectsFrom(archive, from)) {
-      if (writer.id !== source.writer.id) return true;
+      const isSuccessor =
+        writer.term > source.writer.term && writer.inheritedIndex >= source.commitIndex;
+      if (writer.id !== source.writer.id && !isSuccessor) return true;
     }
     this.#lastGlance = { atMs: clock.now(), endIndex };
     return false;

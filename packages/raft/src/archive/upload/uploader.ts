@@ -18,6 +18,7 @@ import { hasOtherBranch, isReplaced } from "../format/clusters.ts";
 import type { Listed, Writer } from "../format/keys.ts";
 import { readHeader } from "../format/object.ts";
 import { type BranchParts, chooseBranch } from "./choose-branch.ts";
+import { checkKeyMarker } from "./key-of-clone.ts";
 import { LineageKeeper } from "./lineage-keeper.ts";
 import type { Progress } from "./progress.ts";
 import { isRefusal, REFUSAL_PATIENCE_MS } from "./refusals.ts";
@@ -61,6 +62,7 @@ export class Uploader {
   #logTask: Promise<void> = Promise.resolve();
   /** The last archived index, or undefined until the next survey completes. */
   #endIndex: number | undefined;
+  #advancedAtMs = -Infinity;
   /**
    * The first segment after a lost object. Only set while the lost entries are being uploaded
    * again.
@@ -129,6 +131,12 @@ export class Uploader {
     await this.#logTask;
     for (let retryMs = LAST_RETRY_MS; !signal.aborted; retryMs = Math.min(2 * retryMs, ROUND_MS)) {
       try {
+        await this.#uploadLog();
+        // There won't be a later check, so make sure that a clone hasn't spoiled the last uploads.
+        const endIndex = this.#endIndex ?? 0;
+        if (!this.#upkeep.hasUploadedSinceGlance(endIndex)) return;
+        if (!(await this.#upkeep.glance(this.#logArchive, endIndex))) return;
+        await this.#findEnd();
         return await this.#uploadLog();
       } catch (error) {
         const lacksWrite = progress.reached.settledIndex < this.source.commitIndex;
@@ -165,6 +173,11 @@ export class Uploader {
     if (endIndex === undefined || this.#upkeep.needsSurvey) endIndex = await this.#findEnd();
     if (endIndex >= commitIndex || (await this.#canDeferAfter(endIndex))) return;
     if (!this.#leading.signal.aborted && !segmentPlan.isDue({ endIndex, nowMs })) return;
+    // A clone may have written while we were idle. Adding to its branch would spoil both histories.
+    const wasIdle = this.#upkeep.isGlanceDue(this.#advancedAtMs);
+    if (wasIdle && (await this.#upkeep.glance(this.#logArchive, endIndex))) {
+      endIndex = await this.#findEnd();
+    }
     segmentPlan.onUploadBegins();
     while (endIndex < commitIndex) {
       if (endIndex + 1 < source.firstIndex || endIndex + 1 === this.#afterLoss?.firstIndex) {
@@ -188,7 +201,7 @@ export class Uploader {
     this.#idleIndex = 0;
     this.#afterLoss = undefined;
     const { keyGuard } = this.#parts;
-    const keyMarker = await keyGuard.check(this.#logArchive);
+    const { keyMarker, isOfClone } = await checkKeyMarker(this.#logArchive, source, keyGuard);
     const { survey, isNewcomer } = await chooseBranch(this.#logArchive, source, this.#parts);
     source.branchId = survey.branchId;
     source.knowsBranch = true;
@@ -196,11 +209,11 @@ export class Uploader {
     this.#snapshotPlan.onSurvey(survey);
     await this.#checkKeyOfBase(survey, keyMarker);
     this.#parts.segmentPlan.onSurvey();
-    this.#upkeep.onSurvey();
+    this.#upkeep.onSurvey(survey);
     if (survey.endIndex === 0) await this.#lineage.enter(this.#logArchive, isNewcomer);
     // Don't change the key until we know the archive is ours, or we could lock out its real owner.
     // All branches share the key markers, so wait until this is the only one.
-    const changesKey = keyGuard.needsMarker(keyMarker);
+    const changesKey = !isOfClone && keyGuard.needsMarker(keyMarker);
     if (changesKey && !(await hasOtherBranch(this.#logArchive, source.branchId))) {
       await keyGuard.mark(this.#logArchive, keyMarker);
     }
@@ -359,6 +372,7 @@ export class Uploader {
 
   #advanceEndIndex(index: number): number {
     this.#endIndex = index;
+    this.#advancedAtMs = this.#parts.loop.clock.now();
     this.#progress?.onArchived(index, this.source.branchId);
     return index;
   }
