@@ -16,7 +16,10 @@ import { slowConditions } from "./slowness.ts";
 export type MemberHealth = {
   readonly id: NodeId;
   readonly voter: boolean;
-  /** The `advertise.version` that the member last reported. It may be outdated while `silent`. */
+  /**
+   * The `advertise.version` that the member last reported. It may be outdated while `silent`, and
+   * is undefined until this node has joined its cluster.
+   */
   readonly version?: string | undefined;
   /**
    * - `behind`: the member is missing entries that were committed at least a second ago.
@@ -120,9 +123,20 @@ function failureTolerance(voters: readonly NodeId[], members: readonly MemberHea
   return healthy.length - majority;
 }
 
+/** Returns true once a node has met its leader, and its log has reached its own membership. */
+function hasJoined(status: NodeStatus, monitor: NodeMonitor): boolean {
+  const { id, incarnation, configuration } = status;
+  const { voters, learners, outgoing = [], records = [] } = configuration;
+  const recorded = records.find((record) => record.id === id)?.incarnation ?? incarnation;
+  const isListed = [...voters, ...outgoing, ...learners].includes(id) && recorded === incarnation;
+  return isListed && status.clusterId !== undefined && monitor.hasHadLeader;
+}
+
 function memberHealth(id: NodeId, status: NodeStatus, monitor: NodeMonitor): MemberHealth {
   const { lastError } = monitor.links.peers.get(id) ?? {};
-  const version = monitor.names.versionOf(id);
+  // Until a node has joined, its list may be missing members that run an older release, so a check
+  // that every member has been upgraded mustn't pass.
+  const version = hasJoined(status, monitor) ? monitor.names.versionOf(id) : undefined;
   const member = { id, voter: !status.configuration.learners.includes(id), version, lastError };
   if (id === status.id) {
     const state = status.incomingSnapshot === undefined ? "ok" : "behind";

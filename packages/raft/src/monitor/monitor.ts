@@ -118,6 +118,7 @@ export class NodeMonitor {
   readonly #clock: Clock;
   #loopProbe: LoopProbe | undefined;
   #leaderlessSinceMs: number | undefined;
+  #hasHadLeader = false;
   #isFirstCommit = false;
 
   constructor(options: MonitorOptions) {
@@ -174,6 +175,15 @@ export class NodeMonitor {
   setNodeId(id: NodeId): void {
     this.elections.id = id;
     this.names.ownId = id;
+  }
+
+  /**
+   * True if this node has had a leader at any time since it started.
+   *
+   * @internal
+   */
+  get hasHadLeader(): boolean {
+    return this.#hasHadLeader;
   }
 
   /**
@@ -295,6 +305,7 @@ export class NodeMonitor {
     if (event.type === "leaderChanged") {
       const atMs = this.#clock.now() - delayMs;
       this.#isFirstCommit = true;
+      this.#hasHadLeader ||= event.leaderId !== undefined;
       this.#leaderlessSinceMs = event.leaderId === undefined ? atMs : undefined;
     }
     if (event.type === "certificateLoaded") {

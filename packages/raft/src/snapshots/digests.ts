@@ -2,7 +2,7 @@
 //
 // Calling `snapshot` blocks every node at the same time. Announcing that as a pause would delay
 // failover, so a node only computes digests while they're too quick to trigger an election. After
-// one slow digest, it doesn't try again until it restarts.
+// a slow one, it waits before it tries again, because the cause may just have been a busy host.
 
 import { messageOf, type StateMachine } from "@quorate/contracts";
 import { crc32, schema } from "@quorate/contracts/adapter-kit";
@@ -28,6 +28,8 @@ const SLOW_SHARE = 1 / 3;
  * election timeout.
  */
 const NOTICEABLE = { share: 1 / 10, pauseMs: 15_000 };
+/** Each retry of a snapshot that really is slow can cost an election, so back off quickly. */
+const RETRY = { firstMs: 180_000, factor: 8, maxMs: 86_400_000 };
 
 /**
  * A summary of a node's state. `checksum` is the CRC-32 of the state machine's `snapshot` output.
@@ -59,6 +61,10 @@ export class Digests {
   #tooLargeAtSnapshot: number | undefined;
   /** How long the last digest blocked this node for. */
   #blockedMs = 0;
+  /** The last value of `Blocking.lastSnapshotMs` that has been taken into account. */
+  #seenSnapshotMs = 0;
+  /** Set while the latest measurement is too slow. */
+  #retry: { readonly atMs: number; readonly waitMs: number } | undefined;
   readonly #reported = new Set<Reason>();
 
   constructor(loop: Loop, parts: DigestParts) {
@@ -103,17 +109,30 @@ export class Digests {
   }
 
   /**
-   * Returns true if the last digest or the last ordinary snapshot was too slow for this node to
-   * take part in comparisons. The first time that happens, it also reports an incident.
+   * Returns true if this node is sitting out comparisons because a recent digest or ordinary
+   * snapshot was too slow. The first time that happens, it also reports an incident.
    */
   checkTooSlow(): boolean {
-    const ms = Math.max(this.#blockedMs, this.#parts.blocking.lastSnapshotMs);
-    if (ms <= this.#limitMs) return false;
+    const ms = this.#parts.blocking.lastSnapshotMs;
+    // An ordinary snapshot may produce its chunks lazily, so a quick one doesn't excuse a digest.
+    const isEvidence = ms > this.#limitMs || this.#blockedMs <= this.#limitMs;
+    if (ms !== this.#seenSnapshotMs && isEvidence) this.#onMeasured(ms);
+    return this.#retry !== undefined && this.#loop.clock.now() < this.#retry.atMs;
+  }
+
+  #onMeasured(ms: number): void {
+    this.#seenSnapshotMs = this.#parts.blocking.lastSnapshotMs;
+    if (ms <= this.#limitMs) {
+      this.#retry = undefined;
+      return;
+    }
+    const longerMs = this.#retry === undefined ? RETRY.firstMs : RETRY.factor * this.#retry.waitMs;
+    const waitMs = Math.min(longerMs, RETRY.maxMs);
+    this.#retry = { atMs: this.#loop.clock.now() + waitMs, waitMs };
     const cause =
       `\`snapshot()\` blocked the node for ${Math.round(ms)} ms, ` +
       `and the limit for comparisons is ${Math.round(this.#limitMs)} ms`;
     this.#reportOnce("slow", cause);
-    return true;
   }
 
   get #timeoutMs(): number {
@@ -146,8 +165,6 @@ export class Digests {
         this.#tooLargeAtSnapshot = this.#parts.snapshots?.latestIndex ?? 0;
         this.#reportOnce("tooLarge", `its snapshot is larger than ${MAX_BYTES / MiB} MiB`);
       }
-      // Report a slow digest now, because the leader may never ask for another one.
-      this.checkTooSlow();
       return typeof outcome === "string" ? undefined : outcome;
     } catch (error) {
       const cause = `the state machine's \`snapshot()\` method failed: ${messageOf(error)}`;
@@ -167,6 +184,7 @@ export class Digests {
     } finally {
       // A `snapshot` that throws can be just as slow as one that succeeds.
       this.#blockedMs = clock.now() - startMs;
+      this.#onMeasured(this.#blockedMs);
     }
     const sizeBytes = typeof outcome === "string" ? 0 : outcome.sizeBytes;
     this.#pausedUntilMs = startMs + this.#pauseMsAfter(sizeBytes);
@@ -174,6 +192,7 @@ export class Digests {
     // time. An abandoned digest only gives a lower bound, but that's still useful if it was slow.
     const isInformative = typeof outcome !== "string" || isOverdue();
     if (isInformative && machine.zeroCopy !== true) blocking.record(this.#blockedMs);
+    this.#seenSnapshotMs = blocking.lastSnapshotMs;
     return outcome;
   }
 

@@ -51,6 +51,38 @@ test("nodes that use `peers` report their versions, including their own", async 
   for (const { raft } of instances) expect(versionsOn(raft)).toEqual(["2", "2", "2"]);
 });
 
+test("a new node that uses `peers` doesn't report any version until it has joined", async () => {
+  const fleet = new Fleet(startMember);
+  onTestFinished(() => fleet.crash());
+  await fleet.bootstrap({ advertise: { version: "1" } });
+
+  const newcomer = await fleet.start(4, { advertise: { version: "2" } });
+  expect(versionsOn(newcomer.raft)).toEqual([undefined]);
+
+  await fleet.ready([newcomer]);
+  expect(versionsOn(newcomer.raft).toSorted()).toEqual(["1", "1", "1", "2"]);
+});
+
+test("a restarted node doesn't report versions until it has met a leader", async () => {
+  const cluster = await upgradedCluster();
+  await cluster.node("n3").close({ handOver: false });
+  cluster.isolate("n3");
+
+  const node = await cluster.start("n3", { advertise: { version: "2" }, onEvent() {} });
+  await cluster.clock.run(1000);
+
+  expect(versionsOn(node)).toEqual([undefined, undefined, undefined]);
+});
+
+test("a node keeps reporting versions while it's between leaders", async () => {
+  const cluster = await upgradedCluster();
+
+  cluster.isolate("n3");
+  await cluster.clock.run(2000);
+
+  expect(versionsOn(cluster.node("n3"))).toEqual(["2", "2", "2"]);
+});
+
 test.each(["1", undefined])("an announced version of %s overrides the log's", (version) => {
   const names = new DisplayNames();
   names.follow({ voters: ["a"], learners: [], records: [{ id: "a", address: '{"version":"2"}' }] });

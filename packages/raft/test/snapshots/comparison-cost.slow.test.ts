@@ -87,6 +87,14 @@ describe("a slow snapshot()", () => {
     },
   );
 
+  test("is retried less and less often", async () => {
+    await cluster.begin({ ...comparing, raft: { electionTimeoutMs: [1500, 3000] } });
+    cluster.costs.snapshot = 600;
+    cluster.snapshotCalls.length = 0;
+    await cluster.clock.run(900_000);
+    expect(cluster.snapshotCalls.toSorted()).toEqual([...cluster.ids, ...cluster.ids].toSorted());
+  });
+
   test("isn't compared at all if an ordinary snapshot was already slow", async () => {
     const warn = vi.fn<(fields: object, line: string) => void>();
     const logger = { debug() {}, info() {}, warn, error() {} };
@@ -135,3 +143,29 @@ test("a follower abandons a slow chunked snapshot, and the others are still comp
   expect(cluster.eventsWith(NOT_COMPARED)).toMatchObject([{ reason: "slow" }]);
   expect(cluster.eventsWith("QUORATE_SNAPSHOTS_DIFFER")).toHaveLength(1);
 });
+
+test.each(["leaderId", "followerId"] as const)(
+  "one pause during a snapshot on the node with the %s doesn't end comparisons",
+  async (role) => {
+    const cluster = new SumCluster();
+    const pausesMs = new Map<string, number>();
+    await cluster.startAll((id) => {
+      const machine = cluster.machine(id);
+      const snapshot = () => {
+        cluster.clock.skip(pausesMs.get(id) ?? 0);
+        pausesMs.delete(id);
+        return machine.snapshot();
+      };
+      return { stateMachine: { ...machine, snapshot } };
+    });
+    const roles = await cluster.roles();
+    pausesMs.set(roles[role], 60);
+    await cluster.clock.run(10_000);
+    expect(cluster.eventsWith(NOT_COMPARED)).toMatchObject([{ reason: "slow" }]);
+
+    cluster.files.set(roles.followerId, 7);
+    await cluster.clock.run(200_000);
+
+    expect(cluster.eventsWith("QUORATE_SNAPSHOTS_DIFFER")).toHaveLength(1);
+  },
+);
