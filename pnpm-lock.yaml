@@ -18,6 +18,9 @@ catalogs:
     '@hono/node-server':
       specifier: 2.1.8
       version: 2.1.8
+    '@humanwhocodes/momoa':
+      specifier: ^3.3.10
+      version: 3.3.15
     '@informalsystems/quint':
       specifier: 0.35.0
       version: 0.35.0
@@ -684,6 +687,9 @@ importers:
 
   packages/cli:
     dependencies:
+      '@humanwhocodes/momoa':
+        specifier: 'catalog:'
+        version: 3.3.15
       '@quorate/archive-s3':
         specifier: workspace:^
         version: link:../archive-s3
@@ -2743,6 +2749,10 @@ packages:
     engines: {node: '>=20'}
     peerDependencies:
       hono: ^4 || ^5.0.0-0
+
+  '@humanwhocodes/momoa@3.3.15':
+    resolution: {integrity: sha512-hdgsC0locD2iTog8xzA/gl/d/vlyh0OUj4hWKSrmFA3OOLT9ykxsSCVN8BWuyz0qkunbSGtsPSeJduK7r3hihQ==}
+    engines: {node: '>=18'}
 
   '@informalsystems/quint@0.35.0':
     resolution: {integrity: sha512-IMCoGVKZCmbTLvvaZnAdpYj8xIIde+8TEOhpVV/lsljWPl9+OdsRoZv8PpvV7KYXyvDlUGfVEf9TPQ8GDzjmeA==}
@@ -8392,6 +8402,8 @@ snapshots:
   '@hono/node-server@2.1.8(hono@4.13.19)':
     dependencies:
       hono: 4.13.19
+
+  '@humanwhocodes/momoa@3.3.15': {}
 
   '@informalsystems/quint@0.35.0':
     dependencies:

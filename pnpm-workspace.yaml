@@ -10,6 +10,7 @@ catalog:
   "@astrojs/starlight": 0.43.1
   "@aws-sdk/client-s3": ^3.1194.0
   "@hono/node-server": 2.1.8
+  "@humanwhocodes/momoa": ^3.3.10
   "@informalsystems/quint": 0.35.0
   "@libsql/client": 0.18.0
   "@libsql/kysely-libsql": 0.4.1

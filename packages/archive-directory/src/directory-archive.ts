@@ -41,7 +41,9 @@ const pathSchema = schema.is(
  * await start({ state, archive: directoryArchive("/mnt/backups/shop"), archiveKey });
  */
 export function directoryArchive(path: string): Archive {
-  check(pathSchema, { name: "path", value: path, hint: 'pass a path such as "/mnt/backups/shop"' });
+  const hint = 'pass a path such as "/mnt/backups/shop"';
+  check(pathSchema, { name: "path", value: path, hint });
+  check(schema.filePath, { name: "path", value: path, hint });
   const root = resolve(path);
   const archive: Archive = {
     name: root,

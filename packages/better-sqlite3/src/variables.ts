@@ -2,6 +2,7 @@
 // `QUORATE_*` variables.
 
 import { resolve } from "node:path";
+import { checkPath, checkVariableEncoding } from "@quorate/contracts/internal";
 import { invalidSetting } from "./errors.ts";
 import { type DatabasePaths, defaultDirectoryOf, realPathOf } from "./file/paths.ts";
 import { type ProcessSettings, PROTOCOL_VERSION, type ReplicationVariables } from "./protocol.ts";
@@ -35,6 +36,7 @@ const DEFAULT_HANG_MS = 30_000;
 const MIN_HANG_MS = 1000;
 
 export function configuredFile(): string | undefined {
+  checkVariableEncoding(process.env);
   const path = pathIn("QUORATE_DATABASE");
   return path === undefined ? undefined : realPathOf(path);
 }
@@ -152,6 +154,7 @@ function flagIn(name: string): boolean | undefined {
 function pathIn(name: string): string | undefined {
   const text = process.env[name]?.trim();
   if (text === undefined) return undefined;
+  checkPath(name, text);
   const isPath = text !== "" && text !== ":memory:" && !/^(?:file|sqlite3?):/.test(text);
   if (isPath) return resolve(startDirectory, text);
   throw invalidSetting(

@@ -2,6 +2,7 @@
 
 import { afterEach, expect, test, vi } from "vitest";
 import {
+  configuredFile,
   findDifferingVariable,
   hangLimitMs,
   replicationVariables,
@@ -50,4 +51,13 @@ test.each(["30s", "999", "0", "-1", " ", "NaN"])(
 test("a misspelt QUORATE_STANDBY does not let the program run on every node", () => {
   vi.stubEnv("QUORATE_STANDBY", "1");
   expect(usesStandby).toThrow(/QUORATE_STANDBY .*"true" or "false"/);
+});
+
+test.each([
+  ["QUORATE_DATABASE", '"shop.db"', "`QUORATE_DATABASE` starts or ends with a quote"],
+  ["QUORATE_DATABASE", "~/shop.db", '`QUORATE_DATABASE` starts with "~"'],
+  ["\uFEFFQUORATE_DATABASE", "shop.db", "mark hides the environment variable QUORATE_DATABASE"],
+])("%j set to %j is refused", (name, value, message) => {
+  vi.stubEnv(name, value);
+  expect(configuredFile).toThrow(message);
 });

@@ -4,6 +4,7 @@
 import { readFileSync } from "node:fs";
 import { codeOf, type QuorateError } from "@quorate/contracts";
 import { invalidOption } from "@quorate/contracts/adapter-kit";
+import { checkPath, decodeFile } from "@quorate/contracts/internal";
 import type { ArchiveKey } from "@quorate/raft";
 import { parseKeys } from "@quorate/raft/internal";
 
@@ -36,12 +37,15 @@ export function readArchiveKey(options: ArchiveKeyOptions): ArchiveKey | undefin
   if (archiveKey !== undefined) {
     throw invalid("`archiveKey` and `archiveKeyFile` can't both be set", "remove one of them");
   }
-  return parseKeys(readKeyFile(archiveKeyFile), "archiveKeyFile");
+  const option = "archiveKeyFile";
+  checkPath(option, archiveKeyFile);
+  const subject = "the file in `archiveKeyFile`";
+  return parseKeys(decodeFile(readKeyFile(archiveKeyFile), { subject, option }), option);
 }
 
-function readKeyFile(path: string): string {
+function readKeyFile(path: string): Uint8Array {
   try {
-    return readFileSync(path, "utf8");
+    return readFileSync(path);
   } catch (error) {
     const hint = "set it to the path of a file that contains the key, and that this user can read";
     throw invalid(`the file in \`archiveKeyFile\` can't be read (${codeOf(error)})`, hint);

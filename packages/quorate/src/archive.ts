@@ -7,6 +7,7 @@ import { fileURLToPath } from "node:url";
 import { directoryArchive } from "@quorate/archive-directory";
 import { type Archive, codeOf, messageOf, type QuorateError } from "@quorate/contracts";
 import { invalidOption } from "@quorate/contracts/adapter-kit";
+import { checkPath } from "@quorate/contracts/internal";
 import type { AdapterModule } from "@quorate/node";
 
 type Location =
@@ -60,6 +61,7 @@ export function parseLocation(text: string): Location {
   if (text === ":memory:" || text.startsWith("~")) {
     throw invalid(`the \`archive\` option is "${text}", which isn't a valid directory path`, FORMS);
   }
+  checkPath("archive", text);
   if (!isUrl(text)) return { type: "directory", path: resolve(text) };
   if (text.startsWith("file://")) return { type: "directory", path: pathOf(text) };
   if (!text.startsWith("s3://")) {

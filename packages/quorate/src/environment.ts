@@ -2,7 +2,7 @@
 // option's variable is declared in its entry in the options table.
 
 import { isQuorateError } from "@quorate/contracts";
-import { copyError, type OptionRow } from "@quorate/contracts/internal";
+import { checkVariableEncoding, copyError, type OptionRow } from "@quorate/contracts/internal";
 import { IN_MEMORY } from "./adapters.ts";
 import { type OwnOptions, parseAddress, startOptions } from "./options.ts";
 
@@ -20,6 +20,7 @@ export async function withEnvironment<Options extends OwnOptions, Result>(
   run: (options: Options) => Promise<Result>,
 ): Promise<Result> {
   if (options.data === IN_MEMORY) return run(options);
+  checkVariableEncoding(environment);
   const defaults = defaultsFor(options, environment);
   try {
     return await run({ ...options, ...defaults });

@@ -151,7 +151,7 @@ const portOrAddress = is(
 export const startOptions: OptionTable<keyof StartOptions<State>> = {
   ...nodeOptions,
   data: {
-    ...row.text("directory"),
+    ...row.text("directory", schema.filePath),
     description: "this node's data directory",
     variable: { name: "QUORATE_DATA", unless: ["storage"], rejectsEmpty: true },
   },

@@ -82,12 +82,12 @@ type OwnOptions<S extends State> = {
 export type DatabaseOptions<S extends State = State> = OwnOptions<S> &
   Omit<StartOptions<S>, keyof OwnOptions<S> | "clock" | "random" | "host">;
 
-const { callback, duration, is, object, optional, text } = schema;
+const { callback, duration, is, object, optional } = schema;
 
 const consistencySchema = schema.oneOf("lease", "linearizable");
 
 const ownSchemas = {
-  from: optional(text),
+  from: optional(schema.filePath),
   setup: optional(callback),
   consistency: optional(consistencySchema),
   timeoutMs: optional(duration),

@@ -77,10 +77,10 @@ export type LogSettings = {
 const kibibyte = 1024;
 const mebibyte = 1024 * kibibyte;
 
-const { callback, exactObject, optional, text, wholeNumber } = schema;
+const { callback, exactObject, optional, wholeNumber } = schema;
 
 const logOptions = exactObject<FileLogStorageOptions>({
-  directory: text,
+  directory: schema.filePath,
   segmentBytes: optional(wholeNumber({ from: 8 * kibibyte, to: 1024 * mebibyte })),
   maxQueuedBytes: optional(wholeNumber({ from: mebibyte })),
   sealAfterMs: optional(wholeNumber({ from: 1, to: 60_000 })),
@@ -109,7 +109,7 @@ export function checkOptions(options: FileLogStorageOptions): LogSettings {
  * invalid.
  */
 export function directoryOf(options: { readonly directory: string }): string {
-  check(exactObject({ directory: schema.text }), {
+  check(exactObject({ directory: schema.filePath }), {
     name: "",
     value: options,
     hint: "Pass { directory }.",

@@ -14,7 +14,7 @@ export function authenticatorOf(credentialsFile: string): Authenticator {
   return (nonce) => {
     const credentials = read("credentialsFile", credentialsFile);
     try {
-      return credsAuthenticator(credentials)(nonce);
+      return credsAuthenticator(Buffer.from(credentials))(nonce);
     } catch {
       throw unusable("credentialsFile", "doesn't contain a user JWT and seed");
     }
@@ -59,7 +59,7 @@ export function withFilesLoaded(tls: TlsOptions): TlsOptions {
   for (const name of PEM_OPTIONS) {
     const file = tls[`${name}File`];
     if (file === undefined) continue;
-    const content = read(`tls.${name}`, file).toString();
+    const content = read(`tls.${name}`, file);
     if (!content.includes(PEM_START)) throw unusable(`tls.${name}`, "isn't in PEM format");
     result[name] = content;
     delete result[`${name}File`];
@@ -67,10 +67,13 @@ export function withFilesLoaded(tls: TlsOptions): TlsOptions {
   return result;
 }
 
-function read(option: string, file: string): Buffer {
+function read(option: string, file: string): string {
   try {
-    return readFileSync(file);
+    return new TextDecoder("utf-8", { fatal: true }).decode(readFileSync(file));
   } catch (error) {
+    if (codeOf(error) === "ERR_ENCODING_INVALID_ENCODED_DATA") {
+      throw unusable(option, "isn't UTF-8 text");
+    }
     throw unusable(option, `can't be read (${codeOf(error)})`);
   }
 }

@@ -4,12 +4,14 @@
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { messageOf } from "@quorate/contracts";
+import { checkPath } from "@quorate/contracts/internal";
 import type { DatabaseOptions } from "@quorate/sqlite";
 import { rejection } from "../failures.ts";
 
 export async function loadOptions(): Promise<DatabaseOptions> {
   const path = process.env["QUORATE_OPTIONS_FILE"];
   if (!path) return {};
+  checkPath("QUORATE_OPTIONS_FILE", path);
   const invalid = (reason: string, hint: string) => {
     const message = `can't use QUORATE_OPTIONS_FILE module "${path}": ${reason}`;
     return rejection("QUORATE_OPTIONS_INVALID", message, hint);

@@ -6,6 +6,7 @@ import type { FetchFunction } from "@quorate/client";
 import { fetchWith, isUntrusted } from "@quorate/client/internal";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { invalidOption } from "@quorate/contracts/adapter-kit";
+import { checkPath, decodeFile } from "@quorate/contracts/internal";
 import type { Environment } from "../config/flags.ts";
 
 type Sources = {
@@ -68,8 +69,14 @@ function readTls({ flags, variables }: Sources): Record<string, string> | undefi
 
 function readFile(path: unknown, name: string): string | undefined {
   if (typeof path !== "string") return undefined;
+  return decodeFile(readBytes(path, name), { subject: `the ${name} file` });
+}
+
+function readBytes(path: string, name: string): Uint8Array {
+  // Paths in flags have already been checked, so a mistake must be in the variable.
+  checkPath(`QUORATE_${name.toUpperCase()}_FILE`, path);
   try {
-    return readFileSync(path, "utf8");
+    return readFileSync(path);
   } catch (error) {
     // Leave the path out of the message, in case the user passed the token itself by mistake.
     const hint = `Check the path in \`--${name}-file\` or QUORATE_${name.toUpperCase()}_FILE.`;

@@ -1,6 +1,7 @@
 // Implements `start` and `config check`, the two commands that take a node's configuration.
 
 import type { Command } from "commander";
+import { checkPath } from "@quorate/contracts/internal";
 import type { Adapters } from "../adapters.ts";
 import { configOptions } from "../config/flags.ts";
 import { describeBootstrap } from "../config/bootstrap.ts";
@@ -64,7 +65,10 @@ async function check(
 }
 
 function fileOf({ io }: Cli, flags: Flags): string | undefined {
-  return flags.config ?? (io.env["QUORATE_CONFIG"] || undefined);
+  if (flags.config !== undefined) return flags.config;
+  const file = io.env["QUORATE_CONFIG"] || undefined;
+  if (file !== undefined) checkPath("QUORATE_CONFIG", file);
+  return file;
 }
 
 function addConfigOptions(command: Command, adapters: Adapters): Command {

@@ -3,6 +3,7 @@
 // archive's encryption key, all other config keys are ignored.
 
 import type { Command } from "commander";
+import { checkPath } from "@quorate/contracts/internal";
 import type { ArchiveKeyOptions } from "quorate/internal";
 import { pathExists } from "@quorate/storage-file/internal";
 import { override, variablesOf } from "../config/flags.ts";
@@ -77,7 +78,9 @@ export function storageSectionOf({ storage = {} }: Unchecked): StorageSection {
  */
 function fileOfVariable({ io }: Cli): string | undefined {
   const file = io.env["QUORATE_CONFIG"] || undefined;
-  if (file === undefined || pathExists(file)) return file;
+  if (file === undefined) return undefined;
+  checkPath("QUORATE_CONFIG", file);
+  if (pathExists(file)) return file;
   io.stderr(
     `Config file "${file}" (from QUORATE_CONFIG) doesn't exist, so its \`data\` and ` +
       "`storage` keys can't be used.\n",
@@ -88,6 +91,7 @@ function fileOfVariable({ io }: Cli): string | undefined {
 /** Returns the data directory, replacing any `{id}` placeholder with the node ID. */
 function directoryOf({ data = "./data" }: Unchecked, id: string | undefined): string {
   if (typeof data === "string") {
+    checkPath("data", data);
     const directory = id === undefined ? data : data.replaceAll("{id}", id);
     if (directory !== ":memory:" && !directory.includes("{id}")) return directory;
   }

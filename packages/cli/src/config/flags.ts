@@ -2,10 +2,12 @@
 // example, raft.heartbeatMs becomes --raft-heartbeat-ms and QUORATE_RAFT_HEARTBEAT_MS.
 
 import { InvalidArgumentError, Option } from "commander";
+import { checkPath } from "@quorate/contracts/internal";
 import { parseOption } from "quorate/internal";
 import { isObject, type Unchecked, valueAt, withValue } from "./json.ts";
-import { type ConfigKey, configKeys } from "./keys.ts";
+import { type ConfigKey, configKeys, pathKeys } from "./keys.ts";
 import { nearest, Problems } from "./problems.ts";
+import { findRepeatedKey } from "./repeated-keys.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -167,6 +169,7 @@ function readVariable(key: ConfigKey, env: Environment, problems: Problems): unk
   const isSet = (name: string) => env[name] !== undefined && (env[name] !== "" || keepsEmpty);
   const variable = variablesOf(key).findLast(isSet);
   if (variable === undefined) return undefined;
+  if (pathKeys.includes(key)) problems.collect(() => checkPath(variable, env[variable] ?? ""));
   try {
     return parseVariable(key, env[variable] ?? "");
   } catch (error) {
@@ -182,15 +185,22 @@ function readVariable(key: ConfigKey, env: Environment, problems: Problems): unk
  * and objects. Where the flag would be repeated, the values are separated by whitespace.
  */
 function parseVariable(key: ConfigKey, text: string): unknown {
-  const value = parseOption({ ...key.schema }, text);
+  const value = parseValue(key, text);
   const parse = specialParsers[key.name];
   if (parse === undefined || typeof value !== "string") return value;
   const words = text.trim().split(/\s+/);
   return words.reduce<unknown>((previous, word) => parse(word, previous), undefined);
 }
 
-function parserOf({ name, schema }: ConfigKey): Parser {
-  return specialParsers[name] ?? ((text) => parseOption({ ...schema }, text));
+function parserOf(key: ConfigKey): Parser {
+  return specialParsers[key.name] ?? ((text) => parseValue(key, text));
+}
+
+function parseValue({ schema }: ConfigKey, text: string): unknown {
+  const value = parseOption({ ...schema }, text);
+  const repeated = isObject(value) ? findRepeatedKey(text) : undefined;
+  if (repeated === undefined) return value;
+  throw new InvalidArgumentError(`The key "${repeated.name}" is repeated. Set it only once.`);
 }
 
 /** Parses one member and adds it to those from earlier uses of the flag. */
@@ -204,6 +214,9 @@ function parseMember(text: string, previous: unknown): Unchecked {
   }
   const [, id = "", peer, http, client] = match;
   const earlierMembers = isObject(previous) ? previous : {};
+  if (Object.hasOwn(earlierMembers, id)) {
+    throw new InvalidArgumentError(`Member "${id}" is repeated. Give each member its own ID.`);
+  }
   return { ...earlierMembers, [id]: { peer, http, client } };
 }
 

@@ -22,6 +22,11 @@ export const configKeys: readonly ConfigKey[] = listKeys(rootSchema, []).toSorte
   (a, b) => Number(a.path.length > 1) - Number(b.path.length > 1),
 );
 
+/** The config keys whose value is a file or directory. */
+export const pathKeys: readonly ConfigKey[] = configKeys.filter(
+  ({ schema }) => schema.argument === "file" || schema.argument === "directory",
+);
+
 /** Returns the keys allowed in the object at `path`, which may include array indexes. */
 export function knownKeysAt(path: readonly unknown[]): readonly string[] {
   let schema = rootSchema;

@@ -9,14 +9,16 @@
 
 import { readFileSync } from "node:fs";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
+import { decodeFile } from "@quorate/contracts/internal";
 import { type Adapters, defaultAdapters } from "../adapters.ts";
 import { checkConfig } from "./check.ts";
 import { hasRandomId } from "./combinations.ts";
 import { type Environment, mergeSources, misspelledVariables, readSources } from "./flags.ts";
 import { isObject, type Unchecked, valueAt, withValue } from "./json.ts";
-import { configKeys } from "./keys.ts";
+import { pathKeys } from "./keys.ts";
 import { withoutLeftovers } from "./leftovers.ts";
 import { Problems, seeExample } from "./problems.ts";
+import { findRepeatedKey } from "./repeated-keys.ts";
 import type { CheckedConfig } from "./types.ts";
 
 type Program = { readonly env: Environment; readonly adapters: Adapters };
@@ -63,11 +65,11 @@ export function loadConfigs(file: string | undefined, flags: Unchecked, program:
 
 /**
  * Reads a config file without validating its keys. Throws `QUORATE_CONFIG_INVALID` if it can't be
- * read or isn't a JSON object.
+ * read, isn't a JSON object or repeats a key, and `QUORATE_OPTIONS_INVALID` if it isn't UTF-8.
  */
 export function loadRaw(file: string | undefined): Unchecked {
   if (file === undefined) return {};
-  const text = readText(file);
+  const text = decodeFile(readBytes(file), { subject: `config file "${file}"` });
   let value: unknown;
   try {
     value = JSON.parse(text);
@@ -76,6 +78,14 @@ export function loadRaw(file: string | undefined): Unchecked {
       code: "QUORATE_CONFIG_INVALID",
       message: `${file}: invalid JSON: ${describeJsonError(error)}`,
       hint: "Fix the syntax. JSON doesn't allow comments or trailing commas.",
+    });
+  }
+  const repeated = findRepeatedKey(text);
+  if (repeated !== undefined) {
+    throw new QuorateError<string>({
+      code: "QUORATE_CONFIG_INVALID",
+      message: `${file}: the key "${repeated.name}" is repeated on line ${repeated.line}`,
+      hint: "Merge the two values, or remove one of them.",
     });
   }
   if (isObject(value)) return value;
@@ -109,10 +119,9 @@ function checkMerged({ keys, source, warnings }: Merged, adapters: Adapters): Ch
 function fillInId(unchecked: Unchecked, source: string, adapters: Adapters): Unchecked {
   const problems = new Problems(source);
   let filled = unchecked;
-  for (const { path, name, schema } of configKeys) {
+  for (const { path, name } of pathKeys) {
     const value = valueAt(unchecked, path);
-    const isPath = schema.argument === "file" || schema.argument === "directory";
-    if (!isPath || typeof value !== "string" || !value.includes("{id}")) continue;
+    if (typeof value !== "string" || !value.includes("{id}")) continue;
     if (hasRandomId(unchecked, adapters)) {
       problems.add({
         path: name,
@@ -128,10 +137,9 @@ function fillInId(unchecked: Unchecked, source: string, adapters: Adapters): Unc
   return filled;
 }
 
-/** Reads a file and strips any byte order mark, which `JSON.parse` would reject. */
-function readText(file: string): string {
+function readBytes(file: string): Uint8Array {
   try {
-    return readFileSync(file, "utf8").replace(/^\uFEFF/, "");
+    return readFileSync(file);
   } catch (cause) {
     const code = codeOf(cause) ?? String(cause);
     const reason = code === "ENOENT" ? "no such file" : `can't be read (${code})`;

@@ -1,11 +1,12 @@
 // Parses a configuration against its schema, and turns each Valibot issue into a problem that gives
 // the key, the offending value and a hint.
 
+import { checkPath } from "@quorate/contracts/internal";
 import { clientLimitOptions, httpLimitOptions } from "@quorate/server/internal";
 import { startOptions } from "quorate/internal";
 import * as v from "valibot";
 import { valueAt } from "./json.ts";
-import { configKeys, knownKeysAt } from "./keys.ts";
+import { configKeys, knownKeysAt, pathKeys } from "./keys.ts";
 import { checkValues } from "./library-options.ts";
 import { didYouMean, type Problem, type Problems, seeExample } from "./problems.ts";
 import { configSchema, type Settings } from "./schema.ts";
@@ -50,6 +51,11 @@ export function parseSettings(
     http: httpLimitOptions,
   })) {
     checkValues(limits, { values: valueAt(unchecked, [port]), prefix: `${port}.` }, problems);
+  }
+  for (const { name, path } of pathKeys) {
+    const value = valueAt(unchecked, path);
+    if (typeof value !== "string" || problems.has(name)) continue;
+    problems.collect(() => checkPath(name, value));
   }
   for (const problem of issues.flatMap((issue) => problemsOf(issue, []))) {
     problems.add(problem);

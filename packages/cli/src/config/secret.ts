@@ -4,6 +4,7 @@
 import { readFileSync } from "node:fs";
 import { readSecrets } from "@quorate/connection";
 import { codeOf } from "@quorate/contracts";
+import { decodeFile } from "@quorate/contracts/internal";
 import { type Adapters, usesSecret } from "../adapters.ts";
 import type { Problems } from "./problems.ts";
 import type { Settings } from "./schema.ts";
@@ -28,13 +29,15 @@ export function checkSecret(
     if (secret === undefined || problems.has("secret")) return undefined;
     return problems.collect(() => readSecrets(secret));
   }
+  if (problems.has("secretFile")) return undefined;
   if (secret !== undefined) {
     const message = "can't be combined with `secret`";
     problems.add({ path: "secretFile", message, hint: "Remove one of them." });
   }
   try {
-    const text = readFileSync(secretFile, "utf8");
-    return problems.collect(() => readSecrets(text, "secretFile"));
+    const bytes = readFileSync(secretFile);
+    const file = { subject: "the file in `secretFile`", option: "secretFile" };
+    return problems.collect(() => readSecrets(decodeFile(bytes, file), "secretFile"));
   } catch (error) {
     problems.add({
       path: "secretFile",

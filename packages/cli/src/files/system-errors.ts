@@ -2,11 +2,12 @@
 // later `read` or `write` does (for example, because the path is a directory or the disk is full).
 
 import { readFileSync } from "node:fs";
+import { decodeFile } from "@quorate/contracts/internal";
 
 /** Reads a file as UTF-8, making sure that any error includes the path. */
 export function readTextFile(path: string): string {
   try {
-    return readFileSync(path, "utf8");
+    return decodeFile(readFileSync(path), { subject: `"${path}"` });
   } catch (error) {
     throw withPath(error, path);
   }

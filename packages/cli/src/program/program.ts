@@ -1,5 +1,6 @@
 // Registers all the CLI's commands and runs the one that was requested.
 
+import { checkVariableEncoding } from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
 import type { Command } from "commander";
 import { defaultAdapters } from "../adapters.ts";
@@ -26,6 +27,7 @@ import { createCommandContext } from "./command-context.ts";
 import { separateValues } from "./dashed-values.ts";
 import { exitCodeOfFailure, reportFailure } from "./failure.ts";
 import { addClusterOptions } from "./options.ts";
+import { checkPathArguments } from "./path-arguments.ts";
 
 /** The `admin` port used by applications generated with `npm create quorate`. */
 const TEMPLATE_ADMIN = "8101";
@@ -53,6 +55,10 @@ export async function runCommand<S extends State>(
     .description(options.description ?? "")
     .version(options.version, "-V, --version", "print the version")
     .showHelpAfterError("(run with --help to list commands and options)");
+  cli.program.hook("preAction", (_program, command) => {
+    checkVariableEncoding(io.env);
+    checkPathArguments(command);
+  });
   await addCommands(cli, options);
   try {
     const words = hasLocks(options.state) ? separateProgram(argv) : argv;

@@ -199,3 +199,35 @@ test("a file that holds something other than an object is rejected", () => {
   const file = fileWith("list.json", "[]");
   expect(() => loadConfig(file, {})).toThrow(`${file}: must be a JSON object`);
 });
+
+test.each(["utf16le", "latin1"] as const)("files in %s are refused", (encoding) => {
+  const file = join(directory, encoding);
+  writeFileSync(file, '{ "data": "données" }', encoding);
+  expect(() => loadConfig(file, {})).toThrow(`"${file}" isn't UTF-8`);
+  const config = fileWith("secret.json", JSON.stringify({ ...minimal, secretFile: file }));
+  expect(() => loadConfig(config, {})).toThrow("`secretFile` isn't UTF-8");
+});
+
+test.each([
+  ['{"raft": {},\n"raft": {}}', '"raft" is repeated on line 2'],
+  ['{"members": {"n1": {}, "n\\u0031": {}}}', '"members.n1" is repeated'],
+  ['{"access": {"tokens": [{"role": 1, "role": 2}]}}', '"access.tokens.0.role" is repeated'],
+])("the repeated key in %j is named", (text, message) => {
+  expect(() => loadConfig(fileWith("repeated.json", text), {})).toThrow(message);
+});
+
+test.each(["n1=a:1,a:2 n1=b:1,b:2", '{"n1": {}, "n1": {}}'])(
+  "the repeated member in QUORATE_MEMBERS=%s is named",
+  (members) => {
+    expect(() => loadConfig(undefined, {}, { env: { QUORATE_MEMBERS: members } })).toThrow(
+      expect.objectContaining({ hint: expect.stringContaining('"n1" is repeated') }),
+    );
+  },
+);
+
+test("a path with leftover shell syntax is refused by name", () => {
+  const file = fileWith("home.json", JSON.stringify({ ...minimal, secretFile: "~/secret" }));
+  expect(() => loadConfig(file, {})).toThrow('`secretFile` starts with "~"');
+  const env = { QUORATE_DATA: '"data"' };
+  expect(() => loadConfig(file, {}, { env })).toThrow("`QUORATE_DATA` starts or ends with a quote");
+});

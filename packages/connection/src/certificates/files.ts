@@ -206,8 +206,11 @@ export class CertificateFiles {
 
 async function read(path: string, source: string): Promise<string> {
   try {
-    return await readFile(path, "utf8");
+    return new TextDecoder("utf-8", { fatal: true }).decode(await readFile(path));
   } catch (error) {
+    if (codeOf(error) === "ERR_ENCODING_INVALID_ENCODED_DATA") {
+      throw unusable(source, "the file isn't UTF-8 text", error);
+    }
     throw unusable(source, `the file can't be read (${codeOf(error) ?? String(error)})`, error);
   }
 }

@@ -3,6 +3,7 @@
 
 import { idRule, isId } from "@quorate/core/internal";
 import { QuorateError } from "../errors.ts";
+import { findPathMistake } from "./path-mistakes.ts";
 
 /** Describes the part of a value that failed validation. */
 export type Mismatch = {
@@ -89,6 +90,16 @@ export const text: Schema = is(
   "a non-empty string",
   (value) => typeof value === "string" && value !== "",
 );
+
+/**
+ * Accepts a file or directory path, unless it has leftover shell syntax such as quotes, a carriage
+ * return or a leading `~`.
+ */
+export const filePath: Schema = (value, path) => {
+  const mistake = typeof value === "string" ? findPathMistake(value) : undefined;
+  if (mistake === undefined) return text(value, path);
+  return { path, expected: mistake.expected, value, hint: mistake.hint };
+};
 
 export const string: Schema = is("a string", (value) => typeof value === "string");
 

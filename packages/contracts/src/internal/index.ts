@@ -13,6 +13,8 @@ export { type Consistency, consistencies, needsLeader } from "./consistency.ts";
 export { findMalformed } from "../adapter-kit/message-fields.ts";
 export { formatHost, isWildcard } from "../adapter-kit/host-port.ts";
 export { originOf } from "../adapter-kit/portable.ts";
+export { checkPath } from "../adapter-kit/path-mistakes.ts";
+export { checkVariableEncoding, decodeFile } from "./text-encoding.ts";
 export { nodeOf } from "./node-of.ts";
 
 // Driving a state machine

@@ -5,16 +5,15 @@
 // two header fields that engine/migration.ts sets. Other applications use those fields too, so we
 // only trust them if they match the steps.
 
-import { crc32 } from "node:zlib";
 import type { QuorateError } from "@quorate/contracts";
 import { afterPossibleEffect, isAnyQuorateError } from "@quorate/contracts/internal";
 import type { CallOptions } from "@quorate/raft";
 import { checkUnchanged, inStep } from "../engine/migration.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
-import { tokensOf } from "../sql/tokens.ts";
 import { rejected } from "../sql/errors.ts";
 import type { Statement } from "../sql/statement.ts";
 import type { StatementRouter } from "./statement-router.ts";
+import { checksumsOf, importedChecksums } from "./step-checksums.ts";
 
 /** Options for `migrate`. */
 export type MigrateOptions = CallOptions & {
@@ -34,7 +33,18 @@ export async function runSteps(
   { trustUserVersion, ...options }: MigrateOptions,
 ): Promise<void> {
   const patient = { ...options, timeoutMs: options.timeoutMs ?? Infinity };
-  const checksums = checksumsOf(steps);
+  // Catch up without using the lease, so that clock drift can't affect which steps we run.
+  await router.catchUp(patient);
+  const [header] = await router.read([{ sql: HEADER }], patient);
+  const [userVersion = 0, applicationId] = header?.rows[0]?.map(Number) ?? [];
+  const { catalog } = engine.summary;
+  const isImported = catalog.steps.length === 0;
+  const stored = isImported
+    ? importedChecksums(steps, { userVersion, applicationId })
+    : catalog.steps;
+  const checksums = checksumsOf(steps, stored);
+  checkUnchanged(catalog, checksums);
+
   let hasCommitted = false;
   const send = async (number: number, statements: readonly Statement[]): Promise<void> => {
     const work = { place: "migration", statements, steps: checksums.slice(0, number) } as const;
@@ -47,14 +57,8 @@ export async function runSteps(
     }
   };
 
-  // Catch up without using the lease, so that clock drift can't affect which steps we run.
-  await router.catchUp(patient);
-  const [header] = await router.read([{ sql: HEADER }], patient);
-  const [userVersion = 0, applicationId] = header?.rows[0]?.map(Number) ?? [];
-  const { catalog } = engine.summary;
-  checkUnchanged(catalog, checksums);
   let stepsRun = catalog.steps.length;
-  if (stepsRun === 0 && userVersion !== 0 && steps.length > 0) {
+  if (isImported && userVersion !== 0 && steps.length > 0) {
     const isProven = applicationId === checksums[userVersion - 1];
     if (!isProven && userVersion !== trustUserVersion) throw unknownVersion(userVersion);
     stepsRun = userVersion;
@@ -64,23 +68,6 @@ export async function runSteps(
   for (const [index, sql] of steps.entries()) {
     if (index >= stepsRun) await send(index + 1, [{ sql, isScript: true }]);
   }
-}
-
-/**
- * Returns a cumulative checksum for each step, covering that step and all earlier ones. Checksums
- * are signed integers so that they fit in `PRAGMA application_id`.
- */
-function checksumsOf(steps: readonly string[]): number[] {
-  let checksum = 0;
-  return steps.map((sql) => {
-    // Ignore whitespace between tokens, which a formatter might change. Whitespace inside strings
-    // still counts.
-    for (const { text, index } of tokensOf(sql)) {
-      checksum = crc32(`${sql.slice(index, index + text.length)} `, checksum);
-    }
-    checksum = crc32("\0", checksum);
-    return checksum | 0;
-  });
 }
 
 function unknownVersion(version: number): QuorateError {

@@ -7,10 +7,18 @@
 const TOKEN =
   /--[^\n]*|\/\*[^]*?(?:\*\/|$)|'[^']*'?|"[^"]*"?|`[^`]*`?|\[[^\]]*\]?|\?\d+|[:@]?[\w$\u0080-\uffff]+|\S/g;
 
-/** Yields each token in lower case, skipping comments. */
-export function* tokensOf(sql: string): Generator<{ text: string; index: number }> {
-  for (const { 0: token, index } of sql.matchAll(TOKEN)) {
-    if (token.startsWith("--") || token.startsWith("/*")) continue;
+/**
+ * Yields each token in lower case, skipping comments. Like SQLite, it treats a byte order mark
+ * before a token as whitespace, unless `keepsMarks` is set.
+ */
+export function* tokensOf(
+  sql: string,
+  { keepsMarks = false }: { readonly keepsMarks?: boolean } = {},
+): Generator<{ text: string; index: number }> {
+  for (const { 0: match, index: start } of sql.matchAll(TOKEN)) {
+    const token = keepsMarks ? match : match.replace(/^\uFEFF+/, "");
+    const index = start + match.length - token.length;
+    if (token === "" || token.startsWith("--") || token.startsWith("/*")) continue;
     // Only lowercase ASCII letters, because other characters could change the token's length.
     yield { text: token.replaceAll(/[A-Z]+/g, (letters) => letters.toLowerCase()), index };
   }

@@ -30,6 +30,21 @@ describe("migrate", () => {
     await expect(migrate()).rejects.toMatchObject({ outcome: "none", details: { step: 2 } });
   });
 
+  it.each(["", "\r\n", "-- A comment.\r\n"])(
+    "accepts steps that gain or lose a byte order mark before %j",
+    async (start) => {
+      const marked = (sql: string) => `\uFEFF${start}${sql}`;
+      const cluster = await VirtualCluster.start([marked(first), second]);
+      const migrate = (steps: string[]) => cluster.settle(cluster.follower.migrate(steps));
+
+      await migrate([first, marked(second), "insert into t values (3)"]);
+      await migrate([marked(first), second, marked("insert into t values (3)")]);
+
+      await expectEverywhere(cluster, "select * from t", [...bothRows, { a: 3 }]);
+      await expect(migrate([first, marked("select 1")])).rejects.toThrow("step 2 has changed");
+    },
+  );
+
   it("of an older release changes nothing", async () => {
     const cluster = await VirtualCluster.start([first, second]);
 

@@ -69,7 +69,7 @@ const maxWriteBytes = 512 * mebibyte;
 const entryOverheadBytes = 64;
 
 const logOptions = schema.exactObject<SqliteLogStorageOptions>({
-  directory: schema.text,
+  directory: schema.filePath,
   maxQueuedBytes: schema.optional(schema.wholeNumber({ from: mebibyte })),
   sealAfterMs: schema.optional(schema.wholeNumber({ from: 1, to: 60_000 })),
 });

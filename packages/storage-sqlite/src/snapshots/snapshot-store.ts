@@ -49,7 +49,7 @@ export function openSqliteSnapshotStore(
   maxPages?: number,
 ): SnapshotStore {
   const hint = "Fix this storage option.";
-  check(schema.exactObject<SqliteSnapshotStoreOptions>({ directory: schema.text }), {
+  check(schema.exactObject<SqliteSnapshotStoreOptions>({ directory: schema.filePath }), {
     name: "",
     value: options,
     hint,
