@@ -19,8 +19,8 @@
 // 6. The application's database file is imported once and then replaced by a short text file (the
 //    *marker*), so that other tools can't use stale data. The *manifest* in the data directory
 //    records the file's path. (file/)
-// 7. With `QUORATE_STANDBY`, the application only runs on one node at a time.
-//    (node-thread/standby.ts) If it hangs, its supervisor kills it. (hangs/)
+// 7. A cluster's nodes must set `QUORATE_STANDBY`. If it's `true`, the application only runs on one
+//    node at a time. (node-thread/standby.ts) If it hangs, its supervisor kills it. (hangs/)
 
 import { createRequire } from "node:module";
 import { createConstructor, type DatabaseConstructor } from "./api/constructor.ts";

@@ -427,6 +427,7 @@ describe("the meaning of a filename", () => {
   test("a remedy names a variable, because the program does not call openDatabase", () => {
     expect(() => fresh().pragma("secure_delete = on")).toThrow("QUORATE_OPTIONS_FILE");
     vi.stubEnv("QUORATE_PEERS", "127.0.0.1:1,127.0.0.1:2");
+    vi.stubEnv("QUORATE_STANDBY", "false");
     expect(() => new Database(join(folder, "portless.db"))).toThrow("use QUORATE_LISTEN");
   });
 

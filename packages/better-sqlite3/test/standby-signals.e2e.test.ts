@@ -13,7 +13,7 @@ test("SIGTERM ends a command that only starts waiting when it opens the database
   const [node] = await threeNodes();
   const server = project.start({ ...node, QUORATE_STANDBY: "true" });
   await expect.poll(() => existsSync(project.path("n0/driver.sock"))).toBe(true);
-  const command = project.start(node);
+  const command = project.start({ ...node, QUORATE_STANDBY: undefined });
   await command.run(() => new Promise((resolve) => void setImmediate(resolve)));
 
   command.open().catch(() => {});

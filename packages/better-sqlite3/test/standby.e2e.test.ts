@@ -3,6 +3,7 @@
 import { writeFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import type { Scope } from "./support/obey.ts";
+import { readPlain, writePlain } from "./support/plain-files.ts";
 import { loneStandby, preload, Project, threeNodes } from "./support/project.ts";
 
 const ALL = "select a from t";
@@ -39,7 +40,8 @@ test("one program runs, its commands share its role, and a standby follows it", 
   const first = await nextActive(nodes);
   expect(await first.findsFile).toBe(false);
   await first.program.exec("create table t as select 'server' as a");
-  const command = await project.start(first.variables).exec("insert into t values ('command')");
+  const inheriting = { ...first.variables, QUORATE_STANDBY: undefined };
+  const command = await project.start(inheriting).exec("insert into t values ('command')");
   const standbys = nodes.filter((node) => node !== first);
   const exempt = project.start({ ...standbys[0]?.variables, QUORATE_STANDBY: "false" });
   await exempt.exec("insert into t values ('exempt')");
@@ -115,22 +117,21 @@ describe("with a background worker running the node", () => {
   });
 });
 
-test("an application that's missing the variable is rejected, even if it started first", async () => {
-  const project = new Project("export default { timeoutMs: 120_000, onEvent() {} }");
-  const [odd, ...others] = await threeNodes();
-  const early = project.start(odd);
-  const nodes = others.map((variables) =>
-    project.start({ ...variables, QUORATE_STANDBY: "false" }),
-  );
-  await Promise.all([early.exec("create table t (a)"), ...nodes.map((node) => node.open())]);
-  const rejected = { message: expect.stringContaining("set QUORATE_STANDBY=true") };
+test.for([
+  ["QUORATE_PEERS", "{}", { QUORATE_PEERS: "127.0.0.1:1,127.0.0.1:2" }],
+  ["`peers`", '{ peers: ["127.0.0.1:1"] }', { QUORATE_STANDBY: "" }],
+  ["`members`", '{ id: "a", members: { a: "127.0.0.1:1" } }', {}],
+  ["a broker", "{ transport: { usesBroker: true } }", {}],
+] as const)("a node with %s doesn't start without the variable", async ([, options, variables]) => {
+  const project = new Project(`export default ${options}`);
+  writePlain(project.file, "old");
+  const script = 'require("better-sqlite3")("shop.db").exec("delete from t")';
 
-  await project.start({ ...others[0], ...STANDBY }).exec("insert into t values ('active')");
+  const ended = await project.launch(script, { ...preload, ...variables }).ended;
 
-  await expect(early.values(ALL)).rejects.toMatchObject(rejected);
-  await expect(early.exec("insert into t values ('odd')")).rejects.toMatchObject(rejected);
-  await expect(project.start(odd).open()).rejects.toMatchObject(rejected);
-  expect(await nodes[1]?.values(ALL)).toEqual(["active"]);
+  expect(ended.exitCode).toBe(1);
+  expect(ended.output).toMatch(/set QUORATE_STANDBY=true .*single process.*QUORATE_STANDBY=false/);
+  expect(readPlain(project.file)).toEqual(["old"]);
 });
 
 test("without peers, the variable has no effect", async () => {

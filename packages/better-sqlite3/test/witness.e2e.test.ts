@@ -18,7 +18,12 @@ test("one node becomes a pair with one restart, and serves meanwhile", async () 
   const project = new Project("export default { timeoutMs: 120_000 }");
   const [one, other, ...admins] = (await findFreePorts(4)).map((port) => `127.0.0.1:${port}`);
   const archive = { ...s3Credentials, QUORATE_ARCHIVE: bucket.urlOf("production") };
-  const pair = { ...archive, QUORATE_PEERS: `${one},${other}`, QUORATE_WITNESS: "true" };
+  const pair = {
+    ...archive,
+    QUORATE_PEERS: `${one},${other}`,
+    QUORATE_WITNESS: "true",
+    QUORATE_STANDBY: "false",
+  };
   const alone = await project.start(archive).exec("create table t as select 1 as a");
   await alone.exit();
 

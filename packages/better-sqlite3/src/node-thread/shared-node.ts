@@ -22,6 +22,7 @@ import type { ActiveRole } from "./active-role.ts";
 import { FunctionProxies } from "./function-proxies.ts";
 import { loadOptions } from "./options-file.ts";
 import { Standby } from "./standby.ts";
+import { requireStandbySetting } from "./standby-setting.ts";
 
 export type RunningNode = {
   readonly database: Database;
@@ -148,6 +149,7 @@ export class SharedNode {
   async #start(): Promise<RunningNode> {
     const { file, directory, revocations } = this.#data;
     const userOptions = await this.#userOptions;
+    if (hasPeers(userOptions)) requireStandbySetting();
     await this.#fileAt(file).check();
     const content = contentOf(file);
     // A marker proves that a database once existed, so it's an error if no node has it any more.

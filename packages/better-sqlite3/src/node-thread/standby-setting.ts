@@ -1,17 +1,21 @@
-// Rejects an application that was started without `QUORATE_STANDBY` in a cluster that uses it. Its
-// writes wouldn't be fenced, so it would silently run alongside the active instance.
+// Makes the user choose how many instances of the application a cluster runs. There's no safe
+// default: several instances overwrite each other's changes unless they were designed not to, while
+// standby mode would take most of a multi-instance application's servers out of service.
 
-import type { Database } from "@quorate/sqlite";
 import { rejection } from "../failures.ts";
+import { usesStandby } from "../variables.ts";
 
-/** Throws if any node has ever been active. Only call this if `QUORATE_STANDBY` isn't set. */
-export function checkStandbyIsUnused({ engine }: Database): void {
-  if (engine.summary.catalog.fence === undefined) return;
+/** Throws if `QUORATE_STANDBY` isn't set. Only call this for a node that's part of a cluster. */
+export function requireStandbySetting(): void {
+  if (usesStandby() !== undefined) return;
   throw rejection(
     "QUORATE_OPTIONS_INVALID",
-    "this cluster uses standby mode, but the QUORATE_STANDBY environment variable isn't set " +
-      "here, so two instances of the application could write at the same time",
-    "set QUORATE_STANDBY=true, as on the other nodes. Only set QUORATE_STANDBY=false if this " +
-      "process can safely run alongside the active instance, as a one-off command usually can",
+    "this node is part of a cluster, but the QUORATE_STANDBY environment variable isn't set, so " +
+      "the driver doesn't know whether several instances of the application may run at once",
+    "set QUORATE_STANDBY=true on every node to run one instance at a time, which is right for " +
+      "any application that was written for a single process. Set QUORATE_STANDBY=false if it's " +
+      "designed to run as several instances, or for a one-off command. If other nodes are still " +
+      "running without the variable, set it to false on all of them first, because true would " +
+      "make their statements fail",
   );
 }

@@ -3,7 +3,6 @@
 import type { Database } from "@quorate/sqlite";
 import { hold } from "@quorate/sqlite/fixtures";
 import { describe, expect, test, vi } from "vitest";
-import { checkStandbyIsUnused } from "../../src/node-thread/standby-setting.ts";
 import { StandbyCluster } from "../support/standby-cluster.ts";
 
 const WRITE = "insert into t values ('old')";
@@ -151,24 +150,4 @@ test("the old instance never sees the new instance's writes", async () => {
   const late = vi.fn<() => Promise<void>>();
   await expect(role.guard(late)).rejects.toMatchObject(lockLost);
   expect(late).not.toHaveBeenCalled();
-});
-
-test("an application without QUORATE_STANDBY is rejected once any node has been active", async () => {
-  const cluster = await StandbyCluster.startNodes();
-  const { leader, follower } = cluster;
-  checkStandbyIsUnused(follower);
-
-  cluster.startApplication(leader);
-  await cluster.untilActive();
-  await cluster.settle(leader.close({ timeoutMs: 10_000 }));
-  await cluster.settle(follower.node.catchUp({}));
-
-  expect(fenceAt(follower)?.holder).toBeNull();
-  expect(() => checkStandbyIsUnused(follower)).toThrow(
-    expect.objectContaining({
-      code: "QUORATE_OPTIONS_INVALID",
-      message: expect.stringMatching(/QUORATE_STANDBY .* two instances/),
-      hint: expect.stringMatching(/QUORATE_STANDBY=true.*QUORATE_STANDBY=false.*one-off/),
-    }),
-  );
 });

@@ -60,6 +60,7 @@ export async function threeNodes(): Promise<[Variables, Variables, Variables]> {
   const addresses = (await findFreePorts(3)).map((port) => `127.0.0.1:${port}`);
   const secret = randomBytes(32).toString("hex");
   const node = (at: number) => ({
+    QUORATE_STANDBY: "false",
     QUORATE_SECRET: secret,
     QUORATE_PEERS: addresses.join(),
     QUORATE_LISTEN: addresses[at],

@@ -17,8 +17,9 @@ export async function openDriver({ id, members, adminPort }: DriverNode): Promis
   const optionsFile = resolve(`${id}.mjs`);
   const options = { id, members, admin: adminPort, timeoutMs: 240_000 };
   writeFileSync(optionsFile, `export default ${JSON.stringify(options)};`);
-  // Set this before the import, because the driver reads its environment variables at load time.
+  // Set these before the import, because the driver reads its environment variables at load time.
   process.env["QUORATE_OPTIONS_FILE"] = optionsFile;
+  process.env["QUORATE_STANDBY"] = "false";
   const { default: Database } = await import("@quorate/better-sqlite3");
   const db = new Database(`${id}.db`);
   const prepared = new Map<string, Prepared<unknown[], Row>>();

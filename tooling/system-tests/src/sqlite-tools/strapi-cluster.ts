@@ -55,6 +55,7 @@ export async function startStrapiCluster(project: string) {
       DATABASE_FILENAME: file,
       NODE_OPTIONS: PRELOAD,
       QUORATE_DATABASE: file,
+      QUORATE_STANDBY: "false",
       QUORATE_BEGIN_IMMEDIATE: "true",
       QUORATE_PEERS: peers.join(),
       QUORATE_LISTEN: peers[position],

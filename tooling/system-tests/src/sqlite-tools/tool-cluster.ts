@@ -58,6 +58,7 @@ export async function startToolCluster(project: string, program: string): Promis
   const startNode = (position: number, args: readonly string[], variables = {}) =>
     startServer(project, args, {
       ...variables,
+      QUORATE_STANDBY: "false",
       QUORATE_PEERS: peers.join(),
       QUORATE_LISTEN: peers[position],
       QUORATE_DATA: "data",

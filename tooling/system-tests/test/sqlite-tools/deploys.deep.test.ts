@@ -78,6 +78,7 @@ test("with peers and one voter, overlapping deploys keep every row", async () =>
   const secret = randomBytes(32).toString("hex");
   const machineOf = (deploy: number) =>
     newMachine({
+      QUORATE_STANDBY: "false",
       QUORATE_SECRET: secret,
       QUORATE_BOOTSTRAP_UNTIL: new Date(Date.now() + 7_200_000).toISOString(),
       QUORATE_PEERS: deploy === 0 ? peers[0] : peers.join(),

@@ -61,7 +61,7 @@ export const targets: Readonly<Record<string, Target>> = {
   },
   standby: {
     folder: "packages/better-sqlite3/src/node-thread",
-    files: "{standby,standby-setting,active-role,vacancy}.ts",
+    files: "{standby,active-role,vacancy}.ts",
     tests: ["packages/better-sqlite3/test/standby/*.test.ts"],
     omittedTests: ["**/*.search.test.ts"],
     omittedTitles: [],
