@@ -9,7 +9,7 @@ import { realPathOf } from "./file/paths.ts";
 import { NodeHandle } from "./link/node-handle.ts";
 import type { ConnectionSettings } from "./protocol.ts";
 import { isBackgroundThread } from "./threads.ts";
-import { reportLocalFile } from "./unreplicated.ts";
+import { checkLocalFile } from "./unreplicated.ts";
 import {
   configuredDirectory,
   configuredFile,
@@ -33,7 +33,7 @@ export function isReplicated(filename: unknown): boolean {
   const configured = configuredFile();
   const file = realPathOf(path);
   if (configured === undefined || file === configured) return true;
-  if (openedFile === undefined) reportLocalFile(file, configured);
+  if (openedFile === undefined) checkLocalFile(file, configured);
   return false;
 }
 

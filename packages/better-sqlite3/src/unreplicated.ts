@@ -1,6 +1,8 @@
-// Warns when replication is configured but the application doesn't appear to be using it.
+// Detects when replication is configured but the application doesn't appear to be using it.
 
 import { statSync } from "node:fs";
+import { pathExists } from "@quorate/storage-file/internal";
+import { invalidSetting } from "./errors.ts";
 import { print } from "./print.ts";
 
 /** SQLite's minimum page size. The marker is smaller than this, so size alone tells them apart. */
@@ -14,10 +16,20 @@ const MAX_REPORTED = 10;
 const reported = new Set<string>();
 
 /**
- * Warns that the application opened a different file before the configured one, which may mean that
- * `QUORATE_DATABASE` has a typo.
+ * Called when the application opens another file before the configured one. Throws if the
+ * configured file doesn't exist, because `QUORATE_DATABASE` probably has a typo and nothing would
+ * be replicated. Otherwise it only warns, since an application may open its files in any order.
  */
-export function reportLocalFile(file: string, configured: string): void {
+export function checkLocalFile(file: string, configured: string): void {
+  if (!pathExists(configured)) {
+    throw invalidSetting(
+      `the application tried to open "${file}", which wouldn't be replicated, while ` +
+        `QUORATE_DATABASE is set to "${configured}", which doesn't exist`,
+      "set QUORATE_DATABASE to the file that your application uses. If it's already correct and " +
+        "the other file should stay local, open the replicated database first, or create an " +
+        "empty file at its path",
+    );
+  }
   if (reported.has(file) || reported.size >= MAX_REPORTED) return;
   reported.add(file);
   print(

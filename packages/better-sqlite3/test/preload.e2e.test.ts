@@ -1,6 +1,6 @@
 // The preload replicates the one named file, however a program loads better-sqlite3.
 
-import { existsSync, readdirSync } from "node:fs";
+import { readdirSync, writeFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { contentOf } from "../src/file/marker.ts";
 import { readPlain } from "./support/plain-files.ts";
@@ -87,14 +87,29 @@ test("a child process in another folder uses the database of its parent", async 
   expect(ended).toEqual({ exitCode: 0, output: "of the parent\n" });
 });
 
-test("a misspelt name is reported, and no database is created under it", async () => {
+test("a misspelt name stops the program, and neither database is created", async () => {
   const project = new Project();
+  const script = 'require("better-sqlite3")("shop.db").exec("create table t (a)")';
 
-  const program = await project.start({ QUORATE_DATABASE: "shpo.db" }).open();
-  await program.exit();
+  const ended = await project.launch(script, { ...preload, QUORATE_DATABASE: "shpo.db" }).ended;
 
-  expect(program.log).toMatch(/shop\.db" is not replicated.*QUORATE_DATABASE .*shpo\.db/);
-  expect(existsSync(project.path("shpo.db"))).toBe(false);
+  expect(ended.exitCode).toBe(1);
+  expect(ended.output).toMatch(/shop\.db", which wouldn't be .*QUORATE_DATABASE .*shpo\.db/);
+  expect(readdirSync(project.cwd).filter((name) => name.endsWith(".db"))).toEqual([]);
+});
+
+test("a local file can be opened first if the named file exists, even if it's empty", async () => {
+  const project = new Project();
+  writeFileSync(project.file, "");
+  const script = `for (const name of ["cache.db", "shop.db"]) {
+    require("better-sqlite3")(name).exec("create table t as select 1 as a");
+  }`;
+
+  const ended = await project.launch(script, preload).ended;
+
+  expect(ended).toEqual({ exitCode: 0, output: expect.stringMatching(/cache\.db" is not repl/) });
+  expect(contentOf(project.file)).toBe("marker");
+  expect(readPlain(project.path("cache.db"))).toEqual([1]);
 });
 
 test("a write to the named file with another driver is reported", async () => {

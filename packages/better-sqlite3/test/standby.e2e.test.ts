@@ -145,8 +145,8 @@ test("a worker thread is rejected, unless its main thread has become active firs
   const [node] = await threeNodes();
   const variables = {
     ...preload,
-    ...STANDBY,
     ...node,
+    ...STANDBY,
     QUORATE_PEERS: node["QUORATE_LISTEN"],
     QUORATE_BOOTSTRAP_UNTIL: new Date(Date.now() + 7_200_000).toISOString(),
   };

@@ -6,7 +6,7 @@ import { codeOf, type QuorateError } from "@quorate/contracts";
 import { invalidOption } from "@quorate/contracts/adapter-kit";
 import { checkPath, decodeFile } from "@quorate/contracts/internal";
 import type { ArchiveKey } from "@quorate/raft";
-import { parseKeys } from "@quorate/raft/internal";
+import { checkHasNoKey, parseKeys } from "@quorate/raft/internal";
 
 export type ArchiveKeyOptions = {
   readonly archive?: unknown;
@@ -16,12 +16,19 @@ export type ArchiveKeyOptions = {
 
 /**
  * Returns the keys for a node's archive, or undefined if the node doesn't have an archive. Throws
- * `QUORATE_OPTIONS_INVALID` if the keys are missing. `RaftNode` checks this too, but its error
- * message can't mention key files or environment variables.
+ * `QUORATE_OPTIONS_INVALID` if it only has one of the two. `RaftNode` checks this too, but it
+ * doesn't know about key files or environment variables.
  */
 export function requireArchiveKey(options: ArchiveKeyOptions): ArchiveKey | undefined {
-  if (options.archive === undefined) return undefined;
   const key = readArchiveKey(options);
+  if (options.archive === undefined) {
+    const option = options.archiveKeyFile === undefined ? "archiveKey" : "archiveKeyFile";
+    const hint =
+      "set QUORATE_ARCHIVE or the `archive` option. To run without backups, unset " +
+      "QUORATE_ARCHIVE_KEY and QUORATE_ARCHIVE_KEY_FILE, and remove the matching options";
+    checkHasNoKey(key, { option, hint });
+    return undefined;
+  }
   if (key !== undefined) return key;
   const message = "this node has an archive, but neither `archiveKey` nor `archiveKeyFile` is set";
   const hint =

@@ -48,15 +48,9 @@ export async function launch<S extends State>(
       // Don't wait if there's a custom clock. A virtual clock doesn't advance while the test is
       // awaiting `start`, so this would hang.
       if (options.clock === undefined) await node.ready();
-    } else if (placement.type === "alone" && options.secret !== undefined) {
-      node.reportCondition({ ...meantForCluster(), until: "restart" });
     }
     if (usesBroker(options) && hasSecretVariable()) {
       node.reportCondition({ ...unusedSecret(), until: "restart" });
-    }
-    const key = options.archiveKeyFile ?? options.archiveKey ?? "none";
-    if (archive === undefined && key !== "none") {
-      node.reportCondition({ ...unusedKey(), until: "restart" });
     }
     setExitCodeOnFailure(node);
     return node;
@@ -86,16 +80,6 @@ async function networkOptionsOf(placement: Placement, options: OwnOptions): Prom
 }
 
 /**
- * Warns about a secret without peers. This probably means that the deployment forgot to set
- * `QUORATE_PEERS`, in which case every node would run every job.
- */
-function meantForCluster(): Condition {
-  const detail =
-    "this node has a secret but no peers, so it isn't sharing state or locks with any other node";
-  return { code: "QUORATE_RUNS_ALONE", detail };
-}
-
-/**
  * Warns that `QUORATE_SECRET` is being ignored. The `transport` option takes precedence, but the
  * operator may be relying on the secret to encrypt traffic.
  */
@@ -105,14 +89,5 @@ function unusedSecret(): Condition {
     detail:
       "QUORATE_SECRET is ignored; traffic is only protected by the broker's authentication and TLS",
     hint: "connect to the broker using tls:// and credentials, and unset QUORATE_SECRET",
-  };
-}
-
-/** Warns about a key without an archive, which usually means that a variable is misspelled. */
-function unusedKey(): Condition {
-  return {
-    code: "QUORATE_OPTIONS_INVALID",
-    detail: "this node has an archive key but no archive, so it isn't making any backups",
-    hint: "set QUORATE_ARCHIVE or the `archive` option, or remove the key",
   };
 }

@@ -56,8 +56,8 @@ export type OwnOptions = {
   /**
    * The shared secret that encrypts peer traffic: 32 random bytes, encoded as base64 or hex. Any
    * node that has the secret can join the cluster. Required unless all addresses are loopback
-   * addresses. To rotate it, pass two secrets, either as an array or as one string separated by a
-   * comma or line break. Defaults to `QUORATE_SECRET`.
+   * addresses, and rejected on a standalone node. To rotate it, pass two secrets, either as an
+   * array or as one string separated by a comma or line break. Defaults to `QUORATE_SECRET`.
    */
   readonly secret?: string | readonly (string | undefined)[] | undefined;
   /**

@@ -35,6 +35,18 @@ test.each([
 
 test.each([
   ["a misspelled variable", {}, { QUORATE_ARCHIV_KEY: right }, /neither `archiveKey` nor/],
+  [
+    "a key without an archive",
+    { archive: undefined },
+    { QUORATE_ARCHIVE_KEY: right },
+    /QUORATE_ARCHIVE_KEY: .*no archive/,
+  ],
+  [
+    "a key file without an archive",
+    { archive: undefined },
+    { QUORATE_ARCHIVE_KEY_FILE: rightFile },
+    /KEY_FILE: .*no archive/,
+  ],
   ["an empty key", {}, { QUORATE_ARCHIVE_KEY: "" }, /QUORATE_ARCHIVE_KEY: .*contain a key/],
   ["an empty path", {}, { QUORATE_ARCHIVE_KEY_FILE: "" }, /QUORATE_ARCHIVE_KEY_FILE: /],
   ["an empty file", { archiveKeyFile: keyFileWith("") }, {}, /`archiveKeyFile` doesn't contain/],

@@ -4,7 +4,7 @@ import { readdirSync } from "node:fs";
 import { jsonCodec } from "@quorate/codec-json";
 import { QuorateError } from "@quorate/contracts";
 import { RaftNode } from "@quorate/raft";
-import { files } from "@quorate/storage-file";
+import { fileLogStorage, files } from "@quorate/storage-file";
 import { sqlite } from "@quorate/storage-sqlite";
 import { findFreePorts } from "@quorate/testkit/ports";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
@@ -100,6 +100,18 @@ test.each([
   expect(readdirSync(".")).toEqual([]);
 });
 
+test.each([
+  ["the variable", {}, /variable QUORATE_SECRET: this node has a secret but no peers/],
+  ["the option", { secret: "b".repeat(64) }, /^this node has a secret but no peers/],
+])("a secret in %s stops a node without peers", async (_, options, message) => {
+  vi.stubEnv("QUORATE_SECRET", "a".repeat(64));
+  await expect(startWith(options)).rejects.toMatchObject({
+    message: expect.stringMatching(message),
+    hint: expect.stringMatching(/set QUORATE_PEERS.*unset QUORATE_SECRET/),
+  });
+  expect(readdirSync(".")).toEqual([]);
+});
+
 test.each([0, 10_000])("close with a limit of %i ms closes the admin port", async (timeoutMs) => {
   const node = await startWith({ admin: 0 });
   expect(node.adminUrl).toMatch("http://127.0.0.1:");
@@ -161,7 +173,10 @@ test("the error of an admin port that cannot be opened names the option admin", 
 test("a logger gets conditions and the errors of commands and jobs, and nothing is printed", async () => {
   const printers = [vi.spyOn(console, "warn"), vi.spyOn(console, "error")];
   const log = vi.fn<Logger["info"]>();
-  const node = await startWith({ logger: loggerOf(log), secret: "without peers" });
+  const node = await startWith({
+    logger: loggerOf(log),
+    storage: fileLogStorage({ directory: "log" }),
+  });
 
   await node.call.faulty.fail().catch(() => {});
   await oncePer(locks(node), { name: "report", everyMs: 60_000 }, fail)();
@@ -169,7 +184,10 @@ test("a logger gets conditions and the errors of commands and jobs, and nothing 
   const withDefect = expect.objectContaining({ err: defect });
   expect(log).toHaveBeenCalledWith(withDefect, expect.stringContaining("faulty.fail"));
   expect(log).toHaveBeenCalledWith(withDefect, expect.stringContaining("job"));
-  expect(log).toHaveBeenCalledWith(expect.anything(), expect.stringContaining("no peers"));
+  expect(log).toHaveBeenCalledWith(
+    expect.anything(),
+    expect.stringContaining("QUORATE_NO_SNAPSHOTS"),
+  );
   expect(printers.flatMap(({ mock }) => mock.calls)).toEqual([]);
 });
 

@@ -90,7 +90,7 @@ test.each<[string, Options]>([
   expect(readdirSync(data)).toEqual([]);
 });
 
-test("without peers, the options of a cluster are ignored, and a secret is reported", async () => {
+test("without peers, the options of a cluster are ignored", async () => {
   const events: NodeEvent[] = [];
   const place = {
     peers: undefined,
@@ -103,13 +103,9 @@ test("without peers, the options of a cluster are ignored, and a secret is repor
 
   await countOnce({ ...place, data: temporaryDirectory(), secret: undefined, onEvent });
   expect(warnings()).toEqual([]);
-  await countOnce({ ...place, data: temporaryDirectory(), secret, onEvent });
-  expect(warnings()).toMatchObject([{ code: "QUORATE_RUNS_ALONE" }]);
 });
 
 test.each<[string, () => Promise<Options>]>([
-  ["QUORATE_RUNS_ALONE", async () => ({ data: temporaryDirectory(), secret })],
-  ["QUORATE_OPTIONS_INVALID", async () => ({ data: temporaryDirectory(), archiveKeyFile: "key" })],
   [
     "QUORATE_NO_SNAPSHOTS",
     async () => ({ storage: fileLogStorage({ directory: temporaryDirectory() }) }),

@@ -131,8 +131,6 @@ QUORATE_RELEASE_OUTDATED: >-
 QUORATE_REQUEST_INVALID: The content type must be application/json, but got "text/plain".
 QUORATE_RESPONSE_INVALID: The response doesn't contain a member list.
 QUORATE_RESULT_DISCARDED: the result of call 17 has already been acknowledged and discarded
-QUORATE_RUNS_ALONE: >-
-  this node has a secret but no peers, so it isn't sharing state or locks with any other node
 QUORATE_RUNTIME_UNSUPPORTED: >-
   a replicated database requires Node.js ^24.16 or >=26.1, but this is v22.13.0
 QUORATE_SESSION_UNKNOWN: session 42 was closed or expired due to inactivity

@@ -1,6 +1,7 @@
 // Exposes every config key as a flag and an environment variable, both named after the key. For
 // example, raft.heartbeatMs becomes --raft-heartbeat-ms and QUORATE_RAFT_HEARTBEAT_MS.
 
+import { QuorateError } from "@quorate/contracts";
 import { InvalidArgumentError, Option } from "commander";
 import { checkPath } from "@quorate/contracts/internal";
 import { parseOption } from "quorate/internal";
@@ -30,6 +31,8 @@ const specialParsers: Readonly<Record<string, Parser>> = {
  * config file could take effect and turn encryption off.
  */
 const KEYS_THAT_KEEP_EMPTY = ["archiveKey", "archiveKeyFile"];
+/** Ignoring a typo in one of these would start the node without its data or without backups. */
+const KEYS_THAT_LOCATE_DATA = ["data", "archive"];
 
 /** Maps nested config keys to the top-level names that `start` uses for the same options. */
 const namesOfStart: Readonly<Record<string, string>> = {
@@ -112,14 +115,22 @@ function withSections(file: Unchecked): Unchecked {
 /**
  * Returns a warning for each environment variable that looks like a misspelled config key. Other
  * unknown variables are ignored, because they may belong to another command or to Kubernetes.
+ * Throws `QUORATE_CONFIG_INVALID` if the typo leaves `keys` without a data directory or an archive.
  */
-export function misspelledVariables(env: Environment): readonly string[] {
+export function misspelledVariables(env: Environment, keys: Unchecked): readonly string[] {
   const flagNames = configKeys.flatMap(flagNamesOf);
   return Object.keys(env).flatMap((variable) => {
     // QUORATE_CERT_FILE looks like a typo for QUORATE_SECRET_FILE, but other commands use it.
     if (!variable.startsWith(VARIABLE_PREFIX) || variable === variableOf("cert-file")) return [];
     const meant = nearest(variable.slice(VARIABLE_PREFIX.length).replaceAll("_", "-"), flagNames);
     if (meant === undefined || variableOf(meant) === variable) return [];
+    if (KEYS_THAT_LOCATE_DATA.includes(meant) && keys[meant] === undefined) {
+      throw new QuorateError<string>({
+        code: "QUORATE_CONFIG_INVALID",
+        message: `unknown variable ${variable} looks like \`${meant}\`, which isn't set`,
+        hint: `If that's a typo, rename it to ${variableOf(meant)}. Otherwise, unset it.`,
+      });
+    }
     return [
       `ignoring unknown environment variable ${variable}; did you mean ${variableOf(meant)}?`,
     ];

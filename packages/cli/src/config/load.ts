@@ -97,10 +97,11 @@ function merge(file: string | undefined, flags: Unchecked, { env, adapters }: Pr
   const given = readSources(loadRaw(file), env, flags);
   const { sources, warnings } = withoutLeftovers(given, adapters);
   const hasVariables = Object.keys(given.variables).length > 0;
+  const keys = mergeSources(sources);
   return {
-    keys: mergeSources(sources),
+    keys,
     source: `${file ?? "command line"}${hasVariables ? " and QUORATE_… environment variables" : ""}`,
-    warnings: [...warnings, ...misspelledVariables(env)],
+    warnings: [...warnings, ...misspelledVariables(env, keys)],
   };
 }
 

@@ -33,6 +33,13 @@ test.each([
 test.each([
   ["an archive without a key", {}, {}, "QUORATE_ARCHIVE_KEY=none"],
   ["a misspelled variable", {}, { QUORATE_ARCHIV_KEY: right }, "QUORATE_ARCHIVE_KEY=none"],
+  ["a key without an archive", { archive: undefined, archiveKey: right }, {}, "but no archive"],
+  [
+    "a misspelled archive variable",
+    { archive: undefined, archiveKey: "none" },
+    { QUORATE_ARCHIV: "backups" },
+    "rename it to QUORATE_ARCHIVE",
+  ],
   ["an empty key", { archiveKey: "" }, {}, "doesn't contain a key"],
   ["a null key", { archiveKey: null }, {}, "archiveKey"],
   ["an empty key file", { archiveKeyFile: keyFileWith("") }, {}, "doesn't contain a key"],

@@ -8,7 +8,7 @@ import { startNode } from "@quorate/node";
 import { RaftNode } from "@quorate/raft";
 import { openDatabase } from "@quorate/sqlite";
 import { files } from "@quorate/storage-file";
-import { keyFileWith } from "@quorate/testkit/archive-keys";
+import { archiveKeys, keyFileWith } from "@quorate/testkit/archive-keys";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { start } from "quorate";
 import { describe, expect, test } from "vitest";
@@ -52,4 +52,13 @@ describe.each([
     });
     expect(readdirSync(root)).toEqual([]);
   });
+});
+
+test.each(Object.entries(all))("a key without an archive stops %s", async (_, startIn) => {
+  const root = temporaryDirectory();
+
+  const starting = startIn(join(root, "data"), { archiveKey: archiveKeys.right });
+
+  await expect(starting).rejects.toThrow("has an archive key but no archive");
+  expect(readdirSync(root)).toEqual([]);
 });

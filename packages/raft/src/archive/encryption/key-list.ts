@@ -43,6 +43,19 @@ export function parseKeys(value: unknown, option = "archiveKey"): readonly strin
   throw invalidKey(option, `key ${position + 1} in \`${option}\` ${problem}`);
 }
 
+/**
+ * Rejects a key on a node that doesn't have an archive. The archive's setting is probably missing
+ * or misspelled, and nobody would notice until they needed a backup. `none` is allowed.
+ */
+export function checkHasNoKey(
+  value: unknown,
+  { option, hint }: { readonly option: string; readonly hint: string },
+): void {
+  if (value === undefined || parseKeys(value, option).every((key) => key === NO_KEY)) return;
+  const message = "this node has an archive key but no archive, so it wouldn't make any backups";
+  throw invalidKey(option, message, hint);
+}
+
 /** Validates `archiveKey` as part of an options schema. */
 export function checkKeys(value: unknown, path: string): undefined {
   parseKeys(value, path);
