@@ -6,6 +6,7 @@ import type { StatementRouter } from "../calls/statement-router.ts";
 import { type AtomicMode, Session } from "../sessions/session.ts";
 import { type Statement } from "../sql/statement.ts";
 import { clientClosed, rethrow, rethrowOfBatch } from "./errors.ts";
+import { KyselyGuard } from "./kysely-guard.ts";
 import { LibsqlResultSet } from "./result-set.ts";
 import { statementOf, statementsOf } from "./statements.ts";
 import { LibsqlTransaction } from "./transaction.ts";
@@ -25,6 +26,7 @@ export class LibsqlClient implements Client {
   readonly protocol = "file";
   readonly #router: StatementRouter;
   readonly #intMode: IntMode;
+  readonly #kyselyGuard = new KyselyGuard();
   #session: Session;
 
   constructor(router: StatementRouter, intMode: IntMode) {
@@ -39,7 +41,9 @@ export class LibsqlClient implements Client {
 
   async execute(statement: InStatement, args?: InArgs): Promise<ResultSet> {
     this.#checkOpen();
-    const result = await this.#session.execute(statementOf(statement, args)).catch(rethrow);
+    const bound = statementOf(statement, args);
+    this.#kyselyGuard.checkOutsideTransaction(bound);
+    const result = await this.#session.execute(bound).catch(rethrow);
     return new LibsqlResultSet(result, this.#intMode);
   }
 
@@ -61,7 +65,7 @@ export class LibsqlClient implements Client {
     this.#checkOpen();
     checkArgument(modeSchema, "mode", mode);
     const fork = await this.#session.fork(mode).catch(rethrow);
-    return new LibsqlTransaction(fork, this.#intMode);
+    return new LibsqlTransaction(fork, this.#intMode, this.#kyselyGuard);
   }
 
   async executeMultiple(sql: string): Promise<void> {

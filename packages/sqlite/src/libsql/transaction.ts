@@ -4,6 +4,7 @@
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { Session } from "../sessions/session.ts";
 import { rethrowOfBatch, rethrowOfTransaction, transactionClosed } from "./errors.ts";
+import type { KyselyGuard } from "./kysely-guard.ts";
 import { LibsqlResultSet } from "./result-set.ts";
 import { statementOf, statementsOf } from "./statements.ts";
 import type { InArgs, InStatement, IntMode, ResultSet, Transaction } from "./types.ts";
@@ -11,10 +12,12 @@ import type { InArgs, InStatement, IntMode, ResultSet, Transaction } from "./typ
 export class LibsqlTransaction implements Transaction {
   readonly #session: Session;
   readonly #intMode: IntMode;
+  readonly #kyselyGuard: KyselyGuard;
 
-  constructor(session: Session, intMode: IntMode) {
+  constructor(session: Session, intMode: IntMode, kyselyGuard: KyselyGuard) {
     this.#session = session;
     this.#intMode = intMode;
+    this.#kyselyGuard = kyselyGuard;
   }
 
   get closed(): boolean {
@@ -23,9 +26,9 @@ export class LibsqlTransaction implements Transaction {
 
   async execute(statement: InStatement, args?: InArgs): Promise<ResultSet> {
     this.#checkOpen();
-    const result = await this.#session
-      .execute(statementOf(statement, args))
-      .catch(rethrowOfTransaction);
+    const bound = statementOf(statement, args);
+    this.#kyselyGuard.noteInTransaction(bound);
+    const result = await this.#session.execute(bound).catch(rethrowOfTransaction);
     return new LibsqlResultSet(result, this.#intMode);
   }
 

@@ -43,7 +43,7 @@ class ClusterDialect extends LibsqlDialect {
   }
 }
 
-function kyselyOf(db: Database, Dialect = LibsqlDialect): Kysely<Tables> {
+function kyselyOf(db: Database, Dialect: typeof LibsqlDialect = ClusterDialect): Kysely<Tables> {
   return new Kysely({ dialect: new Dialect({ client: libsql(db) }) });
 }
 
@@ -83,11 +83,40 @@ describe("Kysely", () => {
     expect(tables[0]?.columns.map(({ name }) => name)).toEqual(["id", "item", "n"]);
   });
 
+  it.each([
+    ["with the plain dialect", LibsqlDialect, {}],
+    [
+      "with its own table names",
+      LibsqlDialect,
+      { migrationTableName: "a", migrationLockTableName: "b" },
+    ],
+    ["with transactions disabled", ClusterDialect, { disableTransactions: true }],
+  ])("refuses a migrator %s before it runs a migration", async (_, Dialect, options) => {
+    const cluster = await VirtualCluster.start();
+    const db = kyselyOf(cluster.follower, Dialect);
+
+    const migrate = () => new Migrator({ db, provider, ...options }).migrateToLatest();
+    const results = await cluster.settle(Promise.all([migrate(), migrate()]));
+
+    const error = { hint: expect.stringContaining("ClusterDialect") };
+    expect(results).toMatchObject([{ error }, { error }]);
+    const stock = cluster.leader.sql`select name from sqlite_schema where name = 'stock'`;
+    expect(await cluster.settle(stock)).toEqual([]);
+  });
+
+  it("lists the migrations outside a transaction", async () => {
+    const { cluster, kysely } = await start();
+
+    const listed = await cluster.settle(new Migrator({ db: kysely, provider }).getMigrations());
+
+    expect(listed).toMatchObject([{ executedAt: expect.any(Date) }, { name: "2" }]);
+  });
+
   it("applies each migration once if three nodes run its migrator in a transaction", async () => {
     const cluster = await VirtualCluster.start();
 
     const migrating = [...cluster.running.values()].map((db) => {
-      return new Migrator({ db: kyselyOf(db, ClusterDialect), provider }).migrateToLatest();
+      return new Migrator({ db: kyselyOf(db), provider }).migrateToLatest();
     });
     const results = await cluster.settle(Promise.all(migrating));
 
