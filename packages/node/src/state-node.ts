@@ -205,7 +205,6 @@ export class StateNode<S extends State> implements AsyncDisposable {
   readonly #bundler: CallBundler;
   readonly #closing: Closing;
   readonly #rethrow = (error: unknown) => rethrowAtCaller(this.#explained(error));
-  #wasReady = false;
 
   /** @internal */
   constructor(state: S, parts: NodeParts) {
@@ -601,11 +600,8 @@ export class StateNode<S extends State> implements AsyncDisposable {
       deadlineMs,
       signal: options.signal,
     });
-    if (this.machine.outdated !== undefined) throw this.machine.outdated;
-    const suspicion = this.#wasReady ? undefined : this.machine.tables.suspectedRename;
-    if (suspicion?.isEvident === true) throw suspicion.error;
-    this.#wasReady = true;
-    if (suspicion !== undefined) this.reportIncident(conditionOf(suspicion.error));
+    const { refusal } = this.machine;
+    if (refusal !== undefined) throw refusal;
   }
 
   #callCommand(call: Call, options: StateCallOptions, traceparent?: string): Promise<unknown> {

@@ -194,13 +194,11 @@ test.each<[string, () => Options]>([
   expect(events).toEqual(["closed", "rejected", "rejected"]);
 });
 
-test("a node warns if the stored name of a table seems to have changed", async () => {
+test("a node refuses to serve if the stored name of a table seems to have changed", async () => {
   const data = temporaryDirectory();
   await countOnce({ data });
   const renamed = { hits: defineState({ tables: { totals: table<number>("totals") } }) };
-  const onEvent = vi.fn<(event: NodeEvent) => void>();
-  await using node = await start({ state: renamed, data, onEvent, closeTimeoutMs: 0 });
-  await node.ready();
+  await using node = await start({ state: renamed, data, onEvent: () => {}, closeTimeoutMs: 0 });
   const hint = expect.stringContaining('table("counts")');
-  expect(onEvent).toHaveBeenCalledWith(expect.objectContaining({ hint }));
+  await expect(node.ready()).rejects.toMatchObject({ hint });
 });

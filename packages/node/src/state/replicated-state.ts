@@ -92,6 +92,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
     this.tables = new TableEngine(state, {
       limits,
       onCommandFailed,
+      storesTableNames: true,
       onAlarm: onCondition,
       onStart: (path) => {
         this.longWork.begin({ kind: "command" });
@@ -135,6 +136,11 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
    */
   get outdated(): QuorateError | undefined {
     return this.tables.outdated;
+  }
+
+  /** Set if this release is outdated or seems to have renamed a table, and so can't serve calls. */
+  get refusal(): QuorateError | undefined {
+    return this.tables.refusal;
   }
 
   /** Per-command statistics since the node started. Commands only run on the leader. */
@@ -242,7 +248,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
    * serve queries.
    */
   jobs(): readonly Job[] {
-    const canRead = !this.#isRestoring && this.outdated === undefined;
+    const canRead = !this.#isRestoring && this.refusal === undefined;
     if (this.nameOfLocks === undefined || !canRead) return [];
     return readJobs(this, this.nameOfLocks);
   }

@@ -38,9 +38,82 @@ test("a release that drops the old table becomes ready", async () => {
   expect(cluster.problems).toEqual([]);
 });
 
-test("a release that may be a rollback becomes ready with a warning", async () => {
-  const node = await deploy(defineState({ tables: { users: table<number>("users") } }));
+/** A release with the given tables, whose commands and query take a table's name. */
+function releaseWith(names: readonly string[], drop?: string) {
+  return defineState({
+    tables: Object.fromEntries(names.map((name) => [name, table<number>(name)])),
+    commands: {
+      fill: (tables, name: string) => tables[name]?.set("7", 1),
+      clear: (tables, name: string) => void tables[name]?.delete("7"),
+    },
+    queries: { has: (tables, name: string) => tables[name]?.has("7") ?? false },
+    migrations: drop === undefined ? {} : { old: { drop } },
+  });
+}
+
+async function run(names: readonly string[], drop?: string) {
+  const shop = releaseWith(names, drop);
+  const node = await cluster.startWith("a", { shop }, { members: { a: "a" } });
+  onTestFinished(() => node.close());
+  return node;
+}
+
+/** Runs a release just long enough to write to one of its tables. */
+async function fill(name: string, names: readonly string[]): Promise<void> {
+  const node = await run(names);
+  await cluster.settle(node.call.shop.fill(name));
   await cluster.settle(node.ready());
-  const hint = expect.stringContaining('table("orders")');
-  expect(cluster.problems).toMatchObject([{ event: { type: "incident", hint } }]);
+  await node.close();
+}
+
+const refusal = { code: "QUORATE_STATE_INVALID", message: expect.stringContaining('"seats"') };
+
+test("a renamed table refuses commands, queries and feeds without a call to ready()", async () => {
+  await fill("seats", ["seats"]);
+  const node = await run(["bookings"]);
+  await expect(cluster.settle(node.call.shop.fill("bookings"))).rejects.toMatchObject(refusal);
+  await expect(cluster.settle(node.read.shop.has("bookings"))).rejects.toMatchObject(refusal);
+  const feed = node.changes.shop.bookings?.();
+  await expect(cluster.settle(Promise.resolve(feed?.next()))).rejects.toMatchObject(refusal);
+  await expect(cluster.settle(node.ready())).rejects.toMatchObject(refusal);
+});
+
+test("a refused call can be retried with its key once the rename is rolled back", async () => {
+  await fill("seats", ["seats"]);
+  const key = { idempotencyKey: "once" };
+  const renamed = await run(["bookings"]);
+  const refused = renamed.call.shop.clear("seats", key);
+  await expect(cluster.settle(refused)).rejects.toMatchObject(refusal);
+  await renamed.close();
+  const node = await run(["seats"]);
+  expect(await cluster.settle(node.read.shop.has("seats"))).toBe(true);
+  await cluster.settle(node.call.shop.clear("seats", key));
+  expect(await cluster.settle(node.read.shop.has("seats"))).toBe(false);
+});
+
+test("a rollback works although it has an empty table and leaves a full one behind", async () => {
+  await fill("seats", ["seats", "refunds"]);
+  await fill("coupons", ["seats", "refunds", "coupons"]);
+  await fill("seats", ["seats", "refunds"]);
+  expect(cluster.problems).toEqual([]);
+});
+
+test("a release that replaced a table on purpose can be rolled back", async () => {
+  await fill("seats", ["seats"]);
+  const node = await run(["bookings"], "seats");
+  await cluster.settle(node.call.shop.fill("bookings"));
+  await cluster.settle(node.migrate());
+  await node.close();
+  await fill("seats", ["seats"]);
+  expect(cluster.problems).toEqual([]);
+});
+
+test("a table that becomes empty, or is added later, doesn't replace an abandoned one", async () => {
+  await fill("seats", ["seats", "queue"]);
+  await fill("queue", ["queue"]);
+  const node = await run(["queue", "users"]);
+  await cluster.settle(node.call.shop.clear("queue"));
+  expect(await cluster.settle(node.read.shop.has("queue"))).toBe(false);
+  // Only the abandoned record counts, and not the stored table names.
+  expect(node.machine.tables.size.keys).toBe(1);
 });

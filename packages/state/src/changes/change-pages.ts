@@ -58,14 +58,14 @@ export class ChangePages {
    * engine must already have applied every acknowledged write.
    *
    * Throws `QUORATE_CURSOR_EXPIRED`, `QUORATE_INPUT_INVALID`, `QUORATE_NOT_DEFINED/query` or
-   * `QUORATE_RELEASE_OUTDATED`.
+   * the engine's `refusal`.
    */
   read(input: unknown, { clusterId, observer }: Reading): PageChunk | undefined {
     const hint = "use `changes` to follow the change feed";
     check(requestSchema, { name: "input", value: input, hint, code: "QUORATE_INPUT_INVALID" });
     const request = input as PageRequest; // checked above
-    const { outdated } = this.#engine;
-    if (outdated !== undefined) throw outdated;
+    const { refusal } = this.#engine;
+    if (refusal !== undefined) throw refusal;
     const table = this.#engine.storedNames.get(request.table);
     if (table === undefined) throw unknownTable(request.table);
 

@@ -10,8 +10,10 @@
 
 import { Encoder } from "../data/encoder.ts";
 import type { Checksum, RecordStore, StoredRecord } from "../store/record-store.ts";
+import { declarationBytes } from "./declared-tables.ts";
 import { writeItem, writeTrailer } from "./effects.ts";
 import { PendingTable, type PendingWrite } from "./pending-table.ts";
+import { progressTable } from "./step-history.ts";
 
 /** The expiry time of a record that has a TTL. */
 export type Deadline = {
@@ -48,10 +50,13 @@ export class PendingState {
    * deadline.
    */
   #dueMs: number | undefined;
+  /** The release's table names, until a call that writes them has been kept. */
+  #declaration: StoredRecord | undefined;
 
   constructor(store: RecordStore) {
     this.#store = store;
-    this.#totals = { sizeBytes: store.sizeBytes, checksum: [store.checksum[0], store.checksum[1]] };
+    const sizeBytes = store.sizeBytes - declarationBytes(store);
+    this.#totals = { sizeBytes, checksum: [store.checksum[0], store.checksum[1]] };
     this.#totalsBeforeCall = this.#totals;
   }
 
@@ -71,6 +76,14 @@ export class PendingState {
       this.#tables.set(name, table);
     }
     return table;
+  }
+
+  /**
+   * Stores the release's table names along with the next call that writes anything, so that they
+   * don't use up a revision. They don't count towards any limit.
+   */
+  declareTables(declaration: StoredRecord | undefined): void {
+    this.#declaration = declaration;
   }
 
   /** Writes a key as part of the running call, or deletes it if `record` is undefined. */
@@ -107,11 +120,14 @@ export class PendingState {
     }
     if (this.#callWrites.length === 0) return 0;
     writeItem(this.#effects, revision, this.#callWrites);
-    return this.#effects.length - this.#effectBytesBeforeCall;
+    const writeBytes = this.#effects.length - this.#effectBytesBeforeCall;
+    if (this.#declaration !== undefined) this.#addDeclaration(this.#declaration, revision);
+    return writeBytes;
   }
 
   /** Finishes the running call and adds its writes to the next batch. */
   keepCall(): void {
+    if (this.#callWrites.length > 0) this.#declaration = undefined;
     for (const write of this.#callWrites) {
       write.before = undefined;
       this.#unsealed.push(write);
@@ -183,6 +199,14 @@ export class PendingState {
     for (const deadline of this.#pendingDeadlines()) {
       if (deadline.deadlineMs <= elapsedMs) yield deadline;
     }
+  }
+
+  #addDeclaration(record: StoredRecord, revision: number): void {
+    const { sizeBytes } = this.#totals;
+    this.write(this.table(progressTable), record.key, record);
+    this.#totals = { ...this.#totals, sizeBytes };
+    this.#effects.truncate(this.#effectBytesBeforeCall);
+    writeItem(this.#effects, revision, this.#callWrites);
   }
 
   /** Returns all pending writes as a series of lists, oldest first. */

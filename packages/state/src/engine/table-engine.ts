@@ -2,7 +2,7 @@
 // leader runs commands against `PendingState` and seals their writes into effects. Every node,
 // including the leader, then applies the committed effects to `CommittedTables`.
 
-import { type Condition, QuorateError } from "@quorate/contracts";
+import type { Condition, QuorateError } from "@quorate/contracts";
 import { inEmptyContext } from "@quorate/contracts/internal";
 import type { State } from "../definition/definition.ts";
 import { type Call, callsIn, decodeBody, emptyQuery } from "../protocol/call.ts";
@@ -12,6 +12,13 @@ import type { ReadObserver } from "../watches/read-observer.ts";
 import type { ChangesPage, ChangesRequest } from "./change-feed.ts";
 import { CommandRunner, rejectedRun, type RunnerOptions } from "./command-runner.ts";
 import { CommittedTables } from "./committed-tables.ts";
+import {
+  declarationBytes,
+  declarationOf,
+  possibleRenames,
+  type Rename,
+  tableRenamed,
+} from "./declared-tables.ts";
 import { describeChecksum } from "./effects.ts";
 import type { Engine, EngineContext, EngineRun } from "./engine.ts";
 import { expireSlice } from "./expiry.ts";
@@ -35,6 +42,8 @@ export type TableEngineOptions = RunnerOptions & {
    * numbers.
    */
   readonly around?: (<Result>(run: () => Result) => Result) | undefined;
+  /** Stores the release's table names, so that a later release can tell if it has renamed one. */
+  readonly storesTableNames?: boolean | undefined;
 };
 
 /** Receives notifications of committed changes. The callbacks must not throw. */
@@ -70,6 +79,10 @@ export class TableEngine implements Engine<Call> {
   #pendingState: PendingState | undefined;
   /** The cached value of `migrations`, invalidated by any write to the progress table. */
   #migrations: MigrationStatus | undefined;
+  /** Cached in the same way as `#migrations`. */
+  #possibleRenames: readonly Rename[] | undefined;
+  /** True once the pending state has been given this release's table names. */
+  #hasDeclaredTables = false;
   #divergence: Condition | undefined;
 
   /** Throws `QUORATE_STATE_INVALID` if a name in the state is invalid or ambiguous. */
@@ -100,7 +113,18 @@ export class TableEngine implements Engine<Call> {
       const { code, message } = releaseOutdated(missing);
       return rejectedRun(rejectedWith(code, message, { missing }));
     }
+    const renamed = this.#suspectedRename;
+    if (renamed !== undefined) {
+      // A completion has no field for a hint.
+      const message = `${renamed.message}; ${renamed.hint}`;
+      // Don't cache this under an idempotency key, because a retry must work after a rollback.
+      return { ...rejectedRun(rejectedWith(renamed.code, message)), dependsOnRelease: true };
+    }
     const pending = this.#pending;
+    if (this.#options.storesTableNames === true && !this.#hasDeclaredTables) {
+      pending.declareTables(declarationOf(this.#release, this.#committed.store));
+      this.#hasDeclaredTables = true;
+    }
     return this.#around(() => this.#runner.run(request, pending, context));
   }
 
@@ -142,6 +166,7 @@ export class TableEngine implements Engine<Call> {
   undo(): void {
     this.#runner.closeTables();
     this.#pendingState = undefined;
+    this.#hasDeclaredTables = false;
   }
 
   apply(effects: Uint8Array): void {
@@ -152,8 +177,8 @@ export class TableEngine implements Engine<Call> {
   /**
    * Runs a query against the committed state and reports everything it reads to `observer`.
    *
-   * Throws `QUORATE_NOT_DEFINED/query`, `QUORATE_RELEASE_OUTDATED`, `QUORATE_INPUT_INVALID` or
-   * whatever the query itself throws.
+   * Throws `refusal`, `QUORATE_NOT_DEFINED/query`, `QUORATE_INPUT_INVALID` or whatever
+   * the query itself throws.
    */
   read({ path, input }: Call, context: EngineContext, observer?: ReadObserver): unknown {
     if (path === emptyQuery.path) return undefined;
@@ -183,6 +208,7 @@ export class TableEngine implements Engine<Call> {
     this.#committed.hashes.add(this.lastRevision, this.#committed.store.checksum);
     this.undo();
     this.#migrations = undefined;
+    this.#possibleRenames = undefined;
     this.#divergence = undefined;
     this.#reportReplaced();
   }
@@ -216,15 +242,16 @@ export class TableEngine implements Engine<Call> {
   }
 
   get size(): StateSize {
-    const { size, sizeBytes } = this.#committed.store;
-    return { keys: size, bytes: sizeBytes };
+    const { store } = this.#committed;
+    const hiddenBytes = declarationBytes(store);
+    return { keys: store.size - (hiddenBytes > 0 ? 1 : 0), bytes: store.sizeBytes - hiddenBytes };
   }
 
   /**
    * True if the state is out of space, or has already had to reject a write at its current size.
    */
   get isFull(): boolean {
-    const { sizeBytes } = this.#committed.store;
+    const sizeBytes = this.size.bytes;
     const freeBytes = this.#options.limits.maxStateBytes - sizeBytes;
     // Don't report a half-empty state as full just because it rejected one oversized write.
     const hasRejected = sizeBytes === this.#runner.sizeBytesAtRejection && freeBytes < sizeBytes;
@@ -266,20 +293,22 @@ export class TableEngine implements Engine<Call> {
   }
 
   /**
-   * Set if a table's stored name appears to have changed. Rolling back to an older release also
-   * leaves unknown tables behind, so `isEvident` is only true if the table's key in `tables` still
-   * matches the old name.
+   * Set if this release appears to have changed a table's stored name, in which case the engine
+   * refuses commands and queries. Unlike `outdated`, this can end as the node catches up.
    */
-  get suspectedRename(): { readonly error: QuorateError; readonly isEvident: boolean } | undefined {
-    const { tables, knownTables } = this.#release;
-    const filled = this.#committed.store.tables().map(({ name }) => name);
-    const unknown = filled.filter((name) => name !== progressTable && !knownTables.has(name));
-    const empty = [...tables].filter(([, name]) => !filled.includes(name));
-    const pairs = empty.flatMap(([path, to]) =>
-      unknown.map((from) => ({ from, to, isEvident: `.${path}`.endsWith(`.${from}`) })),
-    );
-    const pair = pairs.find(({ isEvident }) => isEvident) ?? pairs[0];
-    return pair && { error: tableRenamed(pair), isEvident: pair.isEvident };
+  get #suspectedRename(): QuorateError | undefined {
+    const { store } = this.#committed;
+    this.#possibleRenames ??= possibleRenames(this.#release, store);
+    for (const rename of this.#possibleRenames) {
+      const hasLeftRecords = store.table(rename.from).size > 0;
+      if (hasLeftRecords && store.table(rename.to).size === 0) return tableRenamed(rename);
+    }
+    return undefined;
+  }
+
+  /** The error that commands and queries currently fail with because of this release, if any. */
+  get refusal(): QuorateError | undefined {
+    return this.outdated ?? this.#suspectedRename;
   }
 
   get #pending(): PendingState {
@@ -288,8 +317,8 @@ export class TableEngine implements Engine<Call> {
   }
 
   #checkRelease(): void {
-    const { outdated } = this;
-    if (outdated !== undefined) throw outdated;
+    const { refusal } = this;
+    if (refusal !== undefined) throw refusal;
   }
 
   #commit(effects: Uint8Array): void {
@@ -316,6 +345,7 @@ export class TableEngine implements Engine<Call> {
   readonly #onWrite = (table: string, key: string): void => {
     if (table === progressTable) {
       this.#migrations = undefined;
+      this.#possibleRenames = undefined;
     }
     for (const listener of this.#listeners) {
       listener.onWrite?.(table, key);
@@ -341,17 +371,4 @@ export class TableEngine implements Engine<Call> {
     this.#divergence = { code: "QUORATE_STATE_DIVERGED", detail };
     this.#options.onAlarm?.(this.#divergence);
   }
-}
-
-function tableRenamed({ from, to }: { from: string; to: string }): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_STATE_INVALID",
-    message:
-      `table "${to}" is empty, but there are records in table "${from}", which is no longer ` +
-      "declared",
-    hint:
-      `if you renamed the table, change it back to \`table("${from}")\`; its records are still ` +
-      "there. To start with an empty table instead, also declare the old table under a " +
-      "different key",
-  });
 }

@@ -155,8 +155,8 @@ function knownReasons(service: Service): readonly string[] {
   if (state === "failed") reasons.push(hasFailed);
   if (state === "closed") reasons.push("the node is closed");
   if (leaderId === undefined) reasons.push("there is no known leader");
-  const { outdated } = service.node.machine;
-  if (outdated !== undefined) reasons.push(outdated.message);
+  const { refusal } = service.node.machine;
+  if (refusal !== undefined) reasons.push(refusal.message);
   const diagnosis = service.diagnose();
   if (diagnosis !== undefined) reasons.push(joinLines(diagnosis));
   return reasons;
