@@ -26,7 +26,7 @@ const servers = ["nats://127.0.0.1:4222"];
 const valid = { peers: "127.0.0.1:7101", data: directory, admin: 8101 };
 
 /** Each of these values can be written as text too. */
-const candidates = [-1, 0.5, "\uFFFD", [300, 150]];
+const candidates = [-1, 0.5, "?\uFEFF?", [300, 150]];
 
 function rowsOf(table: OptionTable, prefix = ""): [name: string, row: OptionRow][] {
   return Object.entries(offeredRows(table)).flatMap(([name, row]): [string, OptionRow][] =>
