@@ -9,7 +9,9 @@
 //    message channel (the *link*) and blocks until the response arrives. (api/, link/,
 //    node-thread/)
 // 3. Most reads skip that round trip. The node grants a *loan*, which is permission to read one
-//    committed version of its files directly until the node revokes it. (local-reads.ts)
+//    committed version of its files directly until the node revokes it. By default, the first
+//    read in each event loop callback is confirmed with the leader, and the rest rely on that
+//    confirmation while the node holds a lease. (local-reads.ts, current-callback.ts)
 // 4. A blocked thread can't receive events, so it would wait forever if the node crashed. A third
 //    thread, the *supervisor*, therefore starts the node thread and reports when it exits.
 //    (supervisor/)

@@ -12,6 +12,7 @@ import {
   type SqlConsistency,
   type Statement,
 } from "@quorate/sqlite/internal";
+import { currentCallbackId } from "./current-callback.ts";
 import { duringSql } from "./hangs/pulse.ts";
 import { currentOrigin } from "./origin.ts";
 import type { Column, Executed, Execution, Methods, Prepared } from "./protocol.ts";
@@ -20,7 +21,8 @@ import { analyse, type Analysis, columnsOf } from "./sql-text.ts";
 /** The subset of a connection that local reads need. */
 export type LocalCaller = {
   readonly saved: SavedSession;
-  readonly consistency: SqlConsistency;
+  /** See `ReadPolicy`. */
+  readonly consistency: SqlConsistency | undefined;
   /** See `ReadPolicy`. */
   readonly needsMigrationLock: () => boolean;
   /** Asks the node thread for a read loan and blocks until it responds. */
@@ -44,6 +46,8 @@ export class LocalReads {
   readonly #analyses = new Map<string, CachedAnalysis>();
   readonly #states = new WeakMap<SavedSession, SessionState>();
   #mayHaveWritten = false;
+  /** The last callback in which the node confirmed a read at the default consistency level. */
+  #confirmedCallbackId: number | undefined;
 
   constructor(revocations: Int32Array) {
     this.#borrower = new Borrower(revocations);
@@ -104,9 +108,7 @@ export class LocalReads {
       return undefined;
     }
     const borrower = this.#borrower;
-    const isCurrent = !this.#mayHaveWritten && borrower.admitsRead(caller.consistency);
-    if (!isCurrent && !this.#borrow("rows", caller)) return undefined;
-    this.#mayHaveWritten = false;
+    if (!this.#catchUp(caller)) return undefined;
     // Check this after `#borrow`, which may have reconnected to a new node where the migration lock
     // has to be taken again.
     if (analysis.concernsSchema && caller.needsMigrationLock()) return undefined;
@@ -116,6 +118,17 @@ export class LocalReads {
     const result = duringSql(() => borrower.read(statement));
     if (borrower.functionCalls > functionCalls) analysis.skippedRuns = SKIPPED_AFTER_FUNCTION;
     return result;
+  }
+
+  /** Makes sure that the loan is recent enough for a read that starts now. False on failure. */
+  #catchUp(caller: LocalCaller): boolean {
+    const isConfirmed = this.#confirmedCallbackId === currentCallbackId();
+    const consistency = caller.consistency ?? (isConfirmed ? "lease" : "linearizable");
+    if (!this.#mayHaveWritten && this.#borrower.admitsRead(consistency)) return true;
+    if (!this.#borrow("rows", caller)) return false;
+    this.#mayHaveWritten = false;
+    if (caller.consistency === undefined) this.#confirmedCallbackId = currentCallbackId();
+    return true;
   }
 
   #borrow(need: "schema" | "rows", caller: LocalCaller): boolean {

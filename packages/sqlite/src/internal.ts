@@ -2,7 +2,7 @@
 // their arguments.
 
 export { runningWork, type SharedLongWork } from "@quorate/node/internal";
-export type { SqlConsistency } from "./calls/statement-router.ts";
+export type { SharedConfirmation, SqlConsistency } from "./calls/statement-router.ts";
 export type { SetupStep } from "./killable/protocol.ts";
 export { RecordedSetup } from "./killable/recorded-setup.ts";
 export { Borrower } from "./lending/borrower.ts";

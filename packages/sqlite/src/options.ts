@@ -25,10 +25,10 @@ type OwnOptions<S extends State> = {
    */
   readonly setup?: ((connection: DatabaseSync) => void) | undefined;
   /**
-   * The consistency level for SQL reads. With `"lease"`, most reads are served locally, and are
-   * linearizable as long as the nodes' clocks run at nearly the same rate. With `"linearizable"`,
-   * reads check with the leader and don't depend on clocks. Each node can use a different level.
-   * Defaults to `QUORATE_CONSISTENCY` if set, or `"lease"` otherwise.
+   * The consistency level for SQL reads. With `"linearizable"`, reads check with the leader and
+   * don't depend on clocks. With `"lease"`, most reads skip that check, but they can be stale after
+   * a VM pause that stops the clocks. Each node can use a different level. Defaults to
+   * `QUORATE_CONSISTENCY` if set, or `"linearizable"` otherwise.
    */
   readonly consistency?: SqlConsistency | undefined;
   /**

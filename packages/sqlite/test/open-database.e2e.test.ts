@@ -33,8 +33,8 @@ describe("a node that runs alone", () => {
   });
 
   it.each([
-    { variable: "", option: undefined, level: "lease" },
-    { variable: "linearizable", option: undefined, level: "linearizable" },
+    { variable: "", option: undefined, level: "linearizable" },
+    { variable: "lease", option: undefined, level: "lease" },
     { variable: "linearizable", option: "lease", level: "lease" },
   ] as const)(
     "reads at $level with the variable '$variable' and the option $option",

@@ -257,7 +257,7 @@ export const sections = [
   { heading: "Proposals with other adapters", prefix: "library", rows: adapterRows },
   { heading: "Key-value storage", prefix: "service", rows: keyRows },
   { heading: "SQL with `lease` reads", prefix: "sqlite", rows: sqlRows },
-  { heading: "better-sqlite3 driver", prefix: "sqlite", rows: driverRows },
+  { heading: "better-sqlite3 driver with `lease` reads", prefix: "sqlite", rows: driverRows },
 ] as const;
 
 /** Returns true if a baseline is a competing system, rather than another Quorate configuration. */

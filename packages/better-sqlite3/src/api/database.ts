@@ -216,7 +216,7 @@ export class Database {
 
 function checkOptions(options: Options): void {
   checkType(options, "object", "second");
-  const { timeout = 0, verbose, nativeBinding, consistency = "lease" } = options;
+  const { timeout = 0, verbose, nativeBinding, consistency = "linearizable" } = options;
   if ("readOnly" in options) {
     throw new TypeError('Misspelled option "readOnly" should be "readonly"');
   }

@@ -16,8 +16,8 @@ export type Options = {
   verbose?: ((sql: string) => void) | undefined;
   /**
    * The consistency level for this connection's reads. With `"linearizable"`, every read in a
-   * cluster checks with the leader, so it doesn't rely on clocks. Defaults to the node's level,
-   * which is usually `"lease"`.
+   * cluster checks with the leader, while `"lease"` relies on clocks instead. Defaults to the
+   * node's level. If that isn't set either, the reads in one event loop callback share a check.
    */
   consistency?: "lease" | "linearizable" | undefined;
   /**

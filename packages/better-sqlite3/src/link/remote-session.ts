@@ -7,6 +7,7 @@
 import { currentOrigin } from "../origin.ts";
 import type { SavedSession } from "@quorate/sqlite/internal";
 import { waitUntilActive } from "../activation.ts";
+import { currentCallbackId } from "../current-callback.ts";
 import type {
   Call,
   ConnectionSettings,
@@ -64,7 +65,8 @@ export class RemoteSession {
       const { link } = this.#node;
       const opened = link === this.#link ? undefined : this.#openOn(link);
       if (opened?.failure !== undefined) return opened;
-      const details = { id: this.#id, mayHaveRun, origin: currentOrigin() };
+      const callbackId = currentCallbackId();
+      const details = { id: this.#id, mayHaveRun, origin: currentOrigin(), callbackId };
       const reply = link.call({ type: "call", ...call, ...details }, onCallback);
       hasResponse = reply.type === "response";
       if (reply.type === "response") this.#saveState(reply);

@@ -14,6 +14,7 @@ import {
   type Result,
   type SavedSession,
   Session,
+  type SharedConfirmation,
   splitScript,
   type SqlConsistency,
   temporaryRoot,
@@ -52,8 +53,16 @@ type Parts = RunningNode & {
   readonly connections: ReadonlyMap<number, OpenConnection>;
   readonly callbacks: Callbacks;
   readonly isGuest: boolean;
+  /** Covers the rest of the event loop callback that the application is running. */
+  readonly sharedConfirmation: SharedConfirmation;
   /** Undefined if the node has no peers. */
   readonly migrationLock: MigrationLock | undefined;
+};
+
+/** Only one of these is set, depending on whether the user has chosen a consistency level. */
+type Freshness = {
+  readonly consistency?: SqlConsistency;
+  readonly sharedConfirmation?: SharedConfirmation;
 };
 
 export class OpenConnection implements Methods {
@@ -62,7 +71,7 @@ export class OpenConnection implements Methods {
   readonly #parts: Parts;
   readonly #session: Session;
   readonly #beginsImmediate: boolean;
-  readonly #consistency: SqlConsistency;
+  readonly #freshness: Freshness;
   readonly #functionNames = new Set<string>();
   /** True if the open transaction has written anything or was started with `BEGIN IMMEDIATE`. */
   #holdsWriteLock = false;
@@ -73,9 +82,10 @@ export class OpenConnection implements Methods {
 
   constructor(parts: Parts, settings: ConnectionSettings, saved: SavedConnection | undefined) {
     const { router } = parts.database;
-    const { consistency = router.consistency } = settings;
-    const options = { mayWrite: !settings.isReadonly, consistency };
-    this.#consistency = consistency;
+    const { sharedConfirmation } = parts;
+    const { consistency = router.chosenConsistency } = settings;
+    this.#freshness = consistency === undefined ? { sharedConfirmation } : { consistency };
+    const options = { mayWrite: !settings.isReadonly, ...this.#freshness };
     this.#parts = parts;
     this.#beginsImmediate = settings.beginsImmediate;
     this.#session = saved
@@ -104,7 +114,7 @@ export class OpenConnection implements Methods {
     const { isGuest, functions, migrationLock } = this.#parts;
     if (isGuest || this.#hasOwnSchema || functions.steps === undefined) return undefined;
     const needsMigrationLock = this.#session.mayWrite && migrationLock?.wasAcquired === false;
-    return { consistency: this.#consistency, needsMigrationLock };
+    return { consistency: this.#freshness.consistency, needsMigrationLock };
   }
 
   async prepare(sql: string): Promise<Prepared> {
@@ -146,7 +156,7 @@ export class OpenConnection implements Methods {
     const { database, lender, functions, migrationLock, isGuest } = this.#parts;
     if (isGuest) return undefined;
     if (need === "rows") {
-      const confirm = () => database.router.confirmRead({ consistency: this.#consistency });
+      const confirm = () => database.router.confirmRead(this.#freshness);
       await (migrationLock?.during(confirm) ?? confirm());
     }
     return functions.steps && lender.lend(held, functions.steps);
@@ -289,7 +299,7 @@ export class OpenConnection implements Methods {
     // its first real read.
     const isBeforeWrite = this.#session.isInTransaction && !this.#holdsWriteLock && isReadonly(sql);
     const compiling = isBeforeWrite
-      ? this.#parts.database.router.read(statements, { consistency: this.#consistency })
+      ? this.#parts.database.router.read(statements, this.#freshness)
       : this.#session.run(statements);
     const [result] = await compiling.catch((error: unknown) => {
       throw explainLimit(error, [sql]);

@@ -187,7 +187,7 @@ export class PendingReads<Query, Result> {
   /** Asks the core to confirm the leader with a majority, and returns the read ID. */
   #requestConfirmation(options: QueryOptions): number {
     const { raft, tools } = this.#loop;
-    const lease = options.consistency === "lease";
+    const lease = options.consistency === "lease" || options.requestsLease === true;
     const result = raft.readIndex({ forward: mayForward(options), lease });
     if (result.accepted) return result.readId;
     if (result.reason === "busy") throw busy("reads");

@@ -31,7 +31,16 @@ export type ReadOptions = CallOptions & {
   readonly isKillable?: boolean;
   /** Defaults to the database's consistency level. */
   readonly consistency?: SqlConsistency | undefined;
+  /** If set, this replaces `consistency`. */
+  readonly sharedConfirmation?: SharedConfirmation | undefined;
 };
+
+/**
+ * Lets a caller that blocks on each read reuse one confirmation for as long as the node holds a
+ * lease. The caller must reset `isConfirmed` before it reads on behalf of a newer request. An
+ * asynchronous caller can't know when that is, so it must never use this.
+ */
+export type SharedConfirmation = { isConfirmed: boolean };
 
 /**
  * The values of the `consistency` option. A third level, stale reads, is available through
@@ -47,13 +56,15 @@ type Parts = {
   readonly killable: KillableReads | undefined;
   readonly clock: Clock;
   readonly runId: string;
-  readonly consistency: SqlConsistency;
+  readonly consistency: SqlConsistency | undefined;
 };
 
 export class StatementRouter {
   readonly link: LeaderLink;
   readonly clock: Clock;
   readonly consistency: SqlConsistency;
+  /** The level that the user set, or undefined if `consistency` is just the default. */
+  readonly chosenConsistency: SqlConsistency | undefined;
   readonly gate: StartGate;
   readonly strayWrites: StrayWrites;
   readonly watches: SqlWatches;
@@ -71,7 +82,8 @@ export class StatementRouter {
 
   constructor({ link, engine, repair, killable, clock, runId, consistency }: Parts) {
     this.link = link;
-    this.consistency = consistency;
+    this.consistency = consistency ?? "linearizable";
+    this.chosenConsistency = consistency;
     this.gate = new StartGate(link, clock);
     this.strayWrites = new StrayWrites(link, clock);
     this.watches = new SqlWatches({ node: link.node, engine, repair, gate: this.gate, clock });
@@ -122,11 +134,24 @@ export class StatementRouter {
   }
 
   /**
-   * Like `catchUp`, but uses the database's read consistency level. Resolves immediately if there's
-   * a valid lease.
+   * Like `catchUp`, but uses the database's read consistency level. A `lease` read resolves
+   * immediately if there's a valid lease.
    */
   confirmRead(options: ReadOptions = {}): Promise<void> {
-    return this.gate.pass(options, (remaining) => this.#confirmRead(remaining));
+    const shared = options.sharedConfirmation;
+    return this.gate.pass(options, (remaining) =>
+      shared === undefined ? this.#confirmRead(remaining) : this.#confirmOnce(shared, remaining),
+    );
+  }
+
+  async #confirmOnce(shared: SharedConfirmation, options: CallOptions): Promise<void> {
+    const { link } = this;
+    // Never start from an existing lease, because the host may have been paused since it got it.
+    const consistency = shared.isConfirmed ? "lease" : "linearizable";
+    if (!link.node.tryAdmitLocalRead(consistency)) {
+      await link.node.catchUp({ consistency, requestsLease: true, ...link.boundsOf(options) });
+    }
+    shared.isConfirmed = true;
   }
 
   #confirmRead(options: ReadOptions): Promise<void> {

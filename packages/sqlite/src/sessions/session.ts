@@ -33,7 +33,7 @@ import { type Mode, SessionTransaction } from "./transaction.ts";
 
 export type AtomicMode = "read" | "write" | "migration";
 
-type SessionOptions = Pick<ReadOptions, "signal" | "isKillable" | "consistency"> & {
+type SessionOptions = Omit<ReadOptions, "timeoutMs"> & {
   readonly mayWrite?: boolean;
   readonly client?: string;
   /** Settings to carry over from another session, as returned by its `save` method. */

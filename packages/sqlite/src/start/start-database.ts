@@ -51,7 +51,7 @@ const DEFAULT_STATEMENT_HANG_MS = 300_000;
 export async function startDatabase<S extends State>(
   settings: StartSettings<S>,
 ): Promise<{ readonly database: Database<S>; readonly opened: Promise<void> }> {
-  const { clock, consistency = "lease", timeoutMs = DEFAULT_TIMEOUT_MS } = settings;
+  const { clock, consistency, timeoutMs = DEFAULT_TIMEOUT_MS } = settings;
   const { statementHangMs = DEFAULT_STATEMENT_HANG_MS, allowsLongWrites = false } = settings;
   const engine = new DatabaseEngine(settings);
   const { runId } = engine;

@@ -15,7 +15,8 @@ export interface DriverNode {
 
 export async function openDriver({ id, members, adminPort }: DriverNode): Promise<SqlClient> {
   const optionsFile = resolve(`${id}.mjs`);
-  const options = { id, members, admin: adminPort, timeoutMs: 240_000 };
+  // The published rows are labelled as `lease` reads.
+  const options = { id, members, admin: adminPort, consistency: "lease", timeoutMs: 240_000 };
   writeFileSync(optionsFile, `export default ${JSON.stringify(options)};`);
   // Set these before the import, because the driver reads its environment variables at load time.
   process.env["QUORATE_OPTIONS_FILE"] = optionsFile;

@@ -7,7 +7,9 @@ export async function openQuorate(
   id: string,
   members: Readonly<Record<string, string>>,
 ): Promise<SqlClient> {
-  const db = await openDatabase({ id, members, data: id, timeoutMs: 240_000 });
+  // The published rows are labelled as `lease` reads.
+  const consistency = "lease";
+  const db = await openDatabase({ id, members, data: id, consistency, timeoutMs: 240_000 });
   await db.ready();
 
   function transaction(statements: readonly Statement[]): Promise<void> {

@@ -130,6 +130,7 @@ const database = await openDatabase({
   members,
   archive,
   archiveKey: "none",
+  consistency: "lease",
   ...(witness && { witness, raft: pairTiming }),
   storage: { module: adapters, export: "stores", options: { data, stopAt } },
   transport: { module: adapters, export: "transport" },
