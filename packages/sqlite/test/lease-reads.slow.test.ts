@@ -61,7 +61,7 @@ describe.each([
 
   it("confirms a blocking caller's first read despite a lease, and no others", async () => {
     const { cluster, reader, sent } = await afterRead(role, { hasWorker });
-    for (const _callback of [1, 2]) {
+    for (let callback = 0; callback < 2; callback += 1) {
       const options = { sharedConfirmation: { isConfirmed: false } };
       const read = () => cluster.settle(reader.router.read([{ sql: "select 1" }], options));
       await read();
