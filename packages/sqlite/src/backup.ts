@@ -10,7 +10,9 @@ import {
   QuorateError,
   type SnapshotReader,
 } from "@quorate/contracts";
+import type { StateNode } from "@quorate/node";
 import type { NodeStatus } from "@quorate/raft";
+import type { State } from "@quorate/state";
 import {
   nodeFileSystem,
   pathExists,
@@ -65,6 +67,27 @@ export function isAloneWithLostFiles({ id, configuration, conditions }: NodeStat
   const { voters, outgoing = [] } = configuration;
   const isAlone = voters.includes(id) && new Set([...voters, ...outgoing]).size === 1;
   return isAlone && conditions.some(({ code }) => code === "QUORATE_STORAGE_LOST");
+}
+
+/**
+ * Throws if the node has data in `state` tables, which a SQLite file can't hold. Locks don't count,
+ * because their holders belong to the running cluster.
+ */
+export function rejectStateTables<S extends State>({ state, machine }: StateNode<S>): void {
+  const ofLocks = Object.values(state)
+    .filter(({ kind }) => kind === "locks")
+    .flatMap(({ tables }) => Object.values(tables).map(({ name }) => name));
+  const omitted = machine.tables.filledTables.filter((name) => !ofLocks.includes(name));
+  if (omitted.length === 0) return;
+  throw new QuorateError({
+    code: "QUORATE_ARGUMENT_INVALID",
+    message:
+      "the backup would leave out these `state` tables, because a SQLite file can't hold them: " +
+      omitted.map((name) => `"${name}"`).join(", "),
+    hint:
+      "use `quorate backup` or an archive for a complete backup, or pass `{ sqlOnly: true }` to " +
+      "copy only the SQL data",
+  });
 }
 
 async function checkTarget(path: string, ownDirectory: string): Promise<void> {

@@ -10,7 +10,7 @@ import type { CallOptions } from "@quorate/raft";
 import { stopped } from "@quorate/raft/internal";
 import type { State, WatchOptions } from "@quorate/state";
 import { keySchema } from "@quorate/state/protocol";
-import { isAloneWithLostFiles, writeBackup } from "./backup.ts";
+import { isAloneWithLostFiles, rejectStateTables, writeBackup } from "./backup.ts";
 import type { StatementRouter, ReadOptions } from "./calls/statement-router.ts";
 import { checkNotWithdrawn } from "./calls/nested-calls.ts";
 import type { OpenTransaction } from "./calls/open-transaction.ts";
@@ -51,6 +51,12 @@ export type TransactionOptions = CallOptions & {
   readonly retries?: number | undefined;
 };
 
+/** Options for `backup`. */
+export type BackupOptions = CallOptions & {
+  /** Set this to back up the SQL data without the tables from the `state` option. */
+  readonly sqlOnly?: boolean | undefined;
+};
+
 /** Validates the database argument that the package's other entry points accept. */
 export const databaseSchema: schema.Schema = schema.port("a database", "migrate", "backup");
 
@@ -68,6 +74,9 @@ const writeOptions = schema.optional(
     ...boundFields,
     idempotencyKey: schema.optional(keySchema),
   }),
+);
+const backupOptions = schema.optional(
+  schema.exactObject<BackupOptions>({ ...boundFields, sqlOnly: schema.optional(schema.flag) }),
 );
 const migrateOptions = schema.optional(
   schema.exactObject<MigrateOptions>({
@@ -292,15 +301,21 @@ export class Database<S extends State = State>
    * Backs up the database to a regular SQLite file, atomically replacing any existing file at
    * `path`. The backup includes every write that completed before the call, and doesn't block new
    * writes.
+   *
+   * The file can't hold tables from the `state` option, so if any of them contain data, this
+   * rejects with `QUORATE_ARGUMENT_INVALID` unless you set `sqlOnly`. Locks and jobs are never
+   * included.
    */
-  async backup(path: string, options?: CallOptions): Promise<void> {
+  async backup(path: string, options?: BackupOptions): Promise<void> {
     checkArgument(schema.text, "path", path);
-    checkArgument(bounds, "options", options);
+    checkArgument(backupOptions, "options", options);
+    const { sqlOnly = false, ...callOptions } = options ?? {};
     if (!isAloneWithLostFiles(this.node.raft.currentStatus())) {
-      await this.router.catchUp(options).catch(rethrowAtCaller);
+      await this.router.catchUp(callOptions).catch(rethrowAtCaller);
     }
-    const write = () => writeBackup(this.engine, path, options?.signal);
-    const limits = this.router.link.boundsOf(options ?? {});
+    if (!sqlOnly) rejectStateTables(this.node);
+    const write = () => writeBackup(this.engine, path, callOptions.signal);
+    const limits = this.router.link.boundsOf(callOptions);
     await this.engine.repair.whenIntact(write, limits).catch(rethrowAtCaller);
   }
 

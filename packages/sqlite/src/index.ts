@@ -23,7 +23,13 @@
 
 export type { MigrateOptions } from "./calls/steps.ts";
 export { QuorateError } from "@quorate/contracts";
-export type { BatchStatement, Database, Transaction, TransactionOptions } from "./database.ts";
+export type {
+  BackupOptions,
+  BatchStatement,
+  Database,
+  Transaction,
+  TransactionOptions,
+} from "./database.ts";
 export { sql, type SqlFragment, type SqlPart, type SqlTag } from "./fragments.ts";
 export { traceWith, type WatchOptions } from "@quorate/state";
 export { openDatabase } from "./open-database.ts";

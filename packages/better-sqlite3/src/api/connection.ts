@@ -93,8 +93,8 @@ export class Connection {
   }
 
   /** Runs the backup over a separate link so that it doesn't block statements. */
-  async backup(path: string): Promise<void> {
-    const { failure } = await this.#node.newLink().callOnce({ type: "backup", path });
+  async backup(path: string, sqlOnly: boolean): Promise<void> {
+    const { failure } = await this.#node.newLink().callOnce({ type: "backup", path, sqlOnly });
     if (failure !== undefined) throw errorOf(failure);
   }
 

@@ -160,7 +160,7 @@ export class Database {
     checkIsMain(options);
     const totalPages = Number(this.pragma("page_count", { simple: true }));
     options?.progress?.({ totalPages, remainingPages: totalPages });
-    await this.#connection.backup(resolve(path));
+    await this.#connection.backup(resolve(path), options?.sqlOnly === true);
     return { totalPages, remainingPages: 0 };
   }
 

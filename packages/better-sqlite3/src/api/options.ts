@@ -46,4 +46,8 @@ export type SerializeOptions = { attached?: string };
 
 export type BackupMetadata = { totalPages: number; remainingPages: number };
 
-export type BackupOptions = SerializeOptions & { progress?: (of: BackupMetadata) => unknown };
+export type BackupOptions = SerializeOptions & {
+  progress?: (of: BackupMetadata) => unknown;
+  /** Set this to back up the SQL data without the tables from Quorate's `state` option. */
+  sqlOnly?: boolean;
+};

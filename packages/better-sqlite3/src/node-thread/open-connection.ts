@@ -186,7 +186,7 @@ export class OpenConnection implements Methods {
   async serialize(): Promise<Uint8Array> {
     await using folder = await mkdtempDisposable(join(temporaryRoot(), "quorate-serialize-"));
     const path = join(folder.path, "copy.db");
-    await this.#parts.database.backup(path);
+    await this.#parts.database.backup(path, { sqlOnly: true });
     return await readFile(path);
   }
 

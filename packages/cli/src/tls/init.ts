@@ -56,7 +56,8 @@ export type InitResult = {
  * other certificates are only replaced if `renew` is set.
  *
  * Rejects with `QUORATE_CONFIG_INVALID` if a name can't be used or is missing from a certificate
- * that would be kept, or with `QUORATE_TLS_FAILED/unusable` if the directory contains a CA
+ * that would be kept, or if a key doesn't have a certificate. Rejects with
+ * `QUORATE_TLS_FAILED/unusable` if the directory contains a CA
  * certificate without its key.
  */
 export async function initTls(options: InitOptions): Promise<InitResult> {
@@ -66,6 +67,9 @@ export async function initTls(options: InitOptions): Promise<InitResult> {
   rejectInvalidNames([cluster, ...nodeIds, ...clientNames]);
   rejectSharedFiles(directory, ["ca", "ca-next", ...nodeIds, ...clientNames.map(clientFileName)]);
   // Check every node before we write anything.
+  for (const name of [...nodeIds, ...clientNames.map(clientFileName)]) {
+    rejectOtherKey(filesOf(directory, name), options);
+  }
   const plans = nodeIds.map((id) => ({ id, names: namesOfNode(id, options) }));
 
   await nodeFileSystem.makeDirectory(directory);
@@ -104,6 +108,21 @@ const hostPattern = /^(\*\.)?[\w-]+(\.[\w-]+)*$/;
 
 function needsIssuing(files: Pair, { renew }: InitOptions): boolean {
   return renew || !pathExists(files.cert) || !pathExists(files.key);
+}
+
+/**
+ * Throws if issuing a certificate would destroy a key that isn't half of a pair being renewed, such
+ * as one that's waiting for another CA to sign it.
+ */
+function rejectOtherKey(files: Pair, options: InitOptions): void {
+  if (!needsIssuing(files, options)) return;
+  const hint = "Move it aside to get a new key and certificate, or use a different `--directory`.";
+  if (pathExists(files.cert)) {
+    if (!readTextFile(files.cert).includes("PRIVATE KEY-")) return;
+    throw invalidName(`"${files.cert}" contains a private key, which would be lost.`, hint);
+  }
+  if (!pathExists(files.key)) return;
+  throw invalidName(`"${files.key}" already exists, but "${files.cert}" doesn't.`, hint);
 }
 
 /**

@@ -1,6 +1,6 @@
 // `quorate tls init` creates, adds and renews certificates.
 
-import { readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { X509Certificate } from "node:crypto";
 import { Authority } from "@quorate/testkit/certificates";
@@ -140,6 +140,22 @@ describe("quorate tls init", () => {
     const before = key();
     const { exitCode } = await init("--cluster", "demo", "--renew", ...names);
     expect({ exitCode, isKept: key() === before }).toEqual({ exitCode: 2, isKept: true });
+  });
+
+  test.each([
+    ["n2-key.pem", []],
+    ["n2-key.pem", ["--renew"]],
+    ["client-shop-key.pem", ["--clients", "shop"]],
+    ["client-shop.pem", ["--clients", "shop"]],
+  ])("keeps a lone private key in %s with %j, and writes nothing", async (name, flags) => {
+    const key = "-----BEGIN PRIVATE KEY-----\n-----BEGIN CERTIFICATE-----\n";
+    writeFileSync(join(directory, name), key);
+    expect(await forDemo(...flags)).toMatchObject({
+      exitCode: 2,
+      stderr: expect.stringContaining(name),
+    });
+    expect(readdirSync(directory)).toEqual([name]);
+    expect(readFileSync(join(directory, name), "utf8")).toBe(key);
   });
 
   test("rejects an authority without its key", async () => {

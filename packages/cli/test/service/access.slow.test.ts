@@ -180,3 +180,14 @@ test("a token's prefixes are saved, and have to be repeated when it's rotated", 
   const { access } = JSON.parse(readFileSync(file, "utf8"));
   expect(access.tokens).toMatchObject([{ prefixes: ["shop/", "a,b/"] }]);
 });
+
+test.each(['{"name":"shop","private":true}', '{"access":"restricted"}', '{"access":[]}'])(
+  "token create leaves another program's %s alone",
+  async (text) => {
+    const file = join(directory, "other.json");
+    writeFileSync(file, text);
+    const ended = await run(["token", "create", "app", "--role", "read", "--config", file], {});
+    expect(ended).toMatchObject({ exitCode: 2, stdout: "" });
+    expect(readFileSync(file, "utf8")).toBe(text);
+  },
+);

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { openDatabase } from "../../src/index.ts";
+import { state } from "../support/notes.ts";
 import { queryFile } from "../support/plain-sqlite.ts";
 import { smallLimits } from "../support/steps.ts";
 
@@ -16,6 +17,20 @@ async function openAlone() {
 }
 
 describe("backup", () => {
+  it("only leaves out the data in state tables if it's asked to", async () => {
+    await using db = await openDatabase({ data: temporaryDirectory(), state });
+    await db.migrate(["create table t (a)"]);
+    const directory = temporaryDirectory();
+    await db.node.call.locks.raiseTokens({ above: 10 });
+    await db.backup(join(directory, "before.db"));
+    await db.node.call.notes.set({ key: "a", text: "tea" });
+
+    await expect(db.backup(join(directory, "refused.db"))).rejects.toThrow('"notes"');
+    await db.backup(join(directory, "sql.db"), { sqlOnly: true });
+
+    expect(readdirSync(directory).toSorted()).toEqual(["before.db", "sql.db"]);
+  });
+
   it("deletes the partial files that killed processes have abandoned", async () => {
     const db = await openAlone();
     const directory = temporaryDirectory();

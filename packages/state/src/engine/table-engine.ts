@@ -241,6 +241,12 @@ export class TableEngine implements Engine<Call> {
     };
   }
 
+  /** The stored names of the tables that have committed records, other than the built-in ones. */
+  get filledTables(): readonly string[] {
+    const names = this.#committed.store.tables().map(({ name }) => name);
+    return names.filter((name) => !name.startsWith("quorate."));
+  }
+
   get size(): StateSize {
     const { store } = this.#committed;
     const hiddenBytes = declarationBytes(store);
