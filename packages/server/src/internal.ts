@@ -7,7 +7,7 @@ export { clientLimitOptions } from "./client-port/limits.ts";
 export { checkHttpLimits, httpLimitOptions } from "./http/listener/limits.ts";
 export { checkAdminOptions } from "./options.ts";
 
-export { findInexactInteger } from "./json/exact-integers.ts";
+export { findInexactNumber } from "./json/exact-numbers.ts";
 export { checkName } from "./http/requests/names.ts";
 export { describeProblem } from "./http/responses/problem-catalogue.ts";
 

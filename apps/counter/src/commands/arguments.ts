@@ -9,7 +9,7 @@ import type { ServiceState } from "../state/service-state.ts";
 export type Context = CommandContext<ServiceState>;
 
 /**
- * Parses a register value as JSON, falling back to a plain string. With `--string`, the value is
+ * Parses a register value as JSON, unless it's plain text. With `--string`, the value is
  * always treated as a string.
  */
 export function parseValue(text: string, flags: { readonly string?: true }): JsonValue {
@@ -21,6 +21,8 @@ export const parseTtl = wholeNumber(1, { to: maxTtlMs, expected: ttlRule });
 
 export function parseInteger(text: string): number {
   const value = Number(text);
-  if (text.trim() !== "" && Number.isSafeInteger(value)) return value;
+  // `Number` can round a fraction, such as 1.00000000000000001 or 1e-400, to an integer.
+  const mayBeRounded = /\.\d*[1-9]\d*\s*$|\.\d{16}|e-/i.test(text);
+  if (text.trim() !== "" && Number.isSafeInteger(value) && !mayBeRounded) return value;
   throw new InvalidArgumentError("Expected an integer within ±(2^53−1).");
 }

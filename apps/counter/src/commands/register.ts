@@ -68,7 +68,7 @@ function addWriteCommands(cli: Context, register: Command): void {
 
   cli
     .addIdempotencyKey(allowDashedValues(register.command("set <key> [value]")))
-    .description("set a register to VALUE, parsed as JSON if possible or as a string otherwise")
+    .description("set a register to VALUE, parsed as JSON unless it's plain text")
     .option("--file <path>", "read VALUE from a file (use - for standard input)")
     .option("--string", "treat VALUE as a string even if it's valid JSON")
     .addOption(timeToLive)

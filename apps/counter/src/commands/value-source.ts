@@ -6,11 +6,13 @@ import { messageOf } from "@quorate/contracts";
 
 type Flags = { readonly file?: string; readonly string?: true };
 
-/**
- * Stop reading at this size, because nodes don't accept larger values and a device or pipe might
- * never reach EOF.
- */
+/** Nodes don't accept larger values. */
 const MAX_BYTES = 1024 * 1024;
+/**
+ * A value's JSON can be several times larger than its stored form, because of escapes. Stop reading
+ * at this size, since a device or pipe might never reach EOF.
+ */
+const MAX_JSON_BYTES = 8 * MAX_BYTES;
 const SOURCES = "Pass either VALUE or `--file PATH`. Use `--file -` to read from standard input.";
 
 /**
@@ -42,7 +44,7 @@ async function readText(file: string, flags: Flags): Promise<string> {
       "Check the path passed to `--file`.",
     );
   });
-  if (bytes === undefined) {
+  if (bytes === undefined || (bytes.length > MAX_BYTES && !isJson(bytes, flags))) {
     const hint = "Split the value across several registers.";
     throw new UsageError(`${source} exceeds the limit of ${MAX_BYTES} bytes`, hint);
   }
@@ -61,15 +63,20 @@ async function readText(file: string, flags: Flags): Promise<string> {
   }
 }
 
-/** Resolves to undefined if the input is larger than `MAX_BYTES`. */
-async function readBytes(file: string): Promise<Uint8Array | undefined> {
+/** Returns true if the input will be parsed as a JSON object, array or string. */
+function isJson(bytes: Buffer, flags: Flags): boolean {
+  return !flags.string && /^\s*[{["]/.test(bytes.toString());
+}
+
+/** Resolves to undefined if the input is larger than `MAX_JSON_BYTES`. */
+async function readBytes(file: string): Promise<Buffer | undefined> {
   const stream: AsyncIterable<Uint8Array> = file === "-" ? process.stdin : createReadStream(file);
   const chunks: Uint8Array[] = [];
   let sizeBytes = 0;
   for await (const chunk of stream) {
     chunks.push(chunk);
     sizeBytes += chunk.length;
-    if (sizeBytes > MAX_BYTES) return undefined;
+    if (sizeBytes > MAX_JSON_BYTES) return undefined;
   }
   return Buffer.concat(chunks);
 }

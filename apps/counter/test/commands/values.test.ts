@@ -20,6 +20,7 @@ test.each([
   [["set", "-1", "-5"], -5],
   [["set", "k", "--", "--string"], "--string"],
   [["set", "k", "-", "--string"], "-"],
+  [["set", "k", "[INFO] ready", "--string"], "[INFO] ready"],
   [["cas", "--if-absent", "k", "-Xmx1g"], "-Xmx1g"],
 ])("register %j stores %j", async (words, value) => {
   const ended = await run(["register", ...words], oneNode().nodes);
@@ -32,6 +33,12 @@ test.each([
   [["-x", "k"], "unknown option"],
   [["k", "v", "w"], "too many arguments"],
   [["k", "v", "--idempotency-key"], "argument missing"],
+  [["k", '{"a": 1,}'], "starts like JSON"],
+  [["k", " [1, 2"], "--string"],
+  [["k", '"unfinished'], "starts like JSON"],
+  [["k", "12.000000000000000345"], "would be stored as 12."],
+  [["k", "1e999"], "would be stored as Infinity"],
+  [["k", "v", "--if-match", "1.00000000000000001"], "Expected an integer"],
   [["k"], "missing VALUE"],
   [["k", "-"], "--file -"],
   [["k", "v", "--file", "f"], "can't be used together"],

@@ -7,7 +7,7 @@ import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Lock, Locks } from "@quorate/locks";
 import { type Cli, UsageError } from "../program/cli.ts";
 import { exitCodes } from "../program/exit-codes.ts";
-import { checkBytes } from "./bytes.ts";
+import { checkVariableBytes } from "../program/bytes.ts";
 import { addLockOptions, type LockFlags, waitMsOf } from "./flags.ts";
 import { runLocked } from "./run-locked.ts";
 import { openLocks } from "./session.ts";
@@ -26,7 +26,7 @@ export function addLockCommand(cli: Cli): void {
     .description("run a program while holding a lock, and stop it if the lock is lost")
     .action(async (name: string, words: string[], flags: LockFlags) => {
       const argv = programOf(cli, words, flags);
-      checkBytes([name, ...argv], cli.io.env);
+      checkVariableBytes(cli.io.env);
       using signals = new SignalCatcher();
       try {
         await lockAndRun(cli, { ...flags, name, argv }, signals);

@@ -2,10 +2,11 @@
 // read consistency.
 
 import type { ClientReadOptions } from "@quorate/client";
+import { messageOf } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { consistencies, needsLeader } from "@quorate/contracts/internal";
 import type { JsonValue } from "@quorate/server/http";
-import { findInexactInteger } from "@quorate/server/internal";
+import { findInexactNumber } from "@quorate/server/internal";
 import { type Command, Option } from "commander";
 import { UsageError } from "./cli.ts";
 import { milliseconds, wholeNumber } from "./options.ts";
@@ -20,21 +21,22 @@ export type ReadFlags = Pick<
 >;
 
 /**
- * Parses an argument as JSON, or returns it as a string if it isn't valid JSON. Throws `UsageError`
- * if it contains an integer that JavaScript can't represent exactly.
+ * Parses an argument as JSON, or returns it as a string if it's plain text. Throws `UsageError` if
+ * it starts with `{`, `[` or `"` but isn't valid JSON, or if a number in it would be rounded.
  */
 export function parseJsonOrString(
   argument: string,
-  hint = "Put the integer in quotes.",
+  hint = "To pass text, write it as a JSON string, in double quotes.",
 ): JsonValue {
   checkArgument(schema.string, "argument", argument);
   let value: JsonValue;
   try {
     value = JSON.parse(argument);
-  } catch {
-    return argument;
+  } catch (error) {
+    if (!/^\s*[{["]/.test(argument)) return argument;
+    throw new UsageError(`the value starts like JSON but isn't valid: ${messageOf(error)}`, hint);
   }
-  const inexact = findInexactInteger(argument);
+  const inexact = findInexactNumber(argument);
   if (inexact !== undefined) throw new UsageError(inexact.message, hint);
   return value;
 }

@@ -22,6 +22,7 @@ import { addSnapshotCommands } from "../commands/snapshot.ts";
 import { addStatusCommand } from "../commands/status.ts";
 import { addTlsCommands } from "../commands/tls.ts";
 import { addTokenCommands } from "../commands/token.ts";
+import { checkArgumentBytes } from "./bytes.ts";
 import { Cli, type CliIo, redactKeys } from "./cli.ts";
 import { createCommandContext } from "./command-context.ts";
 import { separateValues } from "./dashed-values.ts";
@@ -61,6 +62,7 @@ export async function runCommand<S extends State>(
   });
   await addCommands(cli, options);
   try {
+    checkArgumentBytes(argv, io.env);
     const words = hasLocks(options.state) ? separateProgram(argv) : argv;
     await cli.program.parseAsync(separateValues(cli.program, words), { from: "user" });
     return cli.exitCode;

@@ -5,3 +5,4 @@ export { isDeeperThan } from "../json/json-value.ts";
 export { scopeOf } from "./context.ts";
 export { readBytes, rejectContentCoding } from "./requests/body.ts";
 export { describeProblem } from "./responses/problem-catalogue.ts";
+export { findInexactNumber } from "../json/exact-numbers.ts";

@@ -244,3 +244,26 @@ test("a compressed body is 415", async () => {
     json: { code: "QUORATE_REQUEST_INVALID", reason: "contentType", outcome: "none" },
   });
 });
+
+test.each(["/v1/status?x=M%FCller", "/v1/registers/a?prefix=%C3%BC%fc", "/v1/members/M%FCller"])(
+  "%s is 400, because it isn't UTF-8",
+  async (path) => {
+    const reply = await replyOf(await service.handle(new Request(`http://node.test${path}`)));
+    expect(reply).toMatchObject({
+      status: 400,
+      json: { detail: expect.stringContaining("not valid percent-encoded UTF-8") },
+    });
+  },
+);
+
+test.each(["12.000000000000000345", "1e-400", "1e999"])("a body with %s is 400", async (number) => {
+  const request = new Request("http://node.test/v1/registers/a", {
+    method: "PUT",
+    headers: { "content-type": "application/json" },
+    body: `{"value": ${number}}`,
+  });
+  expect(await replyOf(await service.handle(request))).toMatchObject({
+    status: 400,
+    json: { code: "QUORATE_REQUEST_INVALID" },
+  });
+});

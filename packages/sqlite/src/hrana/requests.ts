@@ -4,7 +4,7 @@
 
 import { messageOf, type QuorateError } from "@quorate/contracts";
 import { requestError } from "@quorate/server/http";
-import { isDeeperThan } from "@quorate/server/http/internal";
+import { findInexactNumber, isDeeperThan } from "@quorate/server/http/internal";
 import * as v from "valibot";
 import type { Value } from "../sql/statement.ts";
 
@@ -136,17 +136,22 @@ function parse<Body>(schema: v.GenericSchema<unknown, Body>, body: Uint8Array): 
 }
 
 function parseJson(body: Uint8Array): unknown {
-  try {
-    const json = decoder.decode(body);
-    if (!isDeeperThan(MAX_NESTING, json)) return JSON.parse(json);
-  } catch (error) {
-    throw requestError(
-      "QUORATE_REQUEST_INVALID",
-      `the request body isn't valid JSON: ${messageOf(error)}`,
-      {
-        reason: "json",
-      },
-    );
+  const json = orMalformed(() => decoder.decode(body));
+  if (isDeeperThan(MAX_NESTING, json)) {
+    throw invalidRequest(`the request body is nested more than ${MAX_NESTING} levels deep`);
   }
-  throw invalidRequest(`the request body is nested more than ${MAX_NESTING} levels deep`);
+  const parsed: unknown = orMalformed(() => JSON.parse(json));
+  // SQLite can store infinity, which JSON can only express as a number such as 1e999.
+  const inexact = findInexactNumber(json, { allowsInfinity: true });
+  if (inexact !== undefined) throw invalidRequest(inexact.message);
+  return parsed;
+}
+
+function orMalformed<Result>(read: () => Result): Result {
+  try {
+    return read();
+  } catch (error) {
+    const message = `the request body isn't valid JSON: ${messageOf(error)}`;
+    throw requestError("QUORATE_REQUEST_INVALID", message, { reason: "json" });
+  }
 }

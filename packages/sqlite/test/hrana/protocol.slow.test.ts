@@ -118,6 +118,10 @@ describe("a pipeline", () => {
       "null",
       "[]",
       deep,
+      JSON.stringify({ requests: [withValue({ type: "float", value: 0.5 })] }).replace(
+        "0.5",
+        "12.000000000000000345",
+      ),
       { baton: 1, requests: [] },
       ...wrongRequests,
     ]) {

@@ -1,6 +1,7 @@
 // Defines the HTTP API. Any node can serve any request, so you can put any load balancer in front
 // of the cluster.
 
+import { isUtf8 } from "node:buffer";
 import type { IncomingMessage, RequestListener } from "node:http";
 import { isQuorateError, rejectionOf, type StateNode } from "quorate";
 import type { state } from "./index.ts";
@@ -53,7 +54,9 @@ async function book(node: Node, request: IncomingMessage): Promise<Reply> {
       body: { message: `the request body is larger than ${MAX_BODY_BYTES} bytes` },
     };
   }
-  const seat = await node.call.seats.book(JSON.parse(Buffer.concat(chunks).toString()));
+  const body = Buffer.concat(chunks);
+  if (!isUtf8(body)) return { status: 400, body: { message: "the request body isn't UTF-8" } };
+  const seat = await node.call.seats.book(JSON.parse(body.toString()));
   return { status: 201, body: { seat } };
 }
 

@@ -4,10 +4,12 @@
 import { messageOf } from "@quorate/contracts";
 import type { Context } from "hono";
 import * as v from "valibot";
-import { findInexactInteger } from "../../json/exact-integers.ts";
+import { findInexactNumber } from "../../json/exact-numbers.ts";
 import { isDeeperThan, type JsonValue, maxNesting, whyUnstorable } from "../../json/json-value.ts";
 import { findScope, rejectIfClientLeft, scopeOf, type ServiceEnv } from "../context.ts";
 import { requestError } from "../responses/problem.ts";
+
+type NumberOptions = { readonly allowsInfinity?: boolean };
 
 const MAX_BODY_BYTES = 1024 * 1024;
 /**
@@ -50,7 +52,7 @@ export async function readJson(
 ): Promise<JsonValue | undefined> {
   // Called only to check that `c` belongs to an authenticated request.
   scopeOf(c);
-  const value = await readBody(c, { mayBeEmpty: true });
+  const value = await readBody(c, { mayBeEmpty: true, allowsInfinity: true });
   if (value !== undefined && options?.unchecked !== true) checkStorable(value, "The body");
   return value;
 }
@@ -60,7 +62,7 @@ export function jsonInQuery(c: Context, name: string): JsonValue | undefined {
   const text = c.req.query(name);
   if (text === undefined) return undefined;
   const subject = `The "${name}" parameter`;
-  const value = parseJson(text, subject);
+  const value = parseJson(text, subject, { allowsInfinity: true });
   checkStorable(value, subject);
   return value;
 }
@@ -68,7 +70,7 @@ export function jsonInQuery(c: Context, name: string): JsonValue | undefined {
 /** Like `readJson`, but the caller is responsible for checking that the value can be stored. */
 export async function readBody(
   c: Context,
-  { mayBeEmpty }: { readonly mayBeEmpty: boolean },
+  options: NumberOptions & { readonly mayBeEmpty: boolean },
 ): Promise<JsonValue | undefined> {
   const contentType = c.req.header("content-type");
   const length = c.req.header("content-length");
@@ -84,7 +86,7 @@ export async function readBody(
   if (bytes.length > LARGE_BODY_BYTES) await ownTurn();
   rejectIfClientLeft(c);
 
-  if (bytes.length === 0 && mayBeEmpty) {
+  if (bytes.length === 0 && options.mayBeEmpty) {
     keepForHono(c, "");
     return undefined;
   }
@@ -95,7 +97,7 @@ export async function readBody(
   }
   const text = decodeUtf8(bytes);
   keepForHono(c, text);
-  const body = parseJson(text, "The body");
+  const body = parseJson(text, "The body", options);
   findScope(c)?.checkBody?.(body);
   return body;
 }
@@ -218,7 +220,7 @@ function decodeUtf8(bytes: Uint8Array): string {
 }
 
 /** `subject` is how error messages refer to the text, such as "The body". */
-function parseJson(text: string, subject: string): JsonValue {
+function parseJson(text: string, subject: string, options: NumberOptions): JsonValue {
   // Allow one extra level for the body object that wraps the value.
   if (isDeeperThan(maxNesting + 1, text)) {
     const message = `The value has arrays or objects nested more than ${maxNesting} levels deep.`;
@@ -236,7 +238,7 @@ function parseJson(text: string, subject: string): JsonValue {
       },
     );
   }
-  const inexact = findInexactInteger(text);
+  const inexact = findInexactNumber(text, options);
   if (inexact !== undefined) {
     const { position } = inexact;
     throw requestError("QUORATE_REQUEST_INVALID", inexact.message, { position });

@@ -47,7 +47,23 @@ export function checkName(name: string): string {
 }
 
 /**
- * Rejects malformed escapes. Hono passes them through unchanged, so `%ff` and `%25ff` would
+ * Throws `QUORATE_REQUEST_INVALID` if a URL's escapes aren't UTF-8. Hono would pass them to the
+ * route undecoded, so `M%FCller` would silently be a different name from the one the client meant.
+ */
+export function checkUrlIsUtf8(url: string): void {
+  if (!url.includes("%")) return;
+  for (const { 0: escapes, index } of url.matchAll(/(?:%[\da-f]{2})+/gi)) {
+    if (decoded(escapes) !== undefined) continue;
+    const isInQuery = url.lastIndexOf("?", index) !== -1;
+    const message =
+      `"${escapes.slice(0, 48)}" in the ${isInQuery ? "query string" : "path"} is not valid ` +
+      "percent-encoded UTF-8. Convert the text to UTF-8 before you encode it.";
+    throw requestError("QUORATE_REQUEST_INVALID", message, isInQuery ? {} : { reason: "name" });
+  }
+}
+
+/**
+ * Rejects malformed escapes. Hono passes them through unchanged, so `%zz` and `%25zz` would
  * otherwise refer to the same record.
  */
 function checkEncoding(url: string): void {
