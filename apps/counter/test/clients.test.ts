@@ -80,6 +80,22 @@ test("an atomic batch writes all its keys, or none if its check fails", async ()
   expect(await client.read.counters.list()).toEqual({ entries: [["alice", 1]] });
 });
 
+test("a batch that isn't atomic is refused if it checks a register or a lock", async () => {
+  const { client } = await start();
+  const refusal = { code: "QUORATE_INPUT_INVALID", outcome: "none", details: { step: 1 } };
+  const withRegister = client.batch((call) => [
+    call.counters.add({ name: "sold" }),
+    call.registers.check({ key: "sale" }),
+  ]);
+  await expect(withRegister).rejects.toMatchObject(refusal);
+  const withLock = client.batch((call) => [
+    call.counters.add({ name: "sold" }),
+    call.locks.check({ name: "sale", token: 1 }),
+  ]);
+  await expect(withLock).rejects.toMatchObject(refusal);
+  expect(await client.read.counters.list()).toEqual({ entries: [] });
+});
+
 test("a follower alone serves forwarded reads, and they see every earlier write", async () => {
   const { cluster, client } = await start();
   const leader = await cluster.leader();

@@ -32,6 +32,7 @@ export {
   type Migration,
   type State,
 } from "./definition/definition.ts";
+export { markAsGuard } from "./definition/guard.ts";
 export {
   isRejection,
   rejection,

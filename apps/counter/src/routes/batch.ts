@@ -24,7 +24,8 @@ const maxWrites = 1000;
 const flag = v.boolean("must be true or false");
 const atomic = optional(
   flag,
-  "If true, one rejected write rolls back the whole batch. Defaults to false.",
+  "If true, one rejected write rolls back the whole batch. Required for `check` steps. " +
+    "Defaults to false.",
 );
 const ifAbsent = optional(flag, "Requires that the register doesn't exist.");
 const ifMatch = optional(

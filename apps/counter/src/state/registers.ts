@@ -4,6 +4,7 @@ import {
   checked,
   defineState,
   isSameData,
+  markAsGuard,
   type ReadableTable,
   rejection,
   table,
@@ -129,6 +130,7 @@ export const registers = defineState({
     }),
   },
 });
+markAsGuard(registers.commands.check);
 
 /** The input fields shared by `set` and `compareAndSet`. */
 export type Write = Omit<v.InferOutput<typeof setInput>, "expected">;

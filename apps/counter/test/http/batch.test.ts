@@ -150,3 +150,14 @@ test("atomic in the URL is rejected instead of ignored", async () => {
   const reply = await new FakeService().request("POST", "/v1/batch?atomic=true", { body });
   expect(reply).toMatchObject({ status: 400, json: { field: "atomic" } });
 });
+
+test.each([{}, { atomic: false }])("a check is refused in a batch with %j", async (options) => {
+  const service = new FakeService();
+  const writes = [hit, { type: "check", key: "k", ifAbsent: true }];
+  const reply = await service.request("POST", "/v1/batch", { body: { ...options, writes } });
+  expect(reply).toMatchObject({
+    status: 400,
+    json: { outcome: "none", step: 1, detail: expect.stringContaining("set `atomic` to true") },
+  });
+  expect((await service.request("GET", `/v1/counters/${hit.name}`)).status).toBe(404);
+});

@@ -8,6 +8,7 @@ import {
   type Data,
   type Definition,
   defineState,
+  markAsGuard,
   type ReadableTables,
   type Table,
   type WritableTables,
@@ -153,6 +154,7 @@ const rules = defineState({
     listJobs: checked(exactInput<ListOptions>(listOptions), queries.listJobs),
   },
 });
+markAsGuard(rules.commands.check);
 
 /**
  * The full state definition, including the commands and queries that are internal to this package.

@@ -7,6 +7,7 @@ import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { copyData } from "../data/plain-data.ts";
 import { Encoder } from "../data/encoder.ts";
 import type { Context } from "../definition/definition.ts";
+import { isGuard } from "../definition/guard.ts";
 import { resultOrRejection, isRejection } from "../definition/rejection.ts";
 import type { StateLimits } from "../limits.ts";
 import { type CallBatch, decodeBody, type PlainCall } from "../protocol/call.ts";
@@ -128,6 +129,10 @@ export class CommandRunner {
     for (const each of batch.calls) {
       const call = this.#check(each);
       if ("type" in call) return rejectedRun({ ...call, step: calls.length });
+      const command = this.#release.commands.get(call.path);
+      if (!batch.isAtomic && command !== undefined && isGuard(command.run)) {
+        return rejectedRun({ ...guardNeedsAtomicBatch(call.path), step: calls.length });
+      }
       calls.push(call);
     }
     if (batch.isAtomic) return this.#runAtomically(calls, progress);
@@ -285,6 +290,13 @@ export class CommandRunner {
 export function rejectedRun(rejected: Rejected): EngineRun {
   const completion = encodeCompletion(rejected);
   return { completion, revisions: 0, dependsOnRelease: dependsOnRelease(rejected) };
+}
+
+function guardNeedsAtomicBatch(path: string): Rejected {
+  const message =
+    `"${path}" can only be used in an atomic batch, because otherwise the other steps would run ` +
+    "even if it failed; set `atomic` to true";
+  return rejectedWith("QUORATE_INPUT_INVALID", message);
 }
 
 function decodeOrReject(request: Uint8Array): PlainCall | CallBatch<PlainCall> | Rejected {
