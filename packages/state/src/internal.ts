@@ -16,7 +16,8 @@ export { checkState } from "./definition/definition.ts";
 export { Decoder } from "./data/decoder.ts";
 export { bytesOf, Encoder } from "./data/encoder.ts";
 export { Hash } from "./data/hash.ts";
-export { heapBytesOf, isPlainObject } from "./data/plain-data.ts";
+export { type Data, heapBytesOf, isPlainObject, maxDataBytes } from "./data/plain-data.ts";
+export { readCompletion } from "./protocol/completion.ts";
 
 // The server side: the engine, watches and the change feed.
 export { asOwner, owningPrivateTables } from "./definition/private-tables.ts";

@@ -28,10 +28,15 @@ export type StateLimits = {
    */
   readonly maxResultBytes: number;
   /**
-   * How long to keep the result of a call that has an idempotency key, in milliseconds. Defaults to
-   * one minute.
+   * The minimum time to keep the result of a call that has an idempotency key, in milliseconds.
+   * Defaults to one minute.
    */
   readonly keyWindowMs: number;
+  /**
+   * How long to keep those results while they fit in a tenth of `maxResultBytes`, in milliseconds.
+   * Defaults to 24 hours, or to `keyWindowMs` if you set that.
+   */
+  readonly maxKeyWindowMs: number;
   /** How long a session can be idle before it expires, in milliseconds. Defaults to 10 minutes. */
   readonly sessionTimeoutMs: number;
   /**
@@ -60,7 +65,11 @@ export const stateLimitOptions: OptionTable<keyof StateLimits> = {
     ...limit,
     description: "memory limit for results saved for retries",
   },
-  keyWindowMs: { ...limit, description: "how long idempotency keys are remembered" },
+  keyWindowMs: { ...limit, description: "minimum time that idempotency keys are remembered" },
+  maxKeyWindowMs: {
+    ...limit,
+    description: "how long idempotency keys are remembered if there is room",
+  },
   sessionTimeoutMs: limit,
   maxSessions: limit,
   maxInFlight: limit,
@@ -83,6 +92,7 @@ export function resolveLimits(
     feedBytes: Math.floor(Math.min(16 * MiB, processBytes / 64)),
     maxResultBytes: Math.floor(Math.min(256 * MiB, processBytes / 16, heapBytes / 8)),
     keyWindowMs: 60_000,
+    maxKeyWindowMs: given.keyWindowMs ?? 86_400_000,
     sessionTimeoutMs: 600_000,
     maxSessions: 10_000,
     maxInFlight: 10_000,

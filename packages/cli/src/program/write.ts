@@ -145,6 +145,6 @@ function withHint(
   }
   const hint =
     `Read the data back to check, or retry with \`--idempotency-key ${idempotencyKey}\`. The ` +
-    "key expires `stateLimits.keyWindowMs` after the first attempt (one minute by default).";
+    "key lasts for at least `stateLimits.keyWindowMs` (one minute by default).";
   return copyError(cause, { outcome: "unknown", cause, hint, details: { idempotencyKey } });
 }

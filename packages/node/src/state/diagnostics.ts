@@ -15,7 +15,7 @@ export type StateDiagnostics = MachineDiagnostics<{
 /** The subset of `ReplicatedState` that the diagnostics need. */
 type Observed = {
   readonly limits: StateLimits;
-  readonly layer: { readonly rejection: QuorateError | undefined };
+  readonly layer: { readonly rejection: QuorateError | undefined; readonly keyWindowMs: number };
   readonly outdated: QuorateError | undefined;
   readonly divergence: Condition | undefined;
   readonly effects: ReadonlyMap<string, { readonly runs: number; readonly sizeBytes: number }>;
@@ -91,6 +91,10 @@ function stateMetrics(machine: Observed): MetricTable {
     quorate_results_limit_bytes: [
       "Maximum size of the results cached for retried calls",
       () => machine.limits.maxResultBytes,
+    ],
+    quorate_key_window_seconds: [
+      "How long a new idempotency key is remembered while this node is the leader",
+      () => machine.layer.keyWindowMs / 1000,
     ],
   };
 }

@@ -263,7 +263,7 @@ export class ReplicatedState implements StateMachine<Call, unknown, undefined> {
    */
   reachedLimit(): "maxStateBytes" | "maxResultBytes" | undefined {
     if (this.tables.isFull) return "maxStateBytes";
-    return this.layer.size.resultBytes >= this.limits.maxResultBytes ? "maxResultBytes" : undefined;
+    return this.layer.areResultsFull ? "maxResultBytes" : undefined;
   }
 
   /** Cancels the watches' timers. */

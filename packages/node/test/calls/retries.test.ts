@@ -1,6 +1,9 @@
 // Sessions and idempotency keys: a call takes effect once, however often it arrives. Thesis 6.3.
 import { defineState } from "@quorate/state";
+import { bytesOf } from "@quorate/state/internal";
+import { encodeBody, TABLES } from "@quorate/state/protocol";
 import { expect, test } from "vitest";
+import { hashOfRequest } from "../../src/calls/leader/request-hash.ts";
 import { add, bank, ScriptedLog } from "../support/scripted-log.ts";
 
 test("a duplicate of a pending call waits for the commit and gets the first result", async () => {
@@ -286,4 +289,78 @@ test("sessions that hold back their oldest call cannot overfill the cache withou
     await leader.call({ path: "bank.say", input: 5000 }, { requestId });
   }
   expect(leader.layer.size.resultBytes).toBeLessThan(30_000);
+});
+
+test("by default, a key is recognized for a day and then deleted", async () => {
+  const log = new ScriptedLog();
+  const leader = await log.addLeader();
+  await leader.call(add(1), { key: "k" });
+  expect(leader.layer.keyWindowMs).toBe(86_400_000);
+  await log.clock.jump(86_000_000);
+  await log.pass(1000);
+  expect(await leader.call(add(1), { key: "k" })).toMatchObject({ value: 1, replayed: true });
+  await log.clock.jump(44_000_000);
+  await log.pass(1000);
+  expect(leader.layer.size).toMatchObject({ idempotencyKeys: 0, resultBytes: 0 });
+});
+
+test("a busy leader shortens the window, and accepts as many keys as before", async () => {
+  const fill = async (limits: { keyWindowMs?: number }) => {
+    const log = new ScriptedLog();
+    const leader = await log.addLeader({ limits: { maxResultBytes: 50_000, ...limits } });
+    const windows = new Set<number>();
+    const burst = async (name: string, beganMs: number) => {
+      for (let accepted = 0; ; accepted += 1) {
+        windows.add(leader.layer.keyWindowMs);
+        const result = await leader.call(echo({ b: 1, a: 2 }), { key: name + accepted, beganMs });
+        if (result?.type !== "ok") return accepted;
+      }
+    };
+    await burst("first", 0);
+    await log.pass(100_000);
+    return { accepted: await burst("again", 100_000), windows: [...windows] };
+  };
+  const fixed = await fill({ keyWindowMs: 60_000 });
+  const adaptive = await fill({});
+  expect(fixed.windows).toEqual([60_000]);
+  expect(adaptive.windows).toEqual([86_400_000, 3_600_000, 600_000, 60_000]);
+  expect(fixed.accepted).toBeGreaterThan(100);
+  expect(adaptive.accepted).toBeGreaterThanOrEqual(fixed.accepted);
+});
+
+/** A command that accepts any input. */
+function echo(input: unknown) {
+  return { path: "bank.context", input };
+}
+
+const orders = [
+  { a: 1, b: [{ c: 2, d: 3 }] },
+  { b: [{ c: 2, d: 3 }], a: 1 },
+  { a: 1, b: [{ d: 3, c: 2 }] },
+];
+
+test.each(orders)("a new leader replays %j in any order of properties", async (input) => {
+  const log = new ScriptedLog();
+  const follower = log.add();
+  const leader = await log.addLeader();
+  const first = await leader.call(echo(input), { key: "k" });
+  await log.elect(follower);
+  const session = await follower.openSession();
+  for (const reordered of orders) {
+    const name = { key: "k", requestId: session.next() };
+    expect(await follower.call(echo(reordered), name)).toEqual({ ...first, replayed: true });
+    expect(await follower.call(echo(reordered), name)).toEqual({ ...first, replayed: true });
+  }
+  const other = await follower.call(echo({ b: [{ d: 2, c: 3 }], a: 1 }), { key: "k" });
+  expect(other).toMatchObject({ code: "QUORATE_KEY_REUSED" });
+});
+
+test("a key stores the hash of a request's exact bytes, which older releases compare", async () => {
+  const log = new ScriptedLog();
+  const leader = await log.addLeader();
+  const call = echo({ b: 1, a: 2 });
+  await leader.call(call, { key: "k" });
+  const hash = hashOfRequest({ type: "call", engine: TABLES, body: encodeBody(call), key: "k" });
+  const encoded = Buffer.from(bytesOf((writer) => writer.value(hash)));
+  expect(Buffer.from(leader.snapshot()).includes(encoded)).toBe(true);
 });

@@ -64,7 +64,10 @@ export function encodeCompletion(completion: Completion): Uint8Array {
   return bytesOf((writer) => writeCompletion(writer, completion));
 }
 
-/** Decodes a completion that was encoded by `encodeCompletion`. */
+/**
+ * Decodes a completion that was encoded by `encodeCompletion`. Trailing bytes must be ignored,
+ * because the leader may append a hash to a completion that it caches under an idempotency key.
+ */
 export function decodeCompletion(bytes: Uint8Array): Completion {
   return readCompletion(new Decoder(bytes));
 }

@@ -6,6 +6,7 @@
 // flight.
 
 import { type CachedResult, sizeOf } from "../format/cache-changes.ts";
+import { sortedHashBytesOf } from "../format/sorted-hash.ts";
 
 export type CachedKey = {
   readonly key: string;
@@ -21,13 +22,20 @@ export type CachedKey = {
 };
 
 /** The keys that share a window length, oldest first. Slots before `oldest` are empty. */
-type Queue = { readonly windowMs: number; keys: (CachedKey | undefined)[]; oldest: number };
+type Queue = {
+  readonly windowMs: number;
+  keys: (CachedKey | undefined)[];
+  oldest: number;
+  sizeBytes: number;
+};
 
 /** Bounds the expiry work done for a single batch after a long idle period. */
 const MAX_EXPIRIES = 10_000;
 
 export class KeyCache {
   sizeBytes = 0;
+  /** The part of `sizeBytes` that's taken up by sorted hashes. */
+  sortedHashBytes = 0;
   /** Every key whose window ends at or after this `elapsedMs` is guaranteed to still be cached. */
   completeSinceMs = 0;
   readonly #byKey = new Map<string, CachedKey>();
@@ -51,15 +59,25 @@ export class KeyCache {
     return this.#byKey.get(key)?.result;
   }
 
+  /** Returns the memory used by keys whose window is longer than `windowMs`. */
+  bytesKeptLongerThan(windowMs: number): number {
+    let sizeBytes = 0;
+    for (const queue of this.#queues) {
+      if (queue.windowMs > windowMs) sizeBytes += queue.sizeBytes;
+    }
+    return sizeBytes;
+  }
+
   add(kept: CachedKey): void {
     const previous = this.#byKey.get(kept.key);
     if (previous !== undefined) {
       previous.isReplaced = true;
-      this.sizeBytes -= sizeOfKey(previous);
+      this.#count(previous, this.#queueOf(previous.windowMs), -1);
     }
     this.#byKey.set(kept.key, kept);
-    this.#queueOf(kept.windowMs).keys.push(kept);
-    this.sizeBytes += sizeOfKey(kept);
+    const queue = this.#queueOf(kept.windowMs);
+    queue.keys.push(kept);
+    this.#count(kept, queue, 1);
   }
 
   expire(elapsedMs: number): void {
@@ -85,7 +103,7 @@ export class KeyCache {
       // started from a snapshot would otherwise expire more keys than its peers and diverge.
       if (kept.isReplaced) continue;
       this.#byKey.delete(kept.key);
-      this.sizeBytes -= sizeOfKey(kept);
+      this.#count(kept, queue, -1);
       this.completeSinceMs = Math.max(this.completeSinceMs, kept.keptUntilMs + 1);
       expiries += 1;
     }
@@ -95,10 +113,18 @@ export class KeyCache {
     queue.oldest = 0;
   }
 
+  /** Adds a key to the size totals, or subtracts it from them. */
+  #count(kept: CachedKey, queue: Queue, sign: 1 | -1): void {
+    const sizeBytes = sign * sizeOfKey(kept);
+    queue.sizeBytes += sizeBytes;
+    this.sizeBytes += sizeBytes;
+    this.sortedHashBytes += sign * sortedHashBytesOf(kept.result);
+  }
+
   #queueOf(windowMs: number): Queue {
     const known = this.#queues.find((queue) => queue.windowMs === windowMs);
     if (known !== undefined) return known;
-    const queue = { windowMs, keys: [], oldest: 0 };
+    const queue = { windowMs, keys: [], oldest: 0, sizeBytes: 0 };
     this.#queues = [...this.#queues, queue].toSorted((a, b) => a.windowMs - b.windowMs);
     return queue;
   }
@@ -108,6 +134,6 @@ function storedUntilMs(kept: CachedKey | undefined): number {
   return kept === undefined ? Infinity : kept.keptUntilMs + Math.floor(kept.windowMs / 2);
 }
 
-function sizeOfKey({ key, result }: CachedKey): number {
+export function sizeOfKey({ key, result }: Pick<CachedKey, "key" | "result">): number {
   return 2 * key.length + sizeOf(result);
 }

@@ -14,8 +14,12 @@ import {
   rejectedWith,
   type SessionName,
 } from "@quorate/state/protocol";
+import { sizeOfKey } from "../committed/key-cache.ts";
 import type { ResultCache, Session } from "../committed/result-cache.ts";
 import { CacheChanges, type CachedResult, sizeOf } from "../format/cache-changes.ts";
+import { sortedHashBytesOf } from "../format/sorted-hash.ts";
+import { keyWindowFor, limitedBytesOf } from "./key-window.ts";
+import { isReordered } from "./reordered-retries.ts";
 
 /** The result of looking up a call by sequence number and idempotency key. */
 export type Lookup =
@@ -65,6 +69,7 @@ export class Deduplicator {
    */
   seal(): CacheChanges {
     const sealed = this.#open;
+    if (sealed.keys.size > 0) sealed.keyWindowMs = this.#chooseKeyWindow();
     this.#open = new CacheChanges(this.#limits.keyWindowMs);
     this.#changes = [this.#open, ...this.#changes];
     return sealed;
@@ -81,7 +86,9 @@ export class Deduplicator {
     const byId = requestId === undefined ? unknownCall : this.#lookUpId(requestId, requestHash);
     if (byId.type !== "new") return byId;
     const keyed = key === undefined ? undefined : this.#findKey(key);
-    const byKey = compare(keyed, requestHash, true);
+    const isRetryInOtherOrder =
+      keyed !== undefined && keyed.requestHash !== requestHash && isReordered(keyed, request);
+    const byKey = compare(keyed, isRetryInOtherOrder ? keyed.requestHash : requestHash, true);
     if (byKey.type !== "new") return byKey;
     // The idempotency key may have expired while this call was in flight or queued, in which case
     // we can't tell whether the call is a duplicate.
@@ -113,17 +120,23 @@ export class Deduplicator {
 
   /**
    * Caches a result that was found by idempotency key under the call's sequence number as well, so
-   * that retries can still find it after the key expires.
+   * that retries can still find it after the key expires. `requestHash` is the duplicate's own
+   * hash, which differs from the first call's if its properties are in another order.
    */
-  saveDuplicate(requestId: RequestId, key: string, first: CachedResult): void {
-    this.saveById(requestId, { ...first, isByKey: true });
+  saveDuplicate(
+    requestId: RequestId,
+    key: string,
+    first: CachedResult,
+    requestHash: number = first.requestHash,
+  ): void {
+    this.saveById(requestId, { ...first, requestHash, isByKey: true });
     if (this.#open.keys.get(key) === first) return;
     this.#open.duplicates.push({ session: requestId.session, sequence: requestId.sequence, key });
   }
 
   saveByKey(key: string, result: CachedResult): void {
     this.#open.keys.set(key, result);
-    this.#open.sizeBytes += sizeOf(result);
+    this.#open.sizeBytes += sizeOf(result) - sortedHashBytesOf(result);
   }
 
   openSession(random: Random, elapsedMs: number, isForClient: boolean): Completion {
@@ -176,8 +189,18 @@ export class Deduplicator {
     return this.#open.ended.size > endedBefore;
   }
 
+  #chooseKeyWindow(): number {
+    const { keyWindowMs } = this.#limits;
+    let longLivedBytes = this.#committed.keys.bytesKeptLongerThan(keyWindowMs);
+    for (const changes of this.#changes) {
+      if (changes.keyWindowMs > keyWindowMs) longLivedBytes += keyBytesOf(changes);
+    }
+    return keyWindowFor(this.#limits, { longLivedBytes, batchBytes: keyBytesOf(this.#open) });
+  }
+
+  /** The size that counts towards `maxResultBytes`, including pending results. */
   get #sizeBytes(): number {
-    let sizeBytes = this.#committed.sizeBytes;
+    let sizeBytes = limitedBytesOf(this.#committed, this.#limits);
     for (const changes of this.#changes) sizeBytes += changes.sizeBytes;
     return sizeBytes;
   }
@@ -194,7 +217,9 @@ export class Deduplicator {
     if (requestId === undefined || requestId.sequence !== requestId.acknowledgedBelow) return false;
     // Acknowledgements don't free idempotency keys, so they won't help if those alone fill the
     // cache.
-    if (this.#committed.keys.sizeBytes >= this.#limits.maxResultBytes) return false;
+    const sessionBytes = this.#committed.sizeBytes - this.#committed.keys.sizeBytes;
+    const keyBytes = limitedBytesOf(this.#committed, this.#limits) - sessionBytes;
+    if (keyBytes >= this.#limits.maxResultBytes) return false;
     const results = this.#findSession(requestId)?.results.entries() ?? [];
     const later = results.filter(([sequence]) => sequence > requestId.sequence);
     const laterBytes = later.reduce((sum, [, result]) => sum + sizeOf(result), 0);
@@ -252,6 +277,12 @@ export class Deduplicator {
     }
     return this.#committed.keys.get(key);
   }
+}
+
+function keyBytesOf({ keys }: CacheChanges): number {
+  let sizeBytes = 0;
+  for (const [key, result] of keys) sizeBytes += sizeOfKey({ key, result });
+  return sizeBytes;
 }
 
 /** Classifies a request by comparing it with the result cached under its sequence number or key. */

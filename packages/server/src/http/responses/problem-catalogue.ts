@@ -87,7 +87,11 @@ const entries: Readonly<Record<string, Entry>> = {
   QUORATE_CLOCK_AHEAD: known(422),
   QUORATE_JOB_BLOCKED: known(409),
   QUORATE_SQL_REJECTED: known(422),
-  QUORATE_KEY_REUSED: known(422, "Use a new Idempotency-Key for each new request."),
+  QUORATE_KEY_REUSED: known(
+    422,
+    "If this is a retry, resend the original request unchanged, or read the data back to see " +
+      "whether it took effect. Unrelated requests must not share an Idempotency-Key.",
+  ),
   // Use 507 rather than 503, because retrying later won't help.
   QUORATE_STATE_FULL: known(507),
   QUORATE_RELEASE_OUTDATED: known(503),
