@@ -37,7 +37,7 @@ export function* errorCodes({ sources }: Repository): Findings {
   );
   const named = find(
     others,
-    /(?<!(?:env|variables)\[|name: )["'](QUORATE_[A-Z]+(?:_[A-Z]+)*)["']/g,
+    /(?<!(?:env|variables)\[|name: |checkPath\()["'](QUORATE_[A-Z]+(?:_[A-Z]+)*)["']/g,
   );
   // An application's state machine describes its own rejection codes, so they aren't in the
   // catalogues.
