@@ -30,7 +30,8 @@ function matcherOf(message: string): RegExp {
 
 test("every code that a source names has a page", () => {
   // Variables of the environment have the same prefix.
-  const code = /(?<!(?:env|variables)\["|name: ")(?<=")QUORATE_[A-Z]+(?:_[A-Z]+)*(?=")/g;
+  const code =
+    /(?<!(?:env|variables)\["|name: "|checkPath\(")(?<=")QUORATE_[A-Z]+(?:_[A-Z]+)*(?=")/g;
   const named = sourcesWith(/"QUORATE_/)
     .filter(({ path }) => path !== "packages/better-sqlite3/src/variables.ts")
     .flatMap(({ text }) => text.match(code) ?? []);
