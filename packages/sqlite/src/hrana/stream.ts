@@ -2,6 +2,7 @@
 
 import { codeOf, type Outcome, QuorateError } from "@quorate/contracts";
 import type { StatementRouter } from "../calls/statement-router.ts";
+import { KyselyGuard } from "../sessions/kysely-guard.ts";
 import { bind } from "../sessions/parameters.ts";
 import { splitScript } from "../sessions/script.ts";
 import { Session } from "../sessions/session.ts";
@@ -24,6 +25,8 @@ import { ResponseSizeBudget } from "./size-budget.ts";
 const MAX_STORED_STRINGS = 256;
 /** The maximum combined length of all stored strings, in characters. */
 const MAX_STORED_LENGTH = 1024 * 1024;
+/** A client opens a new stream for each statement, so a database's streams share one guard. */
+const kyselyGuards = new WeakMap<StatementRouter, KyselyGuard>();
 
 /**
  * Identifies who sent a request. A stream can only be resumed by the same caller with the same
@@ -41,6 +44,7 @@ export class Stream {
   readonly #router: StatementRouter;
   readonly #session: Session;
   readonly #mayWrite: boolean;
+  readonly #kyselyGuard: KyselyGuard;
   readonly #stored = new Map<number, string>();
   readonly #connection = new AbortController();
 
@@ -54,6 +58,8 @@ export class Stream {
     });
     this.#router = router;
     this.#mayWrite = mayWrite;
+    this.#kyselyGuard = kyselyGuards.get(router) ?? new KyselyGuard();
+    kyselyGuards.set(router, this.#kyselyGuard);
   }
 
   get isClosed(): boolean {
@@ -121,6 +127,8 @@ export class Stream {
     switch (request.type) {
       case "execute": {
         const statement = this.#statementOf(request.stmt);
+        if (session.isInTransaction) this.#kyselyGuard.noteInTransaction(statement);
+        else if (this.#mayWrite) this.#kyselyGuard.checkOutsideTransaction(statement);
         const result = await session.execute(statement);
         if (request.stmt.want_rows) room.take([result], this.#outcomeOf([statement]));
         return { result: encodeResult(result, request.stmt.want_rows) };
@@ -153,6 +161,8 @@ export class Stream {
     const steps = hranaSteps.map(({ condition, stmt }) => {
       return { condition: condition ?? undefined, statement: this.#statementOf(stmt) };
     });
+    // Clients send a transaction's statements as batches, to make each one conditional on `begin`.
+    for (const { statement } of steps) this.#kyselyGuard.noteInTransaction(statement);
     const completions = await runBatch(this.#session, steps);
     const wanted = completions.flatMap((completion, at) => {
       return completion.type === "ok" && hranaSteps[at]?.stmt.want_rows ? [completion.result] : [];

@@ -3,10 +3,10 @@
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { StatementRouter } from "../calls/statement-router.ts";
+import { KyselyGuard } from "../sessions/kysely-guard.ts";
 import { type AtomicMode, Session } from "../sessions/session.ts";
 import { type Statement } from "../sql/statement.ts";
 import { clientClosed, rethrow, rethrowOfBatch } from "./errors.ts";
-import { KyselyGuard } from "./kysely-guard.ts";
 import { LibsqlResultSet } from "./result-set.ts";
 import { statementOf, statementsOf } from "./statements.ts";
 import { LibsqlTransaction } from "./transaction.ts";
@@ -42,7 +42,11 @@ export class LibsqlClient implements Client {
   async execute(statement: InStatement, args?: InArgs): Promise<ResultSet> {
     this.#checkOpen();
     const bound = statementOf(statement, args);
-    this.#kyselyGuard.checkOutsideTransaction(bound);
+    try {
+      this.#kyselyGuard.checkOutsideTransaction(bound);
+    } catch (error) {
+      rethrow(error);
+    }
     const result = await this.#session.execute(bound).catch(rethrow);
     return new LibsqlResultSet(result, this.#intMode);
   }

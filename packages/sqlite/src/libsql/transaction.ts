@@ -4,7 +4,7 @@
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { Session } from "../sessions/session.ts";
 import { rethrowOfBatch, rethrowOfTransaction, transactionClosed } from "./errors.ts";
-import type { KyselyGuard } from "./kysely-guard.ts";
+import type { KyselyGuard } from "../sessions/kysely-guard.ts";
 import { LibsqlResultSet } from "./result-set.ts";
 import { statementOf, statementsOf } from "./statements.ts";
 import type { InArgs, InStatement, IntMode, ResultSet, Transaction } from "./types.ts";

@@ -6,6 +6,7 @@ import { type Migration, Migrator } from "kysely/migration";
 import { describe, expect, it } from "vitest";
 import type { Database } from "../../src/database.ts";
 import { libsql } from "../../src/libsql/index.ts";
+import { HranaService } from "../support/hrana-service.ts";
 import { VirtualCluster } from "../support/virtual-cluster.ts";
 
 type Tables = { stock: { id: Generated<number>; item: string; n: number } };
@@ -102,6 +103,22 @@ describe("Kysely", () => {
     expect(results).toMatchObject([{ error }, { error }]);
     const stock = cluster.leader.sql`select name from sqlite_schema where name = 'stock'`;
     expect(await cluster.settle(stock)).toEqual([]);
+  });
+
+  it("only runs a remote migrator if it uses a transaction", async () => {
+    const cluster = await VirtualCluster.start();
+    const service = await HranaService.start(cluster.follower);
+    const migratorWith = (Dialect: typeof LibsqlDialect) => {
+      const client = service.client("write") as never; // the dialect has its own copy of the types
+      return new Migrator({ db: new Kysely({ dialect: new Dialect({ client }) }), provider });
+    };
+
+    const refused = await cluster.settle(migratorWith(LibsqlDialect).migrateToLatest());
+    const accepted = await cluster.settle(migratorWith(ClusterDialect).migrateToLatest());
+
+    expect(refused.error).toMatchObject({ message: expect.stringContaining("ClusterDialect") });
+    expect(accepted).toMatchObject({ results: [{ status: "Success" }, { status: "Success" }] });
+    expect(await cluster.settle(migratorWith(LibsqlDialect).getMigrations())).toHaveLength(2);
   });
 
   it("lists the migrations outside a transaction", async () => {

@@ -7,7 +7,6 @@
 
 import { QuorateError } from "@quorate/contracts";
 import type { Statement } from "../sql/statement.ts";
-import { LibsqlError } from "./errors.ts";
 
 const LOCK_QUERY = /^select "id" from \S+ where "id" = \?$/;
 const LOCK_ID = "migration_lock";
@@ -32,13 +31,11 @@ export class KyselyGuard {
   }
 }
 
-function unsafeMigrator(): LibsqlError {
+function unsafeMigrator(): QuorateError {
   const message =
     "Kysely's migrator isn't using a transaction, so several nodes could run the same migration";
   const hint =
     "use the `ClusterDialect` from docs/sqlite/tools.md, whose adapter sets " +
     "`supportsTransactionalDdl`, and don't set `disableTransactions`";
-  return new LibsqlError(
-    new QuorateError({ code: "QUORATE_ARGUMENT_INVALID", message, hint, outcome: "none" }),
-  );
+  return new QuorateError({ code: "QUORATE_ARGUMENT_INVALID", message, hint, outcome: "none" });
 }
