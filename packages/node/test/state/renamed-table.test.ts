@@ -108,11 +108,40 @@ test("a release that replaced a table on purpose can be rolled back", async () =
   expect(cluster.problems).toEqual([]);
 });
 
-test("a table that becomes empty, or is added later, doesn't replace an abandoned one", async () => {
-  await fill("seats", ["seats", "queue"]);
-  await fill("queue", ["queue"]);
-  const node = await run(["queue", "users"]);
-  await cluster.settle(node.call.shop.clear("queue"));
+test.each([
+  { way: "adds the new table first", steps: [["seats", "users", "bookings"]] },
+  { way: "removes the old table first", steps: [["users"]] },
+  {
+    way: "was rolled back before",
+    steps: [
+      ["seats", "users", "bookings"],
+      ["seats", "users"],
+    ],
+  },
+])("a rename that $way is refused too", async ({ steps }) => {
+  await fill("seats", ["seats", "users"]);
+  for (const names of steps) await fill("users", names);
+  const node = await run(["users", "bookings"]);
+  await expect(cluster.settle(node.call.shop.fill("bookings"))).rejects.toMatchObject(refusal);
+});
+
+test("a dropped table stays abandoned after its step has been removed", async () => {
+  await fill("seats", ["seats", "users"]);
+  const dropping = await run(["users", "bookings"], "seats");
+  await cluster.settle(dropping.call.shop.fill("users"));
+  await dropping.close();
+  await fill("bookings", ["users", "bookings"]);
+  expect(cluster.problems).toEqual([]);
+});
+
+test("a newer table that has been used doesn't look like a rename once it's empty", async () => {
+  await fill("seats", ["seats"]);
+  const both = await run(["seats", "queue"]);
+  await cluster.settle(both.call.shop.fill("seats"));
+  await cluster.settle(both.call.shop.fill("queue"));
+  await cluster.settle(both.call.shop.clear("queue"));
+  await both.close();
+  const node = await run(["queue"]);
   expect(await cluster.settle(node.read.shop.has("queue"))).toBe(false);
   // Only the abandoned record counts, and not the stored table names.
   expect(node.machine.tables.size.keys).toBe(1);

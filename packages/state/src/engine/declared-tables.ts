@@ -2,8 +2,9 @@
 // empty table.
 //
 // The records alone can't show this, because a rollback also leaves an undeclared table next to
-// tables that may be empty. So each release stores its table names along with its first write. A
-// rename is then a table that no release has had before, replacing one that the last release had.
+// tables that may be empty. So each release stores notes on its tables along with its first write. A
+// rename is then an undeclared table with records next to a *newer* one that has never had any,
+// however many releases or rollbacks came in between.
 
 import { QuorateError } from "@quorate/contracts";
 import { decodeValue } from "../data/decoder.ts";
@@ -20,12 +21,17 @@ import { progressTable } from "./step-history.ts";
 /** The record's key in the progress table. It can't clash with a step, whose name has a dot. */
 const KEY = "tables";
 
-type Declared = {
-  /** The tables of the last release that wrote anything, sorted by name. */
-  readonly current: readonly string[];
-  /** The tables that only earlier releases declared. */
-  readonly earlier: readonly string[];
+type TableNote = {
+  readonly name: string;
+  /** Tables that were first declared by a later release have a higher number. */
+  readonly rank: number;
+  /** True once the table has had a record. */
+  readonly isUsed: boolean;
+  /** True if a release has had a step that drops the table, and none has declared it since. */
+  readonly isDropped: boolean;
 };
+
+type Write = { readonly table: { readonly name: string }; readonly record: unknown };
 
 export type Rename = { readonly from: string; readonly to: string };
 
@@ -34,19 +40,46 @@ export function declarationBytes(store: RecordStore): number {
   return store.table(progressTable).get(KEY)?.sizeBytes ?? 0;
 }
 
-/** Returns the record to store in the progress table, unless the stored one is up to date. */
-export function declarationOf(release: Release, store: RecordStore): StoredRecord | undefined {
-  const stored = declaredIn(store) ?? { current: [], earlier: [] };
-  const current = [...new Set(release.tables.values())].toSorted();
-  if (JSON.stringify(current) === JSON.stringify(stored.current)) return undefined;
-  const dropped = Array.from(release.steps.values(), ({ table }) => table);
-  const known = new Set([...stored.earlier, ...stored.current, ...dropped]);
-  const earlier = [...known].filter((name) => !current.includes(name));
-  // The step history, including in older versions of Quorate, ignores a drop that isn't breaking.
-  const value = encodeValue({ isBreaking: false, isDrop: true, current, earlier }).slice();
-  const sizeBytes = recordSize(KEY, value.length, false);
-  const checksum = recordChecksum(progressTable, KEY, value, undefined);
-  return { key: KEY, value, deadlineMs: undefined, sizeBytes, checksum };
+/** Keeps the stored notes up to date while this node is the leader. */
+export class TableDeclarer {
+  #notes: readonly TableNote[];
+  #isStored: boolean;
+  #unused: ReadonlySet<string>;
+  /** The notes that the running call has written, if it has changed them. */
+  #written: readonly TableNote[] | undefined;
+
+  constructor(release: Release, store: RecordStore) {
+    this.#notes = notesOf(release, store);
+    this.#isStored = JSON.stringify(this.#notes) === JSON.stringify(storedNotesIn(store) ?? []);
+    this.#unused = unusedIn(this.#notes);
+  }
+
+  /** Returns the record to store along with a call's writes, unless the stored one is current. */
+  recordFor(writes: readonly Write[]): StoredRecord | undefined {
+    this.#written = undefined;
+    const isFirstUse = ({ table, record }: Write) =>
+      record !== undefined && this.#unused.has(table.name);
+    if (this.#isStored && !writes.some(isFirstUse)) return undefined;
+    const used = new Set(writes.filter(isFirstUse).map(({ table }) => table.name));
+    const tables = this.#notes.map((note) => ({
+      ...note,
+      isUsed: note.isUsed || used.has(note.name),
+    }));
+    this.#written = tables;
+    // The step history, including in older versions of Quorate, ignores a drop that isn't breaking.
+    const value = encodeValue({ isBreaking: false, isDrop: true, tables }).slice();
+    const sizeBytes = recordSize(KEY, value.length, false);
+    const checksum = recordChecksum(progressTable, KEY, value, undefined);
+    return { key: KEY, value, deadlineMs: undefined, sizeBytes, checksum };
+  }
+
+  /** Must be called if the writes that were last passed to `recordFor` are kept. */
+  onKept(): void {
+    if (this.#written === undefined) return;
+    this.#notes = this.#written;
+    this.#unused = unusedIn(this.#notes);
+    this.#isStored = true;
+  }
 }
 
 /**
@@ -54,14 +87,15 @@ export function declarationOf(release: Release, store: RecordStore): StoredRecor
  * The result only changes when the progress table does.
  */
 export function possibleRenames(release: Release, store: RecordStore): Rename[] {
-  const stored = declaredIn(store);
+  const stored = storedNotesIn(store);
   const renames = [...release.tables].flatMap(([path, to]) => {
-    // Without stored names, the only evidence is a key in `tables` that differs from its table's
-    // name. Any other undeclared table counts as abandoned.
+    // Without notes, the only evidence is a key in `tables` that differs from its table's name. Any
+    // other undeclared table counts as abandoned.
     const key = path.slice(path.indexOf(".") + 1);
     if (stored === undefined) return [key, path].map((from) => ({ from, to }));
-    if (stored.current.includes(to) || stored.earlier.includes(to)) return [];
-    return stored.current.map((from) => ({ from, to }));
+    const { rank = Infinity, isUsed = false } = stored.find(({ name }) => name === to) ?? {};
+    const older = isUsed ? [] : stored.filter((note) => note.rank < rank && !note.isDropped);
+    return older.map(({ name: from }) => ({ from, to }));
   });
   return renames.filter(({ from }) => !release.knownTables.has(from));
 }
@@ -78,7 +112,31 @@ export function tableRenamed({ from, to }: Rename): QuorateError {
   });
 }
 
-function declaredIn(store: RecordStore): Declared | undefined {
+/** Returns the stored notes, updated for a release. */
+function notesOf(release: Release, store: RecordStore): readonly TableNote[] {
+  const stored = new Map(storedNotesIn(store)?.map((note) => [note.name, note]));
+  const declared = new Set(release.tables.values());
+  const nextRank = 1 + Math.max(0, ...Array.from(stored.values(), ({ rank }) => rank));
+  const names = new Set([...stored.keys(), ...release.knownTables]);
+  return [...names].toSorted().map((name) => {
+    const note = stored.get(name);
+    const isDeclared = declared.has(name);
+    return {
+      name,
+      // A table that we only know from its drop step is older than all the others.
+      rank: note?.rank ?? (isDeclared ? nextRank : 0),
+      isUsed: note?.isUsed === true || store.table(name).size > 0,
+      isDropped: !isDeclared && (note?.isDropped === true || release.knownTables.has(name)),
+    };
+  });
+}
+
+function unusedIn(notes: readonly TableNote[]): ReadonlySet<string> {
+  return new Set(notes.filter(({ isUsed }) => !isUsed).map(({ name }) => name));
+}
+
+function storedNotesIn(store: RecordStore): readonly TableNote[] | undefined {
   const record = store.table(progressTable).get(KEY);
-  return record && (decodeValue(record.value) as Declared); // written by `declarationOf`
+  // The cast is safe because only `TableDeclarer` writes this record.
+  return record && (decodeValue(record.value) as { readonly tables: readonly TableNote[] }).tables;
 }

@@ -10,7 +10,7 @@
 
 import { Encoder } from "../data/encoder.ts";
 import type { Checksum, RecordStore, StoredRecord } from "../store/record-store.ts";
-import { declarationBytes } from "./declared-tables.ts";
+import { declarationBytes, type TableDeclarer } from "./declared-tables.ts";
 import { writeItem, writeTrailer } from "./effects.ts";
 import { PendingTable, type PendingWrite } from "./pending-table.ts";
 import { progressTable } from "./step-history.ts";
@@ -50,8 +50,7 @@ export class PendingState {
    * deadline.
    */
   #dueMs: number | undefined;
-  /** The release's table names, until a call that writes them has been kept. */
-  #declaration: StoredRecord | undefined;
+  #declarer: TableDeclarer | undefined;
 
   constructor(store: RecordStore) {
     this.#store = store;
@@ -79,11 +78,11 @@ export class PendingState {
   }
 
   /**
-   * Stores the release's table names along with the next call that writes anything, so that they
+   * Stores the notes on the release's tables along with calls that write anyway, so that they
    * don't use up a revision. They don't count towards any limit.
    */
-  declareTables(declaration: StoredRecord | undefined): void {
-    this.#declaration = declaration;
+  declareTables(declarer: TableDeclarer): void {
+    this.#declarer = declarer;
   }
 
   /** Writes a key as part of the running call, or deletes it if `record` is undefined. */
@@ -121,13 +120,14 @@ export class PendingState {
     if (this.#callWrites.length === 0) return 0;
     writeItem(this.#effects, revision, this.#callWrites);
     const writeBytes = this.#effects.length - this.#effectBytesBeforeCall;
-    if (this.#declaration !== undefined) this.#addDeclaration(this.#declaration, revision);
+    const declaration = this.#declarer?.recordFor(this.#callWrites);
+    if (declaration !== undefined) this.#addDeclaration(declaration, revision);
     return writeBytes;
   }
 
   /** Finishes the running call and adds its writes to the next batch. */
   keepCall(): void {
-    if (this.#callWrites.length > 0) this.#declaration = undefined;
+    if (this.#callWrites.length > 0) this.#declarer?.onKept();
     for (const write of this.#callWrites) {
       write.before = undefined;
       this.#unsealed.push(write);

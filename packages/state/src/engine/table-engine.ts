@@ -14,9 +14,9 @@ import { CommandRunner, rejectedRun, type RunnerOptions } from "./command-runner
 import { CommittedTables } from "./committed-tables.ts";
 import {
   declarationBytes,
-  declarationOf,
   possibleRenames,
   type Rename,
+  TableDeclarer,
   tableRenamed,
 } from "./declared-tables.ts";
 import { describeChecksum } from "./effects.ts";
@@ -122,7 +122,7 @@ export class TableEngine implements Engine<Call> {
     }
     const pending = this.#pending;
     if (this.#options.storesTableNames === true && !this.#hasDeclaredTables) {
-      pending.declareTables(declarationOf(this.#release, this.#committed.store));
+      pending.declareTables(new TableDeclarer(this.#release, this.#committed.store));
       this.#hasDeclaredTables = true;
     }
     return this.#around(() => this.#runner.run(request, pending, context));
