@@ -22,6 +22,8 @@ test.each([
   ["'data'", "quote"],
   ["data ", "whitespace"],
   ["~/data", '"~'],
+  ["$HOME/data", "a variable"],
+  ["%APPDATA%/data", "a variable"],
 ])("the path %j is refused before anything is created", async (path, cause) => {
   await expect(startWith({ data: path })).rejects.toThrow(cause);
   await expect(startWith({ archive: path, archiveKey: "none" })).rejects.toThrow(cause);

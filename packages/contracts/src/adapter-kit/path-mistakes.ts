@@ -22,12 +22,18 @@ const MISTAKES = [
     pattern: /^["'`‘’“”]|["”]$/,
     problem: "starts or ends with a quote",
     culprit: "surrounding quotes",
-    fix: "remove the quotes, which `docker run --env-file` and cmd.exe keep as part of the value",
+    fix: "remove the quotes, which Docker's env files and cmd.exe keep as part of the value",
   },
   {
     pattern: /^~/,
     problem: 'starts with "~", which only a shell can expand',
     culprit: 'a leading "~"',
+    fix: "write out the full path",
+  },
+  {
+    pattern: /^(\$[\w{]|%\w+%)/,
+    problem: "starts with a variable, which only a shell can expand",
+    culprit: "a variable at the start",
     fix: "write out the full path",
   },
 ];
