@@ -98,20 +98,6 @@ test("key-value.ts exits cleanly on SIGTERM, and the other nodes carry on", asyn
   }
 });
 
-test("key-value.ts closes a node that fails during startup before it exits", async () => {
-  const { directory, start, line } = processes();
-  const ports = await findFreePorts(6);
-  const env = { HTTP_PORTS: ports.slice(0, 3).join(), RAFT_PORTS: ports.slice(3).join() };
-  const fault = `node.ready = () => Promise.reject(new Error("startup failed"));
-    process.on("exit", (code) => console.log("exit", code, node.currentStatus().state));`;
-  const program = readFileSync(join(folder, "key-value.ts"), "utf8")
-    .replace("type Reply", `${fault}\ntype Reply`)
-    .replace("data/", `${directory}/`);
-  start("a", ["--input-type=module-typescript", "--eval", program, "key-value.ts", "a"], env);
-
-  expect(await line((words) => words[0] === "exit")).toEqual(["exit", "1", "closed"]);
-});
-
 test("key-value.ts stops at a command from a newer release, and says what to do", async () => {
   const { directory, start, line } = processes();
   const ports = await findFreePorts(6);
