@@ -97,12 +97,13 @@ test("closing the node while it waits doesn't hide the failure", async () => {
   expect(await events).toContainEqual(expect.objectContaining({ type: "failed" }));
 });
 
-test.each([
-  { trouble: "hangs", act: () => cluster.clock.run(10_000) },
-  { trouble: "fails", act: (disk: PromiseWithResolvers<void>) => disk.reject(new Error("EIO")) },
-])("if the write $trouble, the failure says to move the directory aside", async ({ act }) => {
-  const { disk, heard } = await startCopy({ restarted: true });
-  await act(disk);
-  await cluster.clock.run(10);
-  expect(heard).toContainEqual(expect.stringMatching(/^event: .*outdated.*couldn't be marked/));
-});
+test.each(["hangs", "fails"])(
+  "if the write %s, the failure says to move the directory aside",
+  async (trouble) => {
+    const { disk, heard } = await startCopy({ restarted: true });
+    if (trouble === "hangs") await cluster.clock.run(10_000);
+    else disk.reject(new Error("EIO"));
+    await cluster.clock.run(10);
+    expect(heard).toContainEqual(expect.stringMatching(/^event: .*outdated.*couldn't be marked/));
+  },
+);

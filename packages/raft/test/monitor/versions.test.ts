@@ -60,7 +60,7 @@ test("a new node that uses `peers` doesn't report any version until it has joine
   expect(versionsOn(newcomer.raft)).toEqual([undefined]);
 
   await fleet.ready([newcomer]);
-  expect(versionsOn(newcomer.raft).toSorted()).toEqual(["1", "1", "1", "2"]);
+  expect(versionsOn(newcomer.raft).map(String).toSorted()).toEqual(["1", "1", "1", "2"]);
 });
 
 test("a restarted node doesn't report versions until it has met a leader", async () => {
