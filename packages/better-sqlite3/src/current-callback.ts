@@ -9,12 +9,16 @@ const nextTick = process.nextTick.bind(process);
 
 let callbackId = 0;
 let isEndScheduled = false;
-
-// After an uncaught exception, Node.js can run the next callback before any pending ticks.
-process.on("uncaughtExceptionMonitor", endCallback);
+let isMonitoring = false;
 
 /** Returns a number that changes before this thread starts its next event loop callback. */
 export function currentCallbackId(): number {
+  if (!isMonitoring) {
+    isMonitoring = true;
+    // After an uncaught exception, Node.js can run the next callback before any pending ticks. We
+    // add this listener on first use, because an import must leave the process unchanged.
+    process.on("uncaughtExceptionMonitor", endCallback);
+  }
   if (!isEndScheduled) {
     isEndScheduled = true;
     // A tick that's scheduled by a microtask runs after all the other microtasks, so the callback
