@@ -33,13 +33,14 @@ describe("a cluster of two builds", () => {
       onWrite: (fields) => ({ ...fields, priority: 7, hints: ["later"] }),
     });
     await search({
-      seeds: seedsOf(10),
+      // Only about one run in five includes a rollback.
+      seeds: seedsOf(30),
       run: (seed) => simulate({ seed, faults: "all", builds: [first, later], ...registers() }),
       expectGoals: (results) => {
-        expect(sumOf(results, ({ faults }) => faults.upgrade)).toBeGreaterThan(10);
+        expect(sumOf(results, ({ faults }) => faults.upgrade)).toBeGreaterThan(30);
         expect(sumOf(results, ({ reached }) => reached.rollbacks)).toBeGreaterThan(0);
         expect(sumOf(results, ({ reached }) => reached.mixedElections)).toBeGreaterThan(0);
-        expect(sumOf(results, ({ reached }) => reached.mixedCommits)).toBeGreaterThan(10);
+        expect(sumOf(results, ({ reached }) => reached.mixedCommits)).toBeGreaterThan(30);
       },
     });
   });
