@@ -46,9 +46,9 @@ export function clientRoutes(handler: RequestHandler, clock: Clock): Hono {
   const streams = new WatchStreams(handler, clock);
   return new Hono().post(
     clientPath,
-    // Writes and leadership transfers require a higher role, which `checkRole` enforces once the
-    // body has been decoded.
-    requireRole("read"),
+    // Everything but a status request needs a higher role, which is checked once the body has been
+    // decoded.
+    requireRole("monitor"),
     operation({
       summary: "Send a request using the @quorate/client binary protocol",
       body: contentType,
@@ -76,11 +76,13 @@ export async function handleClientRequest(
   };
   switch (request.type) {
     case "open": {
+      caller.require("read");
       const stream = endingWithRequest(c, streams.open(request, sender));
       const response = c.body(stream, 200, { ...headersOf(handler), ...streamHeaders });
       return observedResponse(response, { mustEnd: () => caller.refresh() !== undefined });
     }
     case "change": {
+      caller.require("read");
       const isDone = streams.change(request, sender);
       return c.body(Uint8Array.of(Number(isDone)), 200, headersOf(handler));
     }

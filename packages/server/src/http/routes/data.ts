@@ -7,7 +7,8 @@ import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
 import { Hono } from "hono";
 import * as v from "valibot";
-import { type Permissions, tableActions } from "../../access/authorization.ts";
+import type { Caller } from "../../access/access-control.ts";
+import { tableActions } from "../../access/authorization.ts";
 import { roles } from "../../access/rules.ts";
 import { scopeOf } from "../context.ts";
 import { requireRole } from "../middleware/roles.ts";
@@ -44,19 +45,20 @@ export function dataRoutes({ machine }: Node): Hono {
 
   app.get(
     "/v1/data",
+    requireRole("monitor"),
     operation({
       summary: "List the data that this client can view in the dashboard",
       responses: { 200: contentsSchema },
     }),
     async (c) => {
       const { caller } = scopeOf(c);
-      const allowed = await Promise.all(tables.map((name) => mayRead(name, caller.permissions)));
+      const allowed = await Promise.all(tables.map((name) => mayRead(name, caller)));
       const visible = tables.filter((_name, position) => allowed[position]);
       const contents: v.InferOutput<typeof contentsSchema> = {
-        role: roles.findLast((role) => caller.hasRole(role)) ?? "read",
+        role: roles.findLast((role) => caller.hasRole(role)) ?? "monitor",
         tables: visible,
         hiddenTables: tables.length - visible.length,
-        locks: nameOfLocks,
+        locks: caller.hasRole("read") ? nameOfLocks : undefined,
         hasDatabase: database !== undefined,
       };
       return sendJson(c, contents);
@@ -84,9 +86,10 @@ export function dataRoutes({ machine }: Node): Hono {
   return app;
 }
 
-async function mayRead(table: string, permissions: Permissions | undefined): Promise<boolean> {
+async function mayRead(table: string, caller: Caller): Promise<boolean> {
   try {
-    await permissions?.require(tableActions(table));
+    caller.require("read");
+    await caller.permissions?.require(tableActions(table));
     return true;
   } catch (error) {
     const code = codeOf(error);

@@ -2,6 +2,7 @@
 // events.
 
 import { Hono } from "hono";
+import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 import { lastEventIdOf } from "../requests/parameters.ts";
 import { flag, optional } from "../requests/schemas.ts";
@@ -14,6 +15,7 @@ import { endingWithRequest } from "../streams/observed-bodies.ts";
 export function eventRoutes(feed: EventFeed): Hono {
   return new Hono().get(
     "/v1/events",
+    requireRole("monitor"),
     operation({
       summary: "Stream this node's recent events, followed by new ones",
       kind: "watch",

@@ -9,6 +9,7 @@ import type { State } from "@quorate/state";
 import { type Context, Hono } from "hono";
 import * as v from "valibot";
 import { memberIdOf } from "../../node/status-report.ts";
+import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 import { validateQuery } from "../requests/validators.ts";
 import { requestError } from "../responses/problem.ts";
@@ -48,6 +49,7 @@ export function memberReportRoutes(parts: Parts): Hono {
   return new Hono()
     .get(
       "/v1/status/members/:id",
+      requireRole("monitor"),
       operation({
         summary: "Get a member's view of the cluster, through any node",
         responses: { 200: statusSchema },
@@ -57,6 +59,7 @@ export function memberReportRoutes(parts: Parts): Hono {
     )
     .get(
       "/v1/status/members/:id/diagnostics",
+      requireRole("monitor"),
       operation({
         summary: "Get a member's recent events and metrics, through any node",
         responses: { 200: diagnosticsSchema },

@@ -6,6 +6,7 @@
 import { getHeapStatistics } from "node:v8";
 import { type MetricTable, metricsOf, type MetricValues, type MonitoredNode } from "@quorate/raft";
 import { Hono } from "hono";
+import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 
 const processMetrics: MetricTable = {
@@ -32,6 +33,7 @@ const headers = {
 export function metricsRoutes(node: MonitoredNode, ownMetrics: MetricTable): Hono {
   return new Hono().get(
     "/metrics",
+    requireRole("monitor"),
     operation({ summary: "Get Prometheus metrics", responses: { 200: "text/plain" } }),
     (c) => c.body(scrapeMetrics(node, ownMetrics), 200, headers),
   );

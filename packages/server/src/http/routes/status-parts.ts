@@ -7,6 +7,7 @@ import type { State } from "@quorate/state";
 import { Hono } from "hono";
 import * as v from "valibot";
 import type { LastMinute } from "../../node/last-minute.ts";
+import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 import { whole } from "../responses/schemas.ts";
 import { sendJson } from "../responses/success.ts";
@@ -52,6 +53,7 @@ export function statusPartRoutes(
   return new Hono()
     .get(
       "/v1/status/leader",
+      requireRole("monitor"),
       operation({
         summary: "Get the leader's view of the cluster, or null if no leader responds",
         responses: { 200: leaderSchema },
@@ -65,6 +67,7 @@ export function statusPartRoutes(
     )
     .get(
       "/v1/status/minute",
+      requireRole("monitor"),
       operation({
         summary: "Get this node's view of the cluster over the last minute",
         responses: { 200: minuteSchema },

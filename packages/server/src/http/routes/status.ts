@@ -18,6 +18,7 @@ import { joinLines } from "@quorate/raft/internal";
 import { Hono } from "hono";
 import * as v from "valibot";
 import { catchUp } from "../../node/catch-up.ts";
+import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 import { flag, optional } from "../requests/schemas.ts";
 import { validateQuery } from "../requests/validators.ts";
@@ -216,6 +217,7 @@ export const statusSchema: v.GenericSchema = v.object({
 export function statusRoutes(service: Service): Hono {
   return new Hono().get(
     "/v1/status",
+    requireRole("monitor"),
     operation({ summary: "Get this node's view of the cluster", responses: { 200: statusSchema } }),
     validateQuery(statusQuery),
     async (c) => {

@@ -4,6 +4,7 @@
 import { Hono } from "hono";
 import * as v from "valibot";
 import { type DiskUsage, measureDisk } from "../../node/disk-usage.ts";
+import { requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 import { whole } from "../responses/schemas.ts";
 import { sendJson } from "../responses/success.ts";
@@ -28,6 +29,7 @@ export function usageRoutes({ node }: Service): Hono {
 
   return new Hono().get(
     "/v1/status/usage",
+    requireRole("monitor"),
     operation({
       summary: "Get this node's disk and quota usage",
       responses: { 200: usageSchema },
