@@ -62,6 +62,13 @@ browserTest("the page names the role that SQL needs, and the days of certificate
   await page.getByText(/peer12 days left.*httpexpired/).waitFor();
 });
 
+browserTest("a monitor is offered no data, and a link to some explains why", async () => {
+  const page = await open("tables", "monitor");
+  await page.getByText("Your token has the monitor role").waitFor();
+  const links = page.getByRole("navigation", { name: "Views" }).getByRole("link");
+  expect(await links.allInnerTexts()).toEqual(["Cluster", "Node"]);
+});
+
 browserTest("a table that's named after its definition doesn't repeat the name", async () => {
   const page = await open("tables", "read");
   const buttons = page.getByRole("group", { name: "Tables" }).getByRole("button");

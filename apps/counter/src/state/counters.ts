@@ -20,6 +20,7 @@ const addInput = fields({ name: recordName, ...addFields });
  */
 export const counters = defineState({
   tables: { counters: table<number>("counters") },
+  publishedTables: ["counters"],
   commands: {
     /**
      * Adds to a counter and returns its new value. `ttlMs` only applies if this call creates the

@@ -63,6 +63,7 @@ const checkInput = fields({ key: recordName, expected: expectedRevision, value: 
  */
 export const registers = defineState({
   tables: { registers: table<Register>("registers") },
+  publishedTables: ["registers"],
   commands: {
     /** Sets a register, which expires after `ttlMs`. Omitting `ttlMs` clears any existing TTL. */
     set: checked(setInput, ({ registers: all }, change, { revision }) => {

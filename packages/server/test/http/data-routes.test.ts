@@ -23,8 +23,8 @@ test("the contents name the tables and the locks of any state, and the role", as
   expect(await send(service, "write", "/v1/data")).toEqual({
     status: 200,
     role: "write",
-    tables: ["shop.stock", "shop.secrets"],
-    hiddenTables: 0,
+    tables: ["shop.stock"],
+    hiddenTables: 1,
     locks: "leases",
     hasDatabase: false,
   });

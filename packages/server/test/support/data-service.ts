@@ -9,6 +9,7 @@ import { hashToken, serve, type ServeOptions } from "../../src/index.ts";
 
 const shop = defineState({
   tables: { stock: table<number>("stock"), secrets: table<string>("secrets") },
+  publishedTables: ["stock"],
   commands: {
     set: ({ stock }, counts: Record<string, number>) => {
       for (const [item, count] of Object.entries(counts)) stock.set(item, count);

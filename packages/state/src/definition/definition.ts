@@ -106,6 +106,11 @@ export type Definition<
   /** The commands that a service only allows callers with the `admin` role to run. */
   readonly adminCommands: readonly string[];
   /**
+   * The keys in `tables` whose rows and change feeds a service shows to callers with the `read`
+   * role. The other tables require `admin`.
+   */
+  readonly publishedTables?: readonly string[];
+  /**
    * Set by `@quorate/locks` so that its locks and jobs show up in metrics, the dashboard and the
    * CLI.
    *
@@ -138,6 +143,9 @@ type NotOneDefinition = {
  * than once, although only one run takes effect, so it must not have side effects outside its
  * tables. It's free to read the clock and use random numbers. If it throws or returns a rejection,
  * its writes are discarded.
+ *
+ * `publishedTables` lists the tables that a service's clients may follow and browse without the
+ * `admin` role. By default, they only see what your queries return.
  *
  * `migrations` lists the steps that `migrate()` runs, in declaration order.
  *
@@ -174,6 +182,7 @@ export function defineState<
   readonly queries?: Q & QueriesOf<T>;
   readonly migrations?: { readonly [step: string]: Migration<NoInfer<T>> };
   readonly adminCommands?: readonly string[];
+  readonly publishedTables?: readonly string[];
   readonly onRestore?: (tables: WritableTables<T>, restoredAt: number, context: Context) => void;
 }): Definition<T, C, Q> {
   const hint = "pass `{ tables, commands, queries, migrations }` to `defineState`";
@@ -188,6 +197,12 @@ export function defineState<
     name: "adminCommands",
     value: adminCommands,
     hint: "list only commands that belong to this definition",
+  });
+  const ownTables = Object.entries(definition.tables).filter(([, { isPrivate }]) => !isPrivate);
+  check(schema.optional(schema.listOf(schema.oneOf(...ownTables.map(([key]) => key)))), {
+    name: "publishedTables",
+    value: definition.publishedTables,
+    hint: "list only keys of this definition's `tables`",
   });
   return Object.freeze(complete) as Definition<T, C, Q>; // omitted sections are empty
 }
@@ -215,6 +230,7 @@ const partSchema = schema.oneOf(
   "queries",
   "migrations",
   "adminCommands",
+  "publishedTables",
   "onRestore",
 );
 

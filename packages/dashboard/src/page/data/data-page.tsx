@@ -33,6 +33,7 @@ const texts = translated(
       `${node} hasn't applied the whole log yet. Missing data may still exist.`,
     noContact: (node: string) => `Can't reach ${node}, so this data may be stale.`,
     ownFacts: (node: string) => `Details for ${node}. Each node has its own dashboard.`,
+    needsRead: "Your token has the monitor role, which can't see any data.",
     absent: "This cluster has no data of this kind.",
   },
   {
@@ -40,6 +41,7 @@ const texts = translated(
     ofFollower: (node, leader) => `只读。这是 ${node} 的副本，可能落后于领导者 ${leader}。`,
     noLeader: (node) => `${node} 当前没有领导者，其副本可能已过时。其他节点可能有更新的数据。`,
     behind: (node) => `${node} 尚未应用全部日志。缺少的数据可能仍然存在。`,
+    needsRead: "你的令牌是 monitor 角色，不能查看任何数据。",
     noContact: (node) => `无法连接 ${node}。本页的数据可能已过时。`,
     ownFacts: (node) => `以下是 ${node} 的信息。每个节点都有自己的页面。`,
     absent: "此集群没有这类数据。",
@@ -84,6 +86,7 @@ function freshnessOf({ picture, isOutdated, tab }: Props): { text: string; tone:
 function View({ tab, contents: { body, error }, picture, isOutdated }: Props): JSX.Element {
   if (tab === "node") return <NodeFacts />;
   if (body === undefined) return <Failure error={error} />;
+  if (body.role === "monitor") return <p class="notice warning">{texts().needsRead}</p>;
   if (!isOffered(tab, body)) return <p class="soft">{texts().absent}</p>;
   const isCurrent = !isOutdated && !picture.isBehind && leaderOf(picture) !== undefined;
   if (tab === "tables") return <Tables {...body} isCurrent={isCurrent} />;

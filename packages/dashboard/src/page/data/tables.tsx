@@ -26,15 +26,17 @@ const texts = translated(
     empty: "This table is empty.",
     tooLarge: "too large to show",
     hidden: (count: number) =>
-      `${formatCount(count, "table")} hidden: the application's \`authorize\` option must ` +
-      "allow the `changes` action.",
+      `${formatCount(count, "table")} hidden. A table requires the admin role unless it's in ` +
+      "`publishedTables`, and any `authorize` option must allow the `changes` action.",
   },
   {
     columns: ["键", "值", "大小", "剩余有效期"],
     keys: (count) => `此表共有 ${formatNumber(count)} 个键`,
     empty: "此表为空。",
     tooLarge: "值过大，无法显示",
-    hidden: (count) => `应用对你隐藏了 ${count} 张表：其 authorize 选项须允许 changes 操作。`,
+    hidden: (count) =>
+      `已隐藏 ${count} 张表。未列入 publishedTables 的表需要 admin 角色；` +
+      "如果设置了 authorize 选项，它还须允许 changes 操作。",
   },
 );
 

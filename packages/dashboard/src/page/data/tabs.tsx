@@ -1,5 +1,5 @@
 // The dashboard's tabs. Each has its own URL fragment, such as `#locks`, so that links and the back
-// button work. A tab only appears if the node has that kind of data.
+// button work. A tab only appears if the node has that kind of data, and the role may see data.
 
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
@@ -90,7 +90,7 @@ export function Tabs({ tab: open, isUsed, contents }: Navigation): JSX.Element {
 
 export function isOffered(tab: Tab, contents: Contents | undefined): boolean {
   if (tab === "cluster" || tab === "node") return true;
-  if (contents === undefined) return false;
+  if (contents === undefined || contents.role === "monitor") return false;
   if (tab === "tables") return contents.tables.length + contents.hiddenTables > 0;
   return tab === "sql" ? contents.hasDatabase : contents.locks !== undefined;
 }

@@ -88,7 +88,7 @@ export function dataRoutes({ machine }: Node): Hono {
 
 async function mayRead(table: string, caller: Caller): Promise<boolean> {
   try {
-    caller.require("read");
+    caller.requireTable(table);
     await caller.permissions?.require(tableActions(table));
     return true;
   } catch (error) {

@@ -18,7 +18,7 @@ import { encodeFailure } from "@quorate/state/protocol";
 import type { Caller } from "../../access/access-control.ts";
 import { watchAs } from "../../client-port/permitted-requests.ts";
 import { liveStream, type StreamWriter } from "./live-stream.ts";
-import { type RequestHandler, tooLarge } from "../../node/request-handler.ts";
+import { checkRole, type RequestHandler, tooLarge } from "../../node/request-handler.ts";
 import type { Watch } from "../../node/watches.ts";
 
 /** Identifies who sent a request and which cluster they expect to be talking to. */
@@ -157,6 +157,7 @@ class WatchStream implements Watch {
       const handler = this.#handler;
       const { caller, expectedClusterId } = sender;
       handler.checkCluster(request, expectedClusterId);
+      checkRole(caller, request);
       const asked = { handler, request };
       this.#watches.set(id, watchAs(caller, asked, { isReady, onResult, onEnd }));
     } catch (error) {
