@@ -117,7 +117,7 @@ describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
     expect(audit[4]).toMatchObject({
       client: "operator",
       action: "counters.reset",
-      input: '"hits"',
+      input: "",
       result: "ok",
     });
   });

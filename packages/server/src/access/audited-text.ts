@@ -4,7 +4,7 @@
 
 /** Denied requests are truncated to this many characters so that they can't flood the log. */
 const SHORT_LENGTH = 1024;
-/** The built-in routes reject larger bodies, so only an application route can exceed this limit. */
+/** The built-in routes reject larger bodies. */
 const MAX_BODY_BYTES = 1024 * 1024;
 const ORIGIN_HEADERS = ["x-forwarded-for", "forwarded", "x-real-ip"];
 

@@ -157,56 +157,62 @@ test("a route that requires the role admin twice has one audit record", async ()
     .post("/reset", requireRole("admin"), async (c) => c.text(await c.req.text()));
   const ask = await start({ routes, onAudit: (record) => records.push(record) });
   await ask("admin", "POST /reset", { body: "all" });
-  expect(records).toMatchObject([{ action: "POST /reset", input: "all", result: "ok" }]);
+  expect(records).toMatchObject([{ action: "POST /reset", input: "", result: "ok" }]);
 });
 
-const padding = " ".repeat(5000);
-const mebibyte = "x".repeat(2 ** 20);
-
-test.each([
-  ["spaces in a string", `{"sql":"${padding}select 1"}`, `{"sql":"${padding}select 1"}`],
-  ["spaces in JSON", `${padding}{"sql":"select 1"}`, '{"sql":"select 1"}'],
-  ["a repeated member", `{"sql":"${padding}","sql":"select 1"}`, '{"sql":"select 1"}'],
-  ["spaces in text", `${padding}all`, `${padding}all`],
-  ["more than 1 MiB", `${mebibyte}x`, `${mebibyte}…`],
-])("the audit shows what a request with %s asks for", async (_kind, body, input) => {
+test("the audit omits the query and body of an application's route", async () => {
   const records: AuditRecord[] = [];
-  const routes = new Hono<ServiceEnv>().post("/reset", requireRole("admin"), async (c) =>
+  const routes = new Hono<ServiceEnv>().post("/password", requireRole("admin"), async (c) =>
     c.text(await c.req.text()),
   );
   const ask = await start({ routes, onAudit: (record) => records.push(record) });
-  const action = `POST /reset?note=${"x".repeat(2000)}&force=true`;
-  await ask("admin", action, { body });
-  await ask("read", action, { body });
+  await ask("admin", "POST /password?old=hunter2", { body: "hunter3" });
+  await ask("read", "POST /password?old=hunter2", { body: "hunter3" });
   expect(records).toMatchObject([
-    { action, input, result: "ok" },
-    { action: `${action.slice(0, 1024)}…`, input: "", result: "QUORATE_FORBIDDEN" },
+    { action: "POST /password", input: "", result: "ok" },
+    { action: "POST /password", input: "", result: "QUORATE_FORBIDDEN" },
   ]);
 });
+
+const padding = " ".repeat(5000);
+
+test.each([
+  ["spaces in a string", `{"to":"${padding}a"}`, `{"to":"${padding}a"}`],
+  ["spaces in JSON", `${padding}{"to":"a"}`, '{"to":"a"}'],
+  ["a repeated member", `{"to":"${padding}","to":"a"}`, '{"to":"a"}'],
+  ["spaces in text", `${padding}all`, `${padding}all`],
+])("the audit shows what a built-in request with %s asks for", async (_kind, body, input) => {
+  const records: AuditRecord[] = [];
+  // The application's middleware starts the record before the built-in route is reached.
+  const routes = new Hono<ServiceEnv>().use(requireRole("admin"));
+  const ask = await start({ routes, onAudit: (record) => records.push(record) });
+  const action = "POST /v1/cluster/leader-transfer";
+  await ask("admin", action, { body, headers: { "content-type": "application/json" } });
+  expect(records).toMatchObject([{ action, input }]);
+});
+
+const longAction = `POST /reset/${"x".repeat(2000)}`;
 
 test.each(["QUORATE_FORBIDDEN", "QUORATE_REQUEST_INVALID", "QUORATE_NO_LEADER"] as const)(
   "a route that writes and then throws %s has a whole audit record",
   async (code) => {
     const records: AuditRecord[] = [];
-    const routes = new Hono<ServiceEnv>().post("/reset", requireRole("admin"), async (c) => {
-      await c.req.text();
+    const routes = new Hono<ServiceEnv>().post("/reset/:id", requireRole("admin"), async (c) => {
       await call.counters.add(hit, c);
       throw requestError(code, "Too late.");
     });
     const ask = await start({ routes, onAudit: (record) => records.push(record) });
-    await ask("admin", "POST /reset", { body: `${padding}all` });
-    expect(records).toMatchObject([{ input: `${padding}all`, result: code }]);
+    await ask("admin", longAction);
+    expect(records).toMatchObject([{ action: longAction, result: code }]);
   },
 );
-
-const longAction = `POST /reset?${"x".repeat(2000)}`;
 
 test.each([
   ["its route forbids is audited whole", true, longAction],
   ["authorize forbids is cut in the audit", false, `${longAction.slice(0, 1024)}…`],
 ])("a request that %s", async (_title, isAllowed, action) => {
   const records: AuditRecord[] = [];
-  const routes = new Hono().post("/reset", requireRole("admin"), () => {
+  const routes = new Hono().post("/reset/:id", requireRole("admin"), () => {
     throw requestError("QUORATE_FORBIDDEN", "Not your cart.");
   });
   const authorize = { identify: () => ({ id: "ann" }), allow: () => isAllowed };

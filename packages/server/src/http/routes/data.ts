@@ -11,7 +11,7 @@ import type { Caller } from "../../access/access-control.ts";
 import { tableActions } from "../../access/authorization.ts";
 import { roles } from "../../access/rules.ts";
 import { scopeOf } from "../context.ts";
-import { requireRole } from "../middleware/roles.ts";
+import { builtInAdminRoute, requireRole } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 import { validateJson } from "../requests/validators.ts";
 import { whole } from "../responses/schemas.ts";
@@ -67,7 +67,7 @@ export function dataRoutes({ machine }: Node): Hono {
 
   app.post(
     "/v1/data/sql",
-    requireRole("admin"),
+    builtInAdminRoute(),
     operation({
       summary: "Run a read-only statement against this node's copy of the SQLite database",
       responses: { 200: inspectionSchema },

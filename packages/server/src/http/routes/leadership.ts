@@ -6,7 +6,7 @@ import { healthOf } from "@quorate/raft";
 import { type Context, Hono } from "hono";
 import * as v from "valibot";
 import { scopeOf } from "../context.ts";
-import { requireRole } from "../middleware/roles.ts";
+import { builtInAdminRoute } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 import { redirectIfPreferred } from "../requests/redirect-preference.ts";
 import { optional } from "../requests/schemas.ts";
@@ -33,7 +33,7 @@ const nodeId = v.pipe(
 export function leadershipRoutes(service: Service): Hono {
   return new Hono().post(
     "/v1/cluster/leader-transfer",
-    requireRole("admin"),
+    builtInAdminRoute(),
     operation({ summary: "Transfer leadership", responses: { 200: schemas.newLeader } }),
     validateQuery({}),
     validateJson({

@@ -5,7 +5,7 @@ import type { State } from "@quorate/state";
 import { Hono } from "hono";
 import * as v from "valibot";
 import { scopeOf } from "../context.ts";
-import { requireRole } from "../middleware/roles.ts";
+import { builtInAdminRoute } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 import { redirectIfPreferred } from "../requests/redirect-preference.ts";
 import { validateJson } from "../requests/validators.ts";
@@ -20,7 +20,7 @@ const PROGRESS_TIMEOUT_MS = 10_000;
 export function migrationRoutes(node: Pick<StateNode<State>, "migrate" | "machine">): Hono {
   return new Hono().post(
     "/v1/cluster/migrations",
-    requireRole("admin"),
+    builtInAdminRoute(),
     operation({
       summary: "Run the migrations in this node's release; each step is applied exactly once",
       responses: { 200: v.object({ steps: v.array(v.string()) }) },

@@ -5,7 +5,7 @@ import { QuorateError } from "@quorate/contracts";
 import { type Context, Hono } from "hono";
 import { catchUpForRead } from "../../node/catch-up.ts";
 import { encodeHeader } from "../../snapshot-file.ts";
-import { requireRole } from "../middleware/roles.ts";
+import { builtInAdminRoute } from "../middleware/roles.ts";
 import { operation } from "../operation.ts";
 import { queryOptionsOf } from "../requests/parameters.ts";
 import { validateJson } from "../requests/validators.ts";
@@ -31,7 +31,7 @@ export function snapshotRoutes(service: Service, maxDownloads: number): Hono {
 
   app.get(
     "/v1/cluster/snapshot",
-    requireRole("admin"),
+    builtInAdminRoute(),
     operation({
       summary: "Download a snapshot of the entire state",
       kind: "read",
@@ -42,7 +42,7 @@ export function snapshotRoutes(service: Service, maxDownloads: number): Hono {
 
   app.post(
     "/v1/cluster/snapshot",
-    requireRole("admin"),
+    builtInAdminRoute(),
     operation({
       summary: "Take a snapshot and compact the log",
       responses: { 200: schemas.takenSnapshot },
