@@ -8,8 +8,8 @@ import { VirtualClock } from "@quorate/memory";
 import { migratePath } from "@quorate/state/internal";
 import { Authority } from "@quorate/testkit/certificates";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { Hono } from "hono";
-import { respond, requireRole } from "../src/http/index.ts";
+import { type Context, Hono } from "hono";
+import { respond, requireRole, streamChanges } from "../src/http/index.ts";
 import { call } from "./support/callers.ts";
 import { AccessControl, type Caller } from "../src/access/access-control.ts";
 import {
@@ -141,6 +141,32 @@ describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
     await expect(watch.next()).rejects.toMatchObject({ code: "QUORATE_UNAUTHENTICATED" });
   });
 
+  test("loses an unpublished feed with the admin role, but keeps its watches", async () => {
+    const { client, service, node } = await start();
+    const demoted = client(port, { token: "operator-token" });
+    await demoted.call.counters.add(hit);
+    const feed = demoted.changes.counters.counters();
+    const watch = demoted.watch.counters.get("hits");
+    await Promise.all([feed.next(), watch.next()]);
+    const next = feed.next().catch((error: unknown) => error);
+    service.setAccess({ tokens: [grant("operator", "read")] });
+    await node.call.counters.add(hit);
+    expect(await next).toMatchObject({
+      code: "QUORATE_FORBIDDEN",
+      hint: expect.stringContaining("publishedTables"),
+    });
+    expect((await watch.next()).value).toBe(2);
+  });
+
+  test("loses its watches when it becomes a monitor", async () => {
+    const { client, service, node } = await start();
+    const watch = client(port, { token: "viewer-token" }).watch.counters.get("hits");
+    await watch.next();
+    service.setAccess({ tokens: [grant("viewer", "monitor")] });
+    await node.call.counters.add(hit);
+    await expect(watch.next()).rejects.toMatchObject({ code: "QUORATE_FORBIDDEN" });
+  });
+
   test("shares its limit of watches with its event streams", async () => {
     const { client, ask } = await start({ access: { tokens, limits: { maxWatches: 1 } } });
     const watching = client(port, { token: "app-token" });
@@ -201,6 +227,21 @@ test("an event stream sends nothing after its token was revoked", async () => {
   service.setAccess({ tokens: [app] });
   await node.call.counters.add({ name: "hits", by: 4711 });
   expect(await stream.text()).not.toContain("4711");
+});
+
+test("a monitor only reaches the routes that ask for its role, and they show it no data", async () => {
+  const feed = (c: Context) => streamChanges(c, "counters.counters", { membersOf: () => ({}) });
+  const { ask } = await start({
+    access: { tokens: [viewer, grant("scraper", "monitor")] },
+    routes: new Hono()
+      .get("/plain", (c) => c.text("data"))
+      .get("/depth", requireRole("monitor"), (c) => c.text("3"))
+      .get("/feed", requireRole("monitor"), feed),
+  });
+  expect((await ask("scraper-token", "/plain")).status).toBe(403);
+  expect((await ask("scraper-token", "/depth")).status).toBe(200);
+  expect((await ask("scraper-token", "/feed")).status).toBe(403);
+  expect((await ask("viewer-token", "/feed")).status).toBe(200);
 });
 
 test("HEAD of an event stream leaves no watch open", async () => {

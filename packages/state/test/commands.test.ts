@@ -328,3 +328,11 @@ test.for(["then", "toJSON", "toString", "onModuleInit"])(
     expect(() => new Member({ probed })).toThrow(`the name "${name}" in definition "probed"`);
   },
 );
+
+test("only a key of the definition's tables can be published", () => {
+  const tables = { orders: table<number>("shop.orders") };
+  expect(defineState({ tables, publishedTables: ["orders"] }).publishedTables).toEqual(["orders"]);
+  expect(() => defineState({ tables, publishedTables: ["shop.orders"] })).toThrow(
+    /publishedTables.*"orders"/,
+  );
+});

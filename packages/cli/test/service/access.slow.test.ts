@@ -121,6 +121,7 @@ test("tokens are created, used over HTTPS and replaced without a restart, and ap
   await quorate("token create operator --role admin --config ~/n1.json --save ~/first");
   expect(statSync(join(directory, "first")).mode & 0o777).toBe(0o600);
   await quorate("token create app --role write --config ~/n1.json --save ~/app");
+  await quorate("token create scraper --role monitor --config ~/n1.json --save ~/scraper");
   let log = "";
   await using server = await startServer(sampleService, loadConfig(file, {}, { env: {} }), {
     write: (line) => void (log += line),
@@ -140,6 +141,8 @@ test("tokens are created, used over HTTPS and replaced without a restart, and ap
   expect(await quorate("locks release x --token-file ~/first", env)).toBe("free\nexit 0");
   expect(await quorate("jobs reset x --token-file ~/app", env)).toContain("QUORATE_FORBIDDEN");
   expect(await quorate("jobs reset x --token-file ~/first", env)).toBe("not blocked\nexit 0");
+  expect(await quorate("members list --token-file ~/scraper", env)).toContain("exit 0");
+  expect(await quorate("locks list --token-file ~/scraper", env)).toContain("QUORATE_FORBIDDEN");
   for (const command of protectedCommands) {
     expect(await quorate(command, env)).toMatch(/QUORATE_UNAUTHENTICATED.*QUORATE_TOKEN.*exit 1$/s);
     expect(await quorate(`${command} --token-file ~/missing`, env)).toMatch(
