@@ -14,7 +14,7 @@ const parametersOf = (name: string) =>
   commands.find(({ words }) => words.join(" ") === name)?.parameters.map((each) => each.name);
 
 test("every route is listed with its role", () => {
-  const listed = routesOf(openApi).map(({ name, role = "read" }) => `${name} ${role}`);
+  const listed = routesOf(openApi).map(({ name, role = "monitor" }) => `${name} ${role}`);
   const served = service.routes.map(({ method, path, role }) => {
     return `${method} ${path.replaceAll(/:(\w+)(?:\{[^/]*\})?/g, "{$1}")} ${role}`;
   });

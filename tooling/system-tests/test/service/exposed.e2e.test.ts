@@ -116,9 +116,9 @@ test("a browser without a token gets 401, with a page that contains nothing of t
   expect(response).not.toMatch(/private-|raft-/i);
 });
 
-const weakerToken = { read: undefined, write: "read", admin: "write" };
+const weakerToken = { monitor: undefined, read: "monitor", write: "read", admin: "write" };
 
-test.each(routes.filter(({ role }) => role !== "read"))(
+test.each(routes.filter(({ role }) => role !== "monitor"))(
   "$method $path needs the role $role",
   async (route) => {
     expect(await send(request(lineOf(route), [bearer(weakerToken[route.role])]))).toContain(

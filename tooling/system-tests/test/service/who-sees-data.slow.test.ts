@@ -329,7 +329,11 @@ function expectedOf([lowest, shows]: Decision) {
 async function overHttp(
   url: string,
   client: Client,
-  { method, body, type }: { method: string; body: BodyInit | null; type: string },
+  {
+    method,
+    body,
+    type,
+  }: { method: string; body: string | Uint8Array<ArrayBuffer> | null; type: string },
 ): Promise<Reply> {
   const token = client === "anyone" ? {} : { authorization: `Bearer ${client}` };
   const response = await fetch(url, { method, body, headers: { ...token, "content-type": type } });
