@@ -5,6 +5,7 @@ import { isQuorateError } from "@quorate/contracts";
 import { checkVariableEncoding, copyError, type OptionRow } from "@quorate/contracts/internal";
 import { IN_MEMORY } from "./adapters.ts";
 import { type OwnOptions, parseAddress, startOptions } from "./options.ts";
+import { hasOwnCredentials } from "./unused-secret.ts";
 
 type Environment = Readonly<Record<string, string | undefined>>;
 type Defaults = Readonly<Record<string, unknown>>;
@@ -53,11 +54,6 @@ export function parseOption(json: OptionRow["json"], text: string): unknown {
   }
 }
 
-/** Returns true if `QUORATE_SECRET` is set, even if an option overrides it. */
-export function hasSecretVariable(): boolean {
-  return Boolean(process.env["QUORATE_SECRET"]);
-}
-
 /**
  * Collects defaults from the environment. An explicit option takes precedence over its own variable
  * and over any other variable that would conflict with it.
@@ -70,6 +66,10 @@ function defaultsFor(options: OwnOptions, environment: Environment): Defaults {
     if (variable === undefined || variable.unless?.some(isSet) === true) continue;
     const text = environment[variable.name];
     if (text === undefined || (text === "" && variable.rejectsEmpty !== true)) continue;
+    // An empty secret is only a mistake if the default transport needs it.
+    if (name === "secret" && isSet("transport") && (text === "" || hasOwnCredentials(options))) {
+      continue;
+    }
     if (given[name] === undefined) {
       defaults[name] = parseOption(json, text);
     } else if (name === "admin" && lacksPort(options.admin)) {

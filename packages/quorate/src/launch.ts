@@ -1,15 +1,13 @@
 // Calls `startNode` with the default adapters, then opens the admin port.
 
-import type { Condition } from "@quorate/contracts";
 import { startNode, type StartNodeOptions, type StateNode } from "@quorate/node";
 import { nodeOptions } from "@quorate/node/internal";
-import { type Placement, placementOf, usesBroker } from "@quorate/raft/internal";
+import { type Placement, placementOf } from "@quorate/raft/internal";
 import type { State } from "@quorate/state";
 import { IN_MEMORY, storageOf, transportOf } from "./adapters.ts";
 import { adminOptionsOf, advertiseAdmin, serveAdmin } from "./admin.ts";
 import { archiveAt } from "./archive.ts";
 import { requireArchiveKey } from "./archive-key.ts";
-import { hasSecretVariable } from "./environment.ts";
 import { setExitCodeOnFailure } from "./exit-code.ts";
 import { defaultName, defaultVersion } from "./label.ts";
 import { type OwnOptions, splitList, type StartOptions } from "./options.ts";
@@ -49,9 +47,6 @@ export async function launch<S extends State>(
       // awaiting `start`, so this would hang.
       if (options.clock === undefined) await node.ready();
     }
-    if (usesBroker(options) && hasSecretVariable()) {
-      node.reportCondition({ ...unusedSecret(), until: "restart" });
-    }
     setExitCodeOnFailure(node);
     return node;
   } catch (error) {
@@ -77,17 +72,4 @@ async function networkOptionsOf(placement: Placement, options: OwnOptions): Prom
     case "broker":
       return { transport, listen: undefined, peers: undefined };
   }
-}
-
-/**
- * Warns that `QUORATE_SECRET` is being ignored. The `transport` option takes precedence, but the
- * operator may be relying on the secret to encrypt traffic.
- */
-function unusedSecret(): Condition {
-  return {
-    code: "QUORATE_OPTIONS_INVALID",
-    detail:
-      "QUORATE_SECRET is ignored; traffic is only protected by the broker's authentication and TLS",
-    hint: "connect to the broker using tls:// and credentials, and unset QUORATE_SECRET",
-  };
 }

@@ -171,7 +171,7 @@ export const startOptions: OptionTable<keyof StartOptions<State>> = {
       "shared secret for peer traffic; prefer QUORATE_SECRET, since flags are visible in ps",
     json: stringOrStrings,
     argument: "secret,secret",
-    variable: { name: "QUORATE_SECRET", unless: ["transport"], rejectsEmpty: true },
+    variable: { name: "QUORATE_SECRET", rejectsEmpty: true },
   },
   listen: { check: portOrAddress, variable: { name: "QUORATE_LISTEN" } },
   admin: {

@@ -8,6 +8,7 @@ import { fileLogStorage, files } from "@quorate/storage-file";
 import { sqlite } from "@quorate/storage-sqlite";
 import { findFreePorts } from "@quorate/testkit/ports";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { nats } from "@quorate/transport-nats";
 import { tcp } from "@quorate/transport-tcp";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { defineState, locks, type Logger, start, type StartOptions } from "../src/index.ts";
@@ -231,4 +232,32 @@ test("RaftNode.start takes the same names and the same adapters", async () => {
   await using _ = await startAs("b");
   // Only a stored snapshot lets the node compact its first entry.
   await expect.poll(() => first.currentStatus().firstIndex).toBe(2);
+});
+
+const overNats = (servers: string) => ({ transport: nats({ servers }) });
+const withPeers = { peers: "127.0.0.1:1", listen: "127.0.0.1:1" };
+
+test.each<[string, Options]>([
+  ["NATS", overNats("nats://127.0.0.1:1")],
+  ["NATS with TLS", overNats("tls://127.0.0.1:1")],
+  ["NATS in a worker", { ...overNats("nats://127.0.0.1:1"), worker: true }],
+  ["plain TCP", { ...withPeers, transport: tcp({ codec: jsonCodec() }) }],
+  ["insecure TCP", { ...withPeers, transport: tcp({ codec: jsonCodec(), insecure: true }) }],
+])("QUORATE_SECRET is refused with %s, which wouldn't use it", async (_, options) => {
+  vi.stubEnv("QUORATE_SECRET", "a".repeat(64));
+  await expect(startWith(options)).rejects.toMatchObject({
+    code: "QUORATE_OPTIONS_INVALID",
+    details: { variable: "QUORATE_SECRET" },
+    hint: expect.stringContaining("unset QUORATE_SECRET"),
+  });
+  expect(readdirSync(".")).toEqual([]);
+});
+
+test("an application can pass QUORATE_SECRET to its own TCP transport", async () => {
+  const secret = "a".repeat(64);
+  vi.stubEnv("QUORATE_SECRET", secret);
+  const [address = ""] = await freeAddresses(1);
+  const transport = tcp({ codec: jsonCodec(), secret });
+  const node = await startWith({ id: "a", members: { a: address }, transport });
+  await expect(node.ready()).resolves.toBeUndefined();
 });

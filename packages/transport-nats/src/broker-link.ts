@@ -10,6 +10,7 @@ import { Liveness } from "./liveness.ts";
 import type { BrokerOptions, Settings } from "./options.ts";
 import { OwnedSockets } from "./owned-sockets.ts";
 import { checkLoginFiles } from "./login-files.ts";
+import { plainTextRefusal, tlsRequired } from "./plain-text.ts";
 import { connectionClosed, hasEnded, untilEnded } from "./shared-connection.ts";
 
 /**
@@ -202,10 +203,16 @@ export class BrokerLink {
     const { settings, clientName } = this.#owner;
     const dialler = new Dialler({
       connectTo,
+      insecure: settings.insecure,
       timeouts: settings.timeouts,
       clientName,
       sockets: this.#sockets,
       closing: this.#closing.signal,
+      onSkipped: (address) => {
+        const { code, message, hint } = tlsRequired(address);
+        const detail = `${message}, which the NATS cluster advertises`;
+        this.#emit({ type: "incident", code, reason: "required", detail, hint });
+      },
     });
     let hasConnected = false;
     while (!this.#isClosed) {
@@ -271,6 +278,13 @@ export class BrokerLink {
    * connection, or keeps retrying on the application's for as long as it lasts.
    */
   async #establish(connection: NatsConnection): Promise<void> {
+    const refusal = plainTextRefusal(this.#owner.settings);
+    if (refusal !== undefined) {
+      // The client restores subscriptions when it reconnects, so our peers' messages would follow.
+      this.#unsubscribe();
+      this.failPermanently(refusal);
+      return;
+    }
     const epoch = this.epoch;
     const isCurrent = () =>
       !this.#isClosed && !this.hasFailed && !hasEnded(connection) && this.epoch === epoch;
@@ -360,6 +374,10 @@ export class BrokerLink {
     const action = `subscribe to "${this.#owner.inbox}"`;
     const limit = "the connection has reached its subscription limit (`max_subscriptions`)";
     this.#rejection ??= { failure: this.#notPermitted(`${action}: ${limit}`), cause };
+    this.#unsubscribe();
+  }
+
+  #unsubscribe(): void {
     for (const subscription of this.#subscriptions.values()) subscription.unsubscribe();
     this.#subscriptions.clear();
   }

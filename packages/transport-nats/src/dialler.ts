@@ -9,13 +9,17 @@ import { isLoginRejection } from "./failure.ts";
 import { authenticatorOf, withFilesLoaded } from "./login-files.ts";
 import type { BrokerOptions, Settings } from "./options.ts";
 import type { OwnedSockets } from "./owned-sockets.ts";
+import { mayDial } from "./plain-text.ts";
 
 type Parts = {
   readonly connectTo: BrokerOptions;
+  readonly insecure: boolean;
   readonly timeouts: Settings["timeouts"];
   readonly clientName: string;
   readonly sockets: OwnedSockets;
   readonly closing: AbortSignal;
+  /** Called for the first advertised address that we can't use because it would need TLS. */
+  readonly onSkipped: (address: string) => void;
 };
 
 export class Dialler {
@@ -28,6 +32,7 @@ export class Dialler {
    */
   #tlsName: string | undefined;
   #lastUsed: string | undefined;
+  #hasSkipped = false;
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -61,9 +66,16 @@ export class Dialler {
   /** Records the addresses that a broker advertises, so that they outlast the connection. */
   rememberAdvertised(connection: NatsConnection): void {
     const { info } = connection;
-    if (this.#parts.connectTo.ignoreClusterUpdates !== false || info === undefined) return;
+    const { connectTo, insecure, onSkipped } = this.#parts;
+    if (connectTo.ignoreClusterUpdates !== false || info === undefined) return;
     const current = connection.getServer();
-    this.#advertised = [current, ...(info.connect_urls ?? [])];
+    const advertised = [current, ...(info.connect_urls ?? [])];
+    this.#advertised = advertised.filter((address) => mayDial(address, connectTo, insecure));
+    const skipped = advertised.find((address) => !this.#advertised.includes(address));
+    if (skipped !== undefined && !this.#hasSkipped) {
+      this.#hasSkipped = true;
+      onSkipped(skipped);
+    }
     const isEncrypted = info.tls_required === true || info.tls_available === true;
     if (isEncrypted && !hasIpAddress(current)) this.#tlsName = hostOf(current);
   }

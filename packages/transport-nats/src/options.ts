@@ -17,6 +17,7 @@ import {
   wholeNumbersOf,
 } from "@quorate/contracts/adapter-kit";
 import { withPathsAsFiles } from "./login-files.ts";
+import { plainTextRefusal } from "./plain-text.ts";
 
 /** Limits on message and queue sizes, in bytes. Messages that would exceed a limit are dropped. */
 export type NatsLimits = {
@@ -98,6 +99,12 @@ type CommonOptions = {
    * same host with the same working directory. In that case it defaults to `raft`.
    */
   readonly subjectPrefix?: string | undefined;
+  /**
+   * Allows unencrypted connections to brokers on non-loopback addresses, which lets anyone on the
+   * network read and modify messages. Can't be combined with `tls` or a `tls://` URL. Defaults to
+   * false.
+   */
+  readonly insecure?: boolean;
   readonly limits?: NatsLimits;
   readonly timeouts?: NatsTimeouts;
   readonly reconnect?: NatsReconnect;
@@ -106,14 +113,15 @@ type CommonOptions = {
 /** Options for letting the transport open and manage its own NATS connection. */
 export type NatsOwnConnection = {
   /**
-   * One or more broker URLs, such as `nats://10.0.0.5:4222`. To log in, put `user:password@` or
-   * `token@` before the host. Use `tls://` to require encryption.
+   * One or more broker URLs, such as `tls://broker.example:4222`. To log in, put `user:password@`
+   * or `token@` before the host. A `tls://` URL makes encryption mandatory for every broker.
+   * Non-loopback brokers require either encryption or `insecure`.
    */
   readonly servers: string | readonly string[];
   /**
    * If true, the transport also reconnects to other servers that the NATS cluster advertises.
    * Defaults to false, because each unreachable address would delay reconnecting by
-   * `timeouts.connectMs`.
+   * `timeouts.connectMs`. Non-loopback addresses are skipped unless you use TLS or `insecure`.
    */
   readonly discoversServers?: boolean;
   /** The path to a `.creds` file containing a user JWT and seed. */
@@ -152,6 +160,7 @@ export type BrokerOptions = Omit<ConnectionOptions, "servers"> & {
 /** The validated options, with defaults applied. */
 export type Settings = {
   readonly connectTo: { readonly connection: NatsConnection } | BrokerOptions;
+  readonly insecure: boolean;
   readonly codec: Codec | undefined;
   readonly subjectPrefix: string;
   /**
@@ -211,6 +220,7 @@ const transportOptions = exactObject<CommonOptions & NatsOwnConnection>({
     schema.callback(typeof value === "string" ? "…" : value, path),
   ),
   tls: optional(tlsSchema),
+  insecure: optional(schema.flag),
   connection: optional(port("a connection", "publish", "subscribe")),
   codec: optional(schema.codec),
   subjectPrefix: optional(prefixSchema),
@@ -233,7 +243,7 @@ const hint =
 
 /**
  * Validates the options and applies defaults. Throws `QUORATE_OPTIONS_INVALID` with the name of the
- * first invalid option.
+ * first invalid option, or `QUORATE_TLS_FAILED/required` if a broker needs encryption.
  */
 export function readOptions(options: NatsTransportOptions): Settings {
   const usage =
@@ -250,13 +260,15 @@ export function readOptions(options: NatsTransportOptions): Settings {
   check(transportOptions, { name: "", value: options, hint });
   if (options.connection !== undefined) checkNoOwnConnection(options);
   const carriedBytes = options.connection?.info?.max_payload ?? MiB;
-  const { connection, subjectPrefix } = options;
+  const { connection, subjectPrefix, insecure = false } = options;
   const connectTo = connection === undefined ? readOwnConnection(options) : { connection };
+  checkEncryption(connectTo, insecure);
   if (subjectPrefix === undefined) checkIsOnLoopback(connectTo);
   const limits = readLimits(options.limits ?? {}, Math.min(carriedBytes, 8 * MiB));
   if (options.codec !== undefined) checkCodecLimit(options.codec, limits.maxMessageBytes);
   return {
     connectTo,
+    insecure,
     codec: options.codec,
     subjectPrefix: subjectPrefix ?? "raft",
     directory: subjectPrefix === undefined ? process.cwd() : undefined,
@@ -271,11 +283,13 @@ export function brokersOf(connectTo: Settings["connectTo"]): readonly string[] {
   return "connection" in connectTo ? [connectTo.connection.getServer()] : connectTo.servers;
 }
 
-export function warningsOf({ connectTo }: Settings): readonly string[] {
-  if ("connection" in connectTo || connectTo.tls !== undefined) return [];
-  if (!connectTo.servers.some(isRemoteAddress)) return [];
-  const risk = "any device on the network can read and modify your data";
-  return [`NATS traffic to a remote broker isn't using tls://, so ${risk}`];
+function checkEncryption(connectTo: Settings["connectTo"], insecure: boolean): void {
+  if (insecure && "tls" in connectTo) {
+    const message = "`insecure` can't be combined with `tls` or a tls:// URL.";
+    throw invalidOption(message, "Remove `insecure`.", "insecure");
+  }
+  const refusal = plainTextRefusal({ connectTo, insecure });
+  if (refusal !== undefined) throw refusal;
 }
 
 /**

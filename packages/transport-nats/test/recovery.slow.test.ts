@@ -1,6 +1,5 @@
 // The transport finds a working broker again, whatever happened to the others or to the clock.
 
-import dns from "node:dns";
 import { once } from "node:events";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
@@ -12,20 +11,10 @@ import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { readOptions } from "../src/options.ts";
 import { NatsServer } from "../src/test-server.ts";
+import { resolveToLoopback, tlsConfig, write } from "./host-names.ts";
 import { type Actor, eventsOf, Stage } from "./stage.ts";
 
 beforeEach(skipWithoutNatsServer);
-
-function write(text: string): string {
-  const path = join(temporaryDirectory(), "file.pem");
-  writeFileSync(path, text);
-  return path;
-}
-
-function tlsConfig(authority: Authority, hostname = "localhost"): string {
-  const { cert, key } = authority.issue({ name: "broker", dnsNames: [hostname] });
-  return `tls { cert_file: "${write(cert)}", key_file: "${write(key)}" }`;
-}
 
 function untilConnectedTo(actor: Actor, { url }: NatsServer): Promise<void> {
   return eventually(() => expect(eventsOf(actor, "brokerConnected").at(-1)?.broker).toBe(url));
@@ -118,15 +107,6 @@ test("a broker that joins later is discovered, and verified against the listed h
   await untilConnectedTo(n1, other);
   expect(n1.transport.isConnected).toBe(true);
 });
-
-/** Makes every hostname resolve to 127.0.0.1 until the test finishes. */
-function resolveToLoopback(): void {
-  const { lookup } = dns;
-  const spy = vi.spyOn(dns, "lookup").mockImplementation((_hostname, ...rest) => {
-    Reflect.apply(lookup, dns, ["127.0.0.1", ...rest]);
-  });
-  onTestFinished(() => spy.mockRestore());
-}
 
 /** Reads a broker's cluster address from the file that it writes to `ports_file_dir`. */
 function routeIn(directory: string): string {

@@ -60,10 +60,11 @@ export class Stage {
     connection,
     ...settings
   }: Settings = {}): NatsTransport {
+    const { subjectPrefix, insecure = false } = settings;
     const transport =
       connection === undefined
         ? nats({ servers: this.broker.url, ...quick, ...settings, codec })
-        : nats({ connection, codec });
+        : nats({ connection, codec, subjectPrefix, insecure });
     this.#transports.push(transport);
     return transport;
   }

@@ -46,7 +46,7 @@ export function checkOptionsOfStart(parsed: Parsed, problems: Problems): Placeme
     members: "If you omit both, you must set `peers`.",
     ...(!("secret" in options) && { secret: OTHER_PROTECTIONS }),
     ...(parsed.settings.secretFile !== undefined && {
-      secret: "Setting `secretFile` also sets `secret`.",
+      secret: "Setting `secretFile` or QUORATE_SECRET_FILE also sets `secret`.",
     }),
   };
   return problems.collect(() => checkCombinations(options), furtherHints);

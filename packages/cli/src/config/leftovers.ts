@@ -5,7 +5,7 @@
 // Each removal produces a warning, because the operator may be relying on the key for security.
 // Keys that conflict within a single source are kept, so that validation rejects them later.
 
-import { type Adapters, usesSecret } from "../adapters.ts";
+import type { Adapters } from "../adapters.ts";
 import { type Sources, variablesOf } from "./flags.ts";
 import { isObject, type Unchecked, valueAt } from "./json.ts";
 import { configKeys } from "./keys.ts";
@@ -31,8 +31,8 @@ export function withoutLeftovers(
   const selection = { type: typeOf(sources[by]) ?? "tcp", by };
   const warnings = [
     ...removeOtherSections(sources, selection),
-    ...removeInsecure(sources, selection),
-    ...removeSecrets(sources, selection, adapters),
+    ...removeInsecure(sources, selection, adapters),
+    ...removeSecrets(sources, selection),
   ];
   return { sources, warnings };
 }
@@ -64,12 +64,17 @@ function* removeOtherSections(sources: Sources, { type, by }: Selection): Iterab
 }
 
 /**
- * Removes `insecure` when a higher-precedence source enables TLS. The TCP transport rejects the
+ * Removes `insecure` when a higher-precedence source enables TLS. TCP and NATS both reject the
  * combination, and there's no flag to unset `insecure`.
  */
-function* removeInsecure(sources: Sources, { type }: Selection): Iterable<string> {
+function* removeInsecure(
+  sources: Sources,
+  { type }: Selection,
+  adapters: Adapters,
+): Iterable<string> {
   const tlsSource = sourceOfTls(sources);
-  if (type !== "tcp" || tlsSource === undefined) return;
+  const usesBroker = adapters.transports[type]?.usesBroker === true;
+  if ((type !== "tcp" && !usesBroker) || tlsSource === undefined) return;
   for (const name of sourcesBefore(tlsSource)) {
     const section = sources[name]["transport"];
     if (!isObject(section) || section["insecure"] !== true) continue;
@@ -80,39 +85,24 @@ function* removeInsecure(sources: Sources, { type }: Selection): Iterable<string
   }
 }
 
-function* removeSecrets(
-  sources: Sources,
-  selection: Selection,
-  adapters: Adapters,
-): Iterable<string> {
-  const exclusion = exclusionOfSecret(sources, selection, adapters);
-  if (exclusion === undefined) return;
+/**
+ * Removes secrets that TCP's certificates have replaced. With any other transport they're kept, so
+ * that validation rejects a secret that wouldn't protect anything.
+ */
+function* removeSecrets(sources: Sources, { type }: Selection): Iterable<string> {
+  const tlsSource = sourceOfTls(sources);
+  if (type !== "tcp" || tlsSource === undefined) return;
   // Always drop secrets that come from the environment. As in `start`, they're only defaults, so
-  // they should never conflict with an explicit key.
-  for (const name of new Set([...sourcesBefore(exclusion.by), "variables"] as const)) {
+  // they shouldn't conflict with explicit certificates.
+  for (const name of new Set([...sourcesBefore(tlsSource), "variables"] as const)) {
     for (const key of secretKeys) {
       if (sources[name][key.name] === undefined) continue;
       delete sources[name][key.name];
       const subject =
         name === "variables" ? variablesOf(key)[0] : `\`${key.name}\` in the ${sourceLabels[name]}`;
-      yield `${subject} has no effect because ${exclusion.cause}`;
+      yield `${subject} has no effect because \`transport.tls\` protects the traffic`;
     }
   }
-}
-
-/**
- * If the transport doesn't use a secret, returns the reason and the config source that's
- * responsible.
- */
-function exclusionOfSecret(sources: Sources, { type, by }: Selection, adapters: Adapters) {
-  if (adapters.transports[type]?.usesBroker === true) {
-    return { by, cause: "traffic is only protected by the broker's accounts and TLS" };
-  }
-  if (!usesSecret(type, adapters)) {
-    return { by, cause: `the "${type}" transport adapter doesn't set \`usesSecret\`` };
-  }
-  const tlsSource = type === "tcp" ? sourceOfTls(sources) : undefined;
-  return tlsSource && { by: tlsSource, cause: "`transport.tls` protects the traffic" };
 }
 
 function sourceOfTls(sources: Sources): SourceName | undefined {

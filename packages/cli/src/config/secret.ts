@@ -20,8 +20,8 @@ export function checkSecret(
       path: secret === undefined ? "secretFile" : "secret",
       message: `would have no effect because the "${transport.type}" transport doesn't use a secret`,
       hint:
-        "Remove this key. If the transport does use the secret to protect its traffic, set " +
-        "`usesSecret` on its entry in `adapters`.",
+        "Remove this key, and unset QUORATE_SECRET and QUORATE_SECRET_FILE. If the transport " +
+        "does use the secret to protect its traffic, set `usesSecret` on its entry in `adapters`.",
     });
     return undefined;
   }

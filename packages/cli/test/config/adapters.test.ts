@@ -24,7 +24,7 @@ test.each([
     /`servers` must be a string or an array/,
   ],
   [{ transport: { ...nats, subjectPrefix: "raft.>" } }, /subjectPrefix must .*letters/],
-  [{ transport: { ...nats, insecure: true } }, /not "insecure"/],
+  [{ transport: { ...nats, plain: true } }, /not "plain"/],
   [{ transport: { ...nats, password: "hunter2" } }, /not "password"/],
   [{ transport: { ...nats, tls: { cafile: "ca.pem" } } }, /not "cafile"/],
   [{ transport: { type: "nats://n1:hunter2@h" } }, /transport.type: unknown type/],
@@ -73,9 +73,11 @@ test("a row that returns only a log is rejected with its name", async () => {
   );
 });
 
-test("NATS beyond loopback causes a warning, unless it has TLS", async () => {
+test("NATS beyond loopback needs TLS, or `insecure` and a warning", async () => {
   const transport = { type: "nats", servers: ["nats://10.0.0.9"], subjectPrefix: "prod.raft" };
-  const warnings = [expect.stringContaining("remote broker isn't using tls://")];
-  expect(await check({ transport })).toEqual({ isRemote: true, warnings });
+  const warnings = [expect.stringContaining("`insecure` option is set")];
+  await expect(check({ transport })).rejects.toThrow("refusing to use unencrypted NATS");
+  const insecure = { ...transport, insecure: true };
+  expect(await check({ transport: insecure })).toEqual({ isRemote: true, warnings });
   expect(await check({ transport: { ...transport, tls } })).toMatchObject({ warnings: [] });
 });

@@ -47,7 +47,6 @@ const secrets: readonly [string, Given][] = [
   ["`secretFile` in the config file has no effect", { file: { secretFile } }],
 ];
 const protections: readonly [string, Given][] = [
-  ...secrets,
   ["in the config file: transport.tls", { file: { transport: { type: "tcp", tls } } }],
   [
     "in the config file: transport.insecure",
@@ -88,10 +87,33 @@ test.each(secrets)("a row with usesSecret receives the secret, where otherwise %
   });
 });
 
-test("the variable only causes a warning beside a broker in the file", () => {
-  expect(load({ file: { transport: nats }, env: { QUORATE_SECRET: secret } })).toEqual({
-    transport: nats,
-    warnings: [expect.stringContaining("only protected by the broker")],
+test.each(secrets)("a transport that wouldn't use the secret refuses it: %#", (_, given) => {
+  const inFile = { ...given, file: { ...given.file, transport: nats } };
+  const refusal = (message: string) =>
+    expect.objectContaining({
+      message: expect.stringContaining(message),
+      hint: expect.stringContaining("unset QUORATE_SECRET"),
+    });
+  const ofBroker = refusal("only protected by the broker");
+  expect(() => load(inFile)).toThrow(ofBroker);
+  expect(() => load({ ...given, flags: natsFlags })).toThrow(ofBroker);
+  expect(() => load({ ...given, flags: { ...natsFlags, ...tlsFlags } })).toThrow(ofBroker);
+  const flags = { transportType: "open" };
+  expect(() => load({ ...given, flags })).toThrow(refusal("doesn't use a secret"));
+});
+
+test.each<Given>([
+  { file: { transport: { ...nats, insecure: true } } },
+  { file: { transport: nats }, env: { QUORATE_TRANSPORT_INSECURE: "true" } },
+  { flags: { ...natsFlags, transportInsecure: true } },
+])("NATS receives `insecure` from the same places as TCP: %#", (given) => {
+  expect(load(given).transport).toEqual({ ...nats, insecure: true });
+});
+
+test("certificates for a broker override its `insecure`", () => {
+  expect(load({ file: { transport: { ...nats, insecure: true } }, flags: tlsFlags })).toEqual({
+    transport: { ...nats, tls },
+    warnings: [expect.stringContaining("`transport.insecure` in the config file has no effect")],
   });
 });
 

@@ -59,16 +59,17 @@ test("a cluster moves from TCP to NATS and back, with its data and its variables
   await using broker = await NatsServer.start();
   const peers = (await findFreePorts(3)).map((port) => `127.0.0.1:${port}`);
   vi.stubEnv("QUORATE_PEERS", peers.join());
-  vi.stubEnv("QUORATE_SECRET", randomBytes(32).toString("hex"));
+  const secret = randomBytes(32).toString("hex");
+  vi.stubEnv("QUORATE_SECRET", secret);
   onTestFinished(() => void vi.unstubAllEnvs());
   const overTcp = peers.map((listen) => ({ listen, data: temporaryDirectory() }));
   const overNats = overTcp.map((each) => ({ ...each, transport: nats({ servers: broker.url }) }));
 
   expect(await countAtEach(overTcp)).toMatchObject({ counts: [1, 2, 3] });
-  expect(await countAtEach(overNats)).toEqual({
-    counts: [4, 5, 6],
-    conditions: expect.stringContaining("QUORATE_SECRET is ignored"),
-  });
+  await expect(countAtEach(overNats)).rejects.toThrow("QUORATE_SECRET");
+  vi.stubEnv("QUORATE_SECRET", undefined);
+  expect(await countAtEach(overNats)).toMatchObject({ counts: [4, 5, 6] });
+  vi.stubEnv("QUORATE_SECRET", secret);
   expect(await countAtEach(overTcp)).toMatchObject({ counts: [7, 8, 9] });
 });
 
@@ -85,7 +86,11 @@ test("an empty node says why it bootstraps no cluster", async () => {
   await using broker = await NatsServer.start();
   const single = await startOne({ transport: nats({ servers: broker.url }) });
   // This address leads to the same broker, but is not a loopback address.
-  const transport = nats({ servers: `0.0.0.0:${broker.port}`, subjectPrefix: "remote" });
+  const transport = nats({
+    servers: `0.0.0.0:${broker.port}`,
+    subjectPrefix: "remote",
+    insecure: true,
+  });
   const remote = await startOne({ transport, voters: 1 });
   await expect.poll(single.conditions, patient).toMatch(/through the broker.*set `voters` to 1/);
   await expect.poll(remote.conditions, patient).toContain("`bootstrapUntil` is required");

@@ -8,7 +8,8 @@ import { Site, until } from "../../src/service/site.ts";
 const ids = ["n1", "n2", "n3"];
 
 test("a cluster with a secret moves to NATS and back", { timeout: 240_000 }, async () => {
-  vi.stubEnv("QUORATE_SECRET", randomBytes(32).toString("base64"));
+  const secret = randomBytes(32).toString("base64");
+  vi.stubEnv("QUORATE_SECRET", secret);
   onTestFinished(() => void vi.unstubAllEnvs());
   await using broker = await NatsServer.start();
   const site = await Site.create();
@@ -29,8 +30,8 @@ test("a cluster with a secret moves to NATS and back", { timeout: 240_000 }, asy
   await site.quorate("members wait");
   await site.quorate("counter add hits");
 
+  vi.stubEnv("QUORATE_SECRET", undefined);
   await restart("n1", nats);
-  expect(site.logs["n1"]).toContain("QUORATE_SECRET has no effect");
   await until(() => site.logs["n1"]?.includes("can reach 1 of 3 voters") === true);
   const status = await site.quorate("status");
   const doctor = await site.quorate("doctor", /Cause/);
@@ -42,6 +43,7 @@ test("a cluster with a secret moves to NATS and back", { timeout: 240_000 }, asy
 
   for (const id of ["n2", "n3"]) await restart(id, nats);
   expect(await site.quorate("counter add hits")).toBe("2\n");
+  vi.stubEnv("QUORATE_SECRET", secret);
   for (const id of ids) await restart(id);
   expect(await site.quorate("counter add hits")).toBe("3\n");
 });
