@@ -70,6 +70,7 @@ catalog:
   valibot: ^1.5.0
   vitest: 5.1.1
   yaml: 2.9.1
+  zod: 4.6.7
   ajv: 8.20.0
   "@prometheus-io/client": 0.16.1
   dns-packet: 5.6.1

@@ -17,7 +17,7 @@ import {
 import * as v from "valibot";
 import { addFields } from "../state/counters.ts";
 import { compareFields, setFields, type Written } from "../state/registers.ts";
-import { inputOf } from "./input.ts";
+import { hasFewFields, inputOf, tooManyFields } from "./input.ts";
 
 const maxWrites = 1000;
 
@@ -58,6 +58,8 @@ const typeRule = `must be an object whose type is one of: ${typeNames.join(", ")
  * Only validates the fields that are specific to this route, since the commands validate the rest.
  */
 const write = v.pipe(
+  v.unknown(),
+  v.check(hasFewFields, tooManyFields),
   v.looseObject({ type: v.picklist(typeNames, typeRule), ifMatch, ifAbsent }, typeRule),
   v.check(
     (each) => each.ifMatch === undefined || each.ifAbsent !== true,

@@ -10,12 +10,27 @@ import type { Write } from "../state/registers.ts";
  */
 type Input = Write & { readonly name: string };
 
+const MAX_FIELDS = 32;
+export const tooManyFields: string =
+  "has too many unknown fields; see `GET /openapi.json` for the fields this route accepts";
+
 /** Reads the request body, which must be either a JSON object or empty. */
 export async function readFields(c: Context): Promise<object> {
   const body = await readJson(c, { unchecked: true });
   if (body === undefined) return {};
-  if (typeof body === "object" && body !== null && !Array.isArray(body)) return body;
-  throw requestError("QUORATE_REQUEST_INVALID", "The body must be a JSON object.", { field: "" });
+  if (typeof body !== "object" || body === null || Array.isArray(body)) {
+    throw requestError("QUORATE_REQUEST_INVALID", "The body must be a JSON object.", { field: "" });
+  }
+  if (hasFewFields(body)) return body;
+  throw requestError("QUORATE_REQUEST_INVALID", `The body ${tooManyFields}.`, { field: "" });
+}
+
+/**
+ * Returns false if an object has far more fields than any command accepts. The command would reject
+ * it too, but only after it had been copied and encoded several times.
+ */
+export function hasFewFields(value: unknown): boolean {
+  return typeof value !== "object" || Object.keys(value ?? {}).length <= MAX_FIELDS;
 }
 
 /**

@@ -1,6 +1,7 @@
 // Validates a call's input against the schema that `checked` attached to the command or query.
 
 import { type SchemaIssue, schemaOf, type SchemaResult } from "../definition/checked.ts";
+import { validateInput } from "../definition/validate.ts";
 import { checkSynchronous, RejectionError, shortened } from "./failures.ts";
 
 /**
@@ -18,7 +19,7 @@ const MAX_ISSUES = 20;
 export function checkInput(path: string, command: object, input: unknown): unknown {
   const schema = schemaOf(command);
   if (schema === undefined) return input;
-  const returned = schema["~standard"].validate(input);
+  const returned = validateInput(schema, input);
   checkSynchronous(returned, `the schema for "${path}"`);
   const result = returned as SchemaResult<unknown>; // not a promise
   if (result.issues === undefined) return result.value;

@@ -2,6 +2,7 @@
 // that names the offending field, and add their schemas to the OpenAPI document.
 
 import type { StandardSchema } from "@quorate/state";
+import { validateInput } from "@quorate/state/internal";
 import type { Context, Env, MiddlewareHandler } from "hono";
 import { validator } from "hono/validator";
 import type { JsonValue } from "../../json/json-value.ts";
@@ -133,7 +134,7 @@ function describePath(path: readonly (PropertyKey | { readonly key: unknown })[]
 }
 
 function validate(schema: StandardSchema, value: unknown) {
-  const result = schema["~standard"].validate(value);
+  const result = validateInput(schema, value);
   if (result instanceof Promise) {
     throw new Error(
       "route schemas must be synchronous; move the asynchronous check into the handler",
