@@ -4,10 +4,17 @@
 
 import { writeSync } from "node:fs";
 import { format } from "node:util";
+import { oneLine } from "@quorate/contracts/internal";
 
 const STDERR = 2;
 
-export function print(...parts: unknown[]): void {
+/** Prints one of the driver's own notices, which may quote names and errors, as a single line. */
+export function print(notice: string): void {
+  printFormatted(oneLine(notice));
+}
+
+/** Replaces `console.error` in a worker thread. */
+export function printFormatted(...parts: unknown[]): void {
   try {
     writeSync(STDERR, `${format(...parts)}\n`);
   } catch {

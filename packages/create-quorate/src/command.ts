@@ -3,6 +3,7 @@
 import { createInterface } from "node:readline/promises";
 import { parseArgs } from "node:util";
 import { codeOf, QuorateError } from "@quorate/contracts";
+import { oneLine, shellWord } from "@quorate/contracts/internal";
 import { type NewPackage, reject, templates } from "./create-package.ts";
 
 const templateList = Object.entries(templates)
@@ -23,7 +24,7 @@ export function reportError(error: unknown): void {
   const code = codeOf(error);
   if (code === undefined || !(error instanceof Error)) throw error;
   const hint = error instanceof QuorateError ? error.hint : "Run with `--help` for usage.";
-  console.error(`${error.message} (${code})\n${hint}`);
+  console.error(`${oneLine(error.message)} (${code})\n${hint}`);
   const isUsageError = /^(QUORATE_OPTIONS|ERR_PARSE_ARGS)_/.test(code);
   process.exitCode = isUsageError ? 2 : 1;
 }
@@ -51,7 +52,8 @@ export async function runCommand(create: (wanted: NewPackage) => unknown): Promi
   const template = values.template ?? (await ask(`${templateList}\nTemplate`, "app"));
   const folder = positionals[0] ?? (await ask("Folder", `my-quorate-${template}`));
   await create({ folder, template, name: values.name });
-  console.log(`Created "${folder}". Next steps:\n\n  cd ${folder}\n  npm install\n  npm test`);
+  const steps = [`cd ${shellWord(folder, "path")}`, "npm install", "npm test"];
+  console.log(`Created "${oneLine(folder)}". Next steps:\n\n  ${steps.join("\n  ")}`);
 }
 
 /** Prompts the user. Returns the default if the answer is empty or stdin isn't a terminal. */

@@ -161,3 +161,17 @@ test.each([{}, { atomic: false }])("a check is refused in a batch with %j", asyn
   });
   expect((await service.request("GET", `/v1/counters/${hit.name}`)).status).toBe(404);
 });
+
+test("a failed comparison returns a large stored value in full", async () => {
+  const service = new FakeService();
+  const value = "x".repeat(10_000);
+  const comparison = { key: "k", expected: "other", value: 1 };
+  const batch = await send(service, [
+    { type: "put", key: "k", value },
+    { type: "compare-and-set", ...comparison },
+  ]);
+  expect(batch.json).toMatchObject({ results: [{}, { status: 412, value }] });
+  const { key, ...body } = comparison;
+  const single = await service.request("POST", `/v1/registers/${key}/compare-and-set`, { body });
+  expect(single.json).toMatchObject({ status: 412, value });
+});

@@ -1,6 +1,7 @@
 // Lets the supervisor thread end a process in which another thread is stuck.
 
 import { write } from "node:fs";
+import { oneLine } from "@quorate/contracts/internal";
 
 const STDERR = 2;
 const LOG_LIMIT_MS = 1000;
@@ -19,7 +20,7 @@ export function killProcess(reason: string): void {
  */
 export function log(line: string): Promise<void> {
   return new Promise((resolve) => {
-    write(STDERR, `${line}\n`, () => resolve());
+    write(STDERR, `${oneLine(line)}\n`, () => resolve());
     setTimeout(resolve, LOG_LIMIT_MS);
   });
 }

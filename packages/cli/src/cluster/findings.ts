@@ -201,13 +201,22 @@ function findingOfError(report: NodeReport, error: QuorateError, health: Cluster
  * `locks.state` is registered under, whereas metrics don't need either.
  */
 function failingJobsIn(metrics: string, node: string): readonly Finding[] {
-  const series = metrics.matchAll(/^quorate_job_failing\{.*?,name=(".*")\} 1$/gm);
-  return Array.from(series, ([, quotedName]) => ({
+  // Only a line feed ends a sample. Label values can hold any other character, including the ones
+  // that regular expressions treat as line endings.
+  const samples = metrics.split("\n").filter((line) => /^quorate_job_failing\{.*\} 1$/s.test(line));
+  return samples.map((sample) => ({
     kind: "job",
     node,
-    detail: `job ${quotedName} is failing`,
+    detail: `job ${JSON.stringify(labelOf(sample, "name"))} is failing`,
     hint: "Run `quorate jobs show` to find the failed run and the node it ran on.",
   }));
+}
+
+/** Reads a label's value from a sample in Prometheus's text format. */
+function labelOf(sample: string, name: string): string | undefined {
+  const labels = [...sample.matchAll(/(\w+)="((?:[^"\\]|\\.)*)"/g)];
+  const escaped = labels.find(([, label]) => label === name)?.[2];
+  return escaped?.replaceAll(/\\(.)/g, (_, next: string) => (next === "n" ? "\n" : next));
 }
 
 function findingsOf(report: NodeReport, health: ClusterHealth): Finding[] {

@@ -26,7 +26,7 @@ export async function skipHungEndpoints(cli: Cli): Promise<readonly string[]> {
   const others = cli.endpoints().filter((endpoint) => !hung.includes(endpoint));
   if (others.length === 0) throw hungError(hung);
   for (const endpoint of hung) {
-    cli.io.stderr(`Warning: skipping ${endpoint} because it isn't responding.\n`);
+    cli.tell(`Warning: skipping ${endpoint} because it isn't responding.`);
   }
   // Start with the known nodes, because a proxy's response can leave a change's outcome unknown.
   return others.toSorted((a, b) => Number(nodes.has(b)) - Number(nodes.has(a)));

@@ -95,7 +95,7 @@ async function rehearse(cli: Cli, { archive, archiveKey }: KeyedArchive, cluster
   if (problems.length > 0) return cluster;
   const { readArchive } = await import("@quorate/raft");
   const at = periods.at(-1)?.to.index;
-  cli.io.stderr(`Testing a restore of cluster ${clusterId} (dry run).\n`);
+  cli.tell(`Testing a restore of cluster ${clusterId} (dry run).`);
   try {
     const onProgress = progressPrinter(cli);
     const data = await readArchive(archive, { archiveKey, clusterId, at, onProgress });

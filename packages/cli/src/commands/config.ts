@@ -55,7 +55,7 @@ async function check(
     }
   }
   for (const warning of warnings) {
-    cli.io.stderr(`warning: ${warning}\n`);
+    cli.tell(`warning: ${warning}`);
   }
   const nodes = configs.flatMap(({ id }) => id ?? []);
   const isRemote = results.some((each) => each.isRemote);

@@ -27,6 +27,7 @@ import { memberStatusPath, type NodeReport } from "../cluster/node-reports.ts";
 import { findingsOfEvents, recentEventsOf } from "../cluster/recent-events.ts";
 import { addClusterOptions } from "../program/options.ts";
 import { askNode } from "../cluster/requests.ts";
+import { linesText } from "../program/terminal.ts";
 
 const bundleFile = { name: "a diagnostic bundle", pattern: /^\{\s*"format": "quorate-bundle"/ };
 
@@ -57,7 +58,7 @@ export function addDoctorCommand(cli: Cli): void {
       if (bundle === undefined) return;
       const contents = { format: "quorate-bundle", ...result, time: new Date(), events, metrics };
       await writeOutputFile(bundle, [`${JSON.stringify(contents, undefined, 2)}\n`], 0o600);
-      cli.io.stderr(`wrote "${bundle}"\n`);
+      cli.tell(`wrote "${bundle}"`);
     });
 }
 
@@ -97,7 +98,7 @@ function textOf(
   if (health.leaderId !== undefined) {
     lines.push("", `Node "${health.leaderId}" is the leader and is responding.`);
   }
-  return `${lines.join("\n")}\n`;
+  return linesText(lines);
 }
 
 function lineOf({ timeMs, node, text }: ServiceEvent): string {

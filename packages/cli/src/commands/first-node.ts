@@ -9,6 +9,7 @@ import type { Command } from "commander";
 import type { NewCluster } from "../offline/new-cluster.ts";
 import { type Cli, UsageError } from "../program/cli.ts";
 import { addAddresses, addOutputOption, type Addresses, requireName } from "../program/options.ts";
+import { linesText } from "../program/terminal.ts";
 import { pointText } from "../program/time.ts";
 import type { SettingsFlags } from "./node-settings.ts";
 
@@ -111,7 +112,7 @@ export function report(
     ...(isNamed ? withMembers : withPeers),
     ...(from === undefined || cluster === from.cluster ? [] : renaming),
   ];
-  cli.report({ cluster, id, ...created }, `${lines.join("\n")}\n`);
+  cli.report({ cluster, id, ...created }, linesText(lines));
 }
 
 function isOwnStorage({ storage, isMovable }: NewCluster): boolean {

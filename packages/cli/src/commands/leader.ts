@@ -5,6 +5,7 @@ import { type Cli, UsageError } from "../program/cli.ts";
 import { collectReports, type NodeReport } from "../cluster/node-reports.ts";
 import { addClusterOptions } from "../program/options.ts";
 import { askCluster } from "../cluster/requests.ts";
+import { linesText } from "../program/terminal.ts";
 
 type Leadership = {
   readonly leader: { readonly id: string; readonly name?: string; readonly http: string | null };
@@ -18,7 +19,7 @@ export function addLeaderCommands(cli: Cli): void {
   const print = (details: Leadership): void => {
     const { id, name = id, http } = details.leader;
     const place = http === null ? " (HTTP address unknown)" : ` (${http})`;
-    cli.report(details, `${name} is the leader in term ${details.term}${place}\n`);
+    cli.report(details, linesText([`${name} is the leader in term ${details.term}${place}`]));
   };
 
   addClusterOptions(group.command("show"))
@@ -29,8 +30,8 @@ export function addLeaderCommands(cli: Cli): void {
       if (latest === undefined) throw noLeader(reports);
       print(latest);
       if (latest.confirmed) return;
-      cli.io.stderr(
-        `this leader was reported by ${latest.endpoint}, but not confirmed by the leader itself\n`,
+      cli.tell(
+        `this leader was reported by ${latest.endpoint}, but not confirmed by the leader itself`,
       );
     });
 
@@ -51,7 +52,7 @@ export function addLeaderCommands(cli: Cli): void {
       });
       const leadership = body as Leadership;
       print(leadership);
-      if (leadership.notice !== undefined) cli.io.stderr(`${leadership.notice}\n`);
+      if (leadership.notice !== undefined) cli.tell(leadership.notice);
     });
 }
 

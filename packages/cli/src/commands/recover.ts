@@ -2,6 +2,7 @@
 // of the voters has been lost.
 
 import { resolve } from "node:path";
+import { oneLine } from "@quorate/contracts/internal";
 import type { InitialVoter } from "@quorate/raft";
 import type { Adapters } from "../adapters.ts";
 import { loadRaw } from "../config/load.ts";
@@ -108,5 +109,5 @@ function describeRisks(from: StoppedNode, { cluster, id }: InitialVoter): string
       "that data belongs to the old cluster, and the new cluster will reject it.",
     );
   }
-  return `${lines.join("\n  ")}\n`;
+  return `${lines.map(oneLine).join("\n  ")}\n`;
 }

@@ -163,6 +163,6 @@ async function readPoint(cli: Cli, location: string, flags: Settings): Promise<S
   });
   checkDataOwner(data, { owner: "quorate", operation: "restore" });
   const point = pointText({ index: data.last.index, timeMs: data.timeMs });
-  cli.io.stderr(`Reading cluster "${data.cluster}" from ${archive.name}, up to ${point}.\n`);
+  cli.tell(`Reading cluster "${data.cluster}" from ${archive.name}, up to ${point}.`);
   return { ...data, signal, onWritten: () => cli.io.stderr("Verifying the new data directory.\n") };
 }

@@ -49,11 +49,11 @@ export function addSnapshotCommands(cli: Cli, snapshot: Command): void {
       const deleted = made.deleted.map((file) => `deleted "${file}"\n`).join("");
       cli.report(made, `${describeSaved(made)}\n${deleted}`);
       for (const file of made.namesakes) {
-        cli.io.stderr(
+        cli.tell(
           `Warning: "${file}" is from a different cluster with the same name, so that ` +
             "cluster's backups will never expire. If you didn't replace that cluster on purpose, " +
             "its data has been lost and you should restore this file. Restoring it will discard " +
-            "all later writes.\n",
+            "all later writes.",
         );
       }
     });

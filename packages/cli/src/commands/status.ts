@@ -30,7 +30,7 @@ import {
 import { endpointFaultOf, type NodeReport } from "../cluster/node-reports.ts";
 import { addClusterOptions, milliseconds, wholeNumber } from "../program/options.ts";
 import { durationText, tableText } from "../program/table.ts";
-import { escapeControls } from "../program/terminal.ts";
+import { linesText } from "../program/terminal.ts";
 
 type Flags = { readonly watch?: true; readonly intervalMs: number; readonly count?: number };
 
@@ -99,7 +99,7 @@ function printStatus(cli: Cli, health: ClusterHealth, title: string): void {
   cli.exitCode = health.exitCode;
   if (cli.isJson) cli.print(jsonOf(health), "");
   else cli.draw(title + textOf(cli, health));
-  for (const line of detailsOf(health)) cli.io.stderr(`${line}\n`);
+  for (const line of detailsOf(health)) cli.tell(line);
 }
 
 /**
@@ -174,7 +174,7 @@ function textOf(cli: Cli, health: ClusterHealth): string {
   });
   rows.push(...health.unlocated.map((id) => reportedRowOf(id, health)));
   const lines = [summaryOf(health), ...databaseLinesOf(health), ...archiveLinesOf(health)];
-  return `${tableText(head, rows)}${escapeControls(cli.forPeople(lines.join("\n")))}\n`;
+  return tableText(head, rows) + linesText(lines.map((line) => cli.forPeople(line)));
 }
 
 /**

@@ -5,10 +5,12 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { setTimeout as pause } from "node:timers/promises";
 import { QuorateError } from "@quorate/contracts";
+import { shellWord } from "@quorate/contracts/internal";
 import { parseHttpAddress } from "@quorate/server/internal";
 import { type Command, Option } from "commander";
 import { loadRaw } from "../config/load.ts";
 import { isObject, valueAt } from "../config/json.ts";
+import { linesText } from "../program/terminal.ts";
 import type { InitOptions, InitResult } from "../tls/init.ts";
 import type { RotationStep } from "../tls/rotate.ts";
 import { type Cli, UsageError } from "../program/cli.ts";
@@ -110,7 +112,7 @@ function addRotateCommand(cli: Cli, tls: Command): void {
         if (copy !== undefined) await runCopy(copy);
         await waitUntilLoaded(cli, step);
         steps += 1;
-        cli.io.stderr(`Step ${steps} of 3: every node ${step.result}.\n`);
+        cli.tell(`Step ${steps} of 3: every node ${step.result}.`);
         if (String(steps) === until) break;
       }
       const text =
@@ -164,9 +166,10 @@ function describeFiles({ ca, caKey, isNewAuthority, nodes, clients }: InitResult
     rows.push({ id, isNew, usage: `"transport": ${transport}` });
   }
   for (const { id, isNew, cert, key } of clients) {
-    rows.push({ id, isNew, usage: `--cert-file ${cert} --key-file ${key}` });
+    const usage = `--cert-file ${shellWord(cert, "path")} --key-file ${shellWord(key, "path")}`;
+    rows.push({ id, isNew, usage });
   }
-  return rows.map((row) => `${row.id}  ${row.isNew ? "created" : "kept"}  ${row.usage}\n`).join("");
+  return linesText(rows.map((row) => `${row.id}  ${row.isNew ? "created" : "kept"}  ${row.usage}`));
 }
 
 async function runCopy(command: string): Promise<void> {
@@ -209,7 +212,7 @@ async function waitUntilLoaded(cli: Cli, step: RotationStep): Promise<void> {
           "files from the TLS directory, then rerun this command.",
       });
     }
-    if (cli.io.isTerminal && obstacles !== printed) cli.io.stderr(`waiting: ${obstacles}\n`);
+    if (cli.io.isTerminal && obstacles !== printed) cli.tell(`waiting: ${obstacles}`);
     printed = obstacles;
     await pause(POLL_MS);
   }

@@ -2,6 +2,7 @@
 // startup attempt. Also suggests corrections for misspelled words.
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
+import { escapeLine } from "@quorate/contracts/internal";
 import { closestMatch } from "leven";
 
 /** A configuration error that prevents the node from starting. */
@@ -130,5 +131,5 @@ function listProblems(problems: readonly Problem[]): string {
     const isRepeated = problem.hint === problems[at + 1]?.hint || problem.hint === seeExample;
     if (!isRepeated) lines.push(`    ${problem.hint}`);
   }
-  return lines.join("\n");
+  return lines.map(escapeLine).join("\n");
 }

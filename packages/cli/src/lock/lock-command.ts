@@ -101,7 +101,7 @@ async function acquire(cli: Cli, locks: Locks, options: AcquireOptions): Promise
   const lock = await locks.tryAcquire(name, { ttlMs, signal });
   const leftMs = Math.ceil(deadlineMs - performance.now());
   if (lock !== undefined || leftMs <= 0) return lock;
-  cli.io.stderr(`waiting for lock "${name}"\n`);
+  cli.tell(`waiting for lock "${name}"`);
   try {
     return await locks.acquire(name, { ttlMs, signal, waitMs: leftMs });
   } catch (error) {

@@ -7,6 +7,7 @@ import { constants } from "node:os";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Lock } from "@quorate/locks";
 import type { CliIo } from "../program/cli.ts";
+import { linesText } from "../program/terminal.ts";
 import type { Guard } from "./guard.ts";
 import { ownGroupGuard } from "./own-group.ts";
 import { STOP_SHARE } from "./session.ts";
@@ -98,6 +99,6 @@ function cannotRun(io: CliIo, file: string, error: unknown): number {
   const hint =
     "Check the program's name and permissions, and your PATH. Use `quorate lock NAME -- " +
     "PROGRAM…`, or `quorate lock NAME -c 'COMMAND LINE'` to run a shell command.";
-  io.stderr(`error: cannot run "${file}": ${code}\n  ${hint}\n`);
+  io.stderr(linesText([`error: cannot run "${file}": ${code}`, `  ${hint}`]));
   return code === "ENOENT" ? 127 : 126;
 }

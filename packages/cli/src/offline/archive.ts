@@ -4,6 +4,7 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Archive } from "@quorate/contracts";
+import { shellWord } from "@quorate/contracts/internal";
 import { archiveAt, parseLocation } from "quorate/internal";
 import type { Adapters } from "../adapters.ts";
 import { selectArchive } from "../archives.ts";
@@ -24,21 +25,23 @@ function checkDirectory(path: string): void {
       "Mount the share it's on, or pass the directory or URL from the nodes' `archive` option.";
     throw new UsageError(`archive "${path}" doesn't exist`, hint);
   }
+  const word = shellWord(path, "path");
   if (!statSync(path).isDirectory()) {
-    const hint = `To verify a backup file, run \`quorate snapshot inspect ${path}\``;
+    const hint = `To verify a backup file, run \`quorate snapshot inspect ${word}\``;
     throw new UsageError(`"${path}" is a file, not an archive`, hint);
   }
   const names = readdirSync(path).toSorted();
   if (markedKind(names) !== undefined) {
     const hint =
-      `To use its data, run \`quorate recover --data ${path} --into NEW_DIRECTORY\`. If the ` +
+      `To use its data, run \`quorate recover --data ${word} --into NEW_DIRECTORY\`. If the ` +
       'node has its own state machine, call `recoverCluster()` from "@quorate/raft" instead.';
     throw new UsageError(`"${path}" is a node's data directory, not an archive`, hint);
   }
   if (names.some((name) => isFolderOfCluster(join(path, name)))) return;
   const backup = names.findLast((name) => /\.(snapshot|db|sqlite3?)$/.test(name));
   if (backup !== undefined) {
-    const hint = `Specify one of the files in it, for example \`quorate restore ${join(path, backup)}\``;
+    const file = shellWord(join(path, backup), "path");
+    const hint = `Specify one of the files in it, for example \`quorate restore ${file}\``;
     throw new UsageError(`"${path}" is a directory of backup files, not an archive`, hint);
   }
   if (isFolderOfCluster(path)) {

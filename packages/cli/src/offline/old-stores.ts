@@ -8,6 +8,7 @@ import { existsSync } from "node:fs";
 import { cp, mkdir, readdir } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { codeOf, QuorateError } from "@quorate/contracts";
+import { shellWord } from "@quorate/contracts/internal";
 import { type ClusterData, readClusterData } from "@quorate/raft";
 import { checkDataOwner } from "@quorate/raft/internal";
 import { createScratch } from "../files/output-file.ts";
@@ -86,7 +87,7 @@ async function storeFilesIn(data: string, type: StorageType): Promise<readonly s
   if (!names.some((name) => storeFiles.identities.includes(name))) throw noStore(data, type);
   if (found === type) return names.filter(storeFiles.isOne);
   const message = `"${data}" was written by the "${found}" storage, not "${type}"`;
-  throw new UsageError(message, `Add \`--storage ${found}\`.`);
+  throw new UsageError(message, `Add \`--storage ${shellWord(found, "value")}\`.`);
 }
 
 async function withOriginal<Result>(

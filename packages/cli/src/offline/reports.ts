@@ -3,6 +3,7 @@
 
 import { basename } from "node:path";
 import type { ChecksummedSnapshot } from "@quorate/contracts";
+import { oneLine } from "@quorate/contracts/internal";
 import { bytesText } from "../program/table.ts";
 import type { Corruption, LogReport, ReportedEntry, SegmentReport } from "./storages.ts";
 import type { DatabaseReport } from "@quorate/sqlite/offline/internal";
@@ -183,5 +184,5 @@ function describeProblem(problem: Corruption | Inconsistency): string {
 
 /** Formats a name and value as an indented line, including the trailing newline. */
 function field(name: string, value: string): string {
-  return `  ${name.padEnd(11)} ${value}\n`;
+  return `  ${name.padEnd(11)} ${oneLine(value)}\n`;
 }

@@ -11,6 +11,7 @@ import type { DatabaseSync } from "node:sqlite";
 import { pathToFileURL } from "node:url";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { invalidOption } from "@quorate/contracts/adapter-kit";
+import { shellWord } from "@quorate/contracts/internal";
 import { nodeFileSystem } from "@quorate/storage-file/internal";
 import { copyDurably } from "../files/output-file.ts";
 import { checkNoWalIsMissing, DatabaseFolder } from "./storages.ts";
@@ -65,8 +66,8 @@ function rejectFileOfNode(file: string): void {
     `"${file}" is a node's working database rather than a backup, so it may be missing the ` +
     "latest writes";
   const hint =
-    `Recover from the whole data directory instead: \`quorate recover --data ${data} --into ` +
-    "NEW_DIRECTORY`";
+    "Recover from the whole data directory instead: " +
+    `\`quorate recover --data ${shellWord(data, "path")} --into NEW_DIRECTORY\``;
   throw invalidOption(message, hint);
 }
 
@@ -78,7 +79,7 @@ function rejectJournal(file: string): void {
   for (const journal of [`${file}-wal`, `${file}-journal`]) {
     if (!statSync(journal, { throwIfNoEntry: false })?.size) continue;
     const message = `"${file}" isn't a complete SQLite backup because it depends on "${journal}"`;
-    const command = `sqlite3 ${file} ".backup copy.db"`;
+    const command = `sqlite3 ${shellWord(file, "path")} ".backup copy.db"`;
     const hint = `Make a self-contained copy and use that instead: \`${command}\``;
     throw invalidOption(message, hint);
   }

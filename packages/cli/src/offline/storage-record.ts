@@ -8,6 +8,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { codeOf, QuorateError, type StoreIdentity } from "@quorate/contracts";
+import { shellWord } from "@quorate/contracts/internal";
 import * as v from "valibot";
 import { writeOutputFile } from "../files/output-file.ts";
 
@@ -66,7 +67,8 @@ export function checkRow(directory: string, { storage, state }: StorageRecord, t
   if (storage === type) return;
   throw mismatch(
     `"${directory}" was written by the "${storage}" storage, not "${type}"`,
-    `Use \`--storage ${storage}\`. To change a node's storage type, either move the directory ` +
+    `Use \`--storage ${shellWord(storage, "value")}\`. ` +
+      "To change a node's storage type, either move the directory " +
       "aside while a majority of the cluster is running, or restore a backup with `--storage`, " +
       "which loses all writes made since the backup.",
   );

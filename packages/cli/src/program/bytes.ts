@@ -4,6 +4,7 @@
 
 import { isUtf8 } from "node:buffer";
 import { readFileSync } from "node:fs";
+import { shellWord } from "@quorate/contracts/internal";
 import { type CliIo, UsageError } from "./cli.ts";
 
 const REPLACEMENT = "\uFFFD";
@@ -29,8 +30,8 @@ export function checkVariableBytes(env: CliIo["env"]): void {
     throw new UsageError(
       `environment variable "${variable[0]}" isn't valid UTF-8, so Node.js can't pass it on ` +
         "unchanged",
-      `Unset it with \`env -u ${variable[0]}\`, or set it inside the command line you pass to ` +
-        "`-c`.",
+      `Unset it with \`env -u ${shellWord(variable[0], "value")}\`, or set it inside the ` +
+        "command line you pass to `-c`.",
     );
   }
 }

@@ -11,7 +11,7 @@ import { wrongPortHintOf } from "../cluster/http.ts";
 import type { Environment } from "../config/flags.ts";
 import type { OwnProcess } from "../lock/own-process.ts";
 import { exitCodes } from "./exit-codes.ts";
-import { escapeControls } from "./terminal.ts";
+import { escapeControls, linesText } from "./terminal.ts";
 
 /** The parts of the process that the CLI depends on, abstracted so that tests can replace them. */
 export type CliIo = {
@@ -207,6 +207,11 @@ export class Cli {
     return replaceIds(text, (id) => this.nameOf(id));
   }
 
+  /** Prints a notice to stderr. Each argument is one line, whatever text it quotes. */
+  tell(...lines: string[]): void {
+    this.io.stderr(linesText(lines.map(redactKeys)));
+  }
+
   /** Prints `json` on a single line if `-o json` was given, or `text` otherwise. */
   print(json: object, text: string, stream: Stream = "stdout"): void {
     this.io[stream](this.isJson ? `${JSON.stringify(json)}\n` : text);
@@ -216,7 +221,7 @@ export class Cli {
    * Prints a built-in command's result. Works like `print`, but adds a schema version to the JSON.
    */
   report(details: object, text: string, stream?: Stream): void {
-    this.print({ schemaVersion: 1, ...details }, this.forPeople(text), stream);
+    this.print({ schemaVersion: 1, ...details }, escapeControls(this.forPeople(text)), stream);
   }
 
   /**

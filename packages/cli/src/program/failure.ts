@@ -5,7 +5,7 @@
 // `Cli.change`).
 
 import { codeOf, fullCodeOf, type QuorateError } from "@quorate/contracts";
-import { isAnyQuorateError, withServiceHint } from "@quorate/contracts/internal";
+import { isAnyQuorateError, oneLine, stackOf, withServiceHint } from "@quorate/contracts/internal";
 import { CommanderError } from "commander";
 import { type Cli, UsageError } from "./cli.ts";
 import { describeCode, exitCodes } from "./exit-codes.ts";
@@ -51,8 +51,8 @@ function printError(cli: Cli, error: unknown): number {
   }
   const code = codeOf(error);
   if (code === undefined || !(error instanceof Error)) {
-    const trace = error instanceof Error ? error.stack : undefined;
-    cli.io.stderr(`error: ${trace ?? String(error)}\n`);
+    const trace = error instanceof Error ? stackOf(error) : oneLine(String(error));
+    cli.io.stderr(`error: ${trace}\n`);
     return exitCodes.failure;
   }
   // Errors from other libraries may also have `hint` and `details` properties, but we can't trust
@@ -63,7 +63,8 @@ function printError(cli: Cli, error: unknown): number {
   if (cli.isJson) printJson(cli, details, { code, hint });
   // System error messages already start with their code, so avoid printing it twice.
   const hasCode = error.message.startsWith(`${code}: `);
-  printText(cli, { message: hasCode ? error.message : `${fullCode}: ${error.message}`, hint });
+  const message = hasCode ? error.message : `${fullCode}: ${error.message}`;
+  printText(cli, { message, hint }, hasList(details));
   if (isAnyQuorateError(error) && error.docs !== undefined) cli.io.stderr(`  See ${error.docs}\n`);
   return describeCode(fullCode).exitCode;
 }
@@ -104,11 +105,25 @@ function printJson(
   cli.print({ error: json }, "");
 }
 
-function printText(cli: Cli, { message, hint }: { message: string; hint: string }): void {
-  cli.io.stderr(`error: ${message}\n  ${hint.replaceAll("\n", "\n  ")}\n`);
+function printText(
+  cli: Cli,
+  { message, hint }: { message: string; hint: string },
+  isList = false,
+): void {
+  const text = `error: ${message}`;
+  const hintLines = hint.split("\n").map((line) => `  ${line}`);
+  cli.tell(...(isList ? text.split(/\n(?= {2})/) : [text]), ...hintLines);
 }
 
-/** Returns true if any change other than the one that failed might have taken effect. */
+/**
+ * Returns true if the message ends with an indented list. In any other message, a newline comes
+ * from the text that it quotes.
+ */
+function hasList({ details = {} }: Partial<QuorateError>): boolean {
+  const { problems, choices } = details;
+  return choices !== undefined || (Array.isArray(problems) && problems.length > 1);
+}
+
 function hasEarlierChange({ possibleChanges, errorOfChange }: Cli, error: unknown): boolean {
   // Check the cause too, because a command may wrap the original error in order to replace its
   // hint.

@@ -49,6 +49,8 @@ export async function runCommand<S extends State>(
   cli.program.exitOverride().configureOutput({
     writeOut: (text) => io.stdout(text),
     writeErr: (text) => io.stderr(redactKeys(text)),
+    // Commander's errors quote the arguments, and may end with a suggestion on a second line.
+    outputError: (text) => cli.tell(...text.trimEnd().split(/\n(?=\(Did you mean .*$)/)),
     getOutHasColors: () => false,
     getErrHasColors: () => false,
   });

@@ -26,7 +26,7 @@ export function tableText(head: readonly string[], body: readonly (readonly Cell
  */
 function textOf(cell: Cell): string {
   const content = cell instanceof Object ? cell.bold : cell;
-  return String(content ?? "-").replaceAll(/\p{Cc}/gu, "\uFFFD");
+  return String(content ?? "-").replaceAll(/[\p{Cc}\u2028\u2029]/gu, "\uFFFD");
 }
 
 function widthOf(text: string): number {

@@ -2,16 +2,19 @@
 // terminal escape sequences or forge lines of output.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { escapeLine, oneLine } from "@quorate/contracts/internal";
 
 /**
  * Escapes all control characters except newlines and tabs. The escapes are valid JSON, so JSON
  * output still parses to the same value.
  */
 export function escapeControls(text: string): string {
-  return text.replaceAll(
-    /[^\P{Cc}\n\t]/gu,
-    (control) => `\\u${control.charCodeAt(0).toString(16).padStart(4, "0")}`,
-  );
+  return text.replaceAll(/[^\n\t]+/g, escapeLine);
+}
+
+/** Ends each line with a newline, and makes sure that the text inside it can't start another. */
+export function linesText(lines: readonly string[]): string {
+  return lines.map((line) => `${oneLine(line)}\n`).join("");
 }
 
 /**
@@ -20,5 +23,6 @@ export function escapeControls(text: string): string {
  */
 export function quoteName(name: string): string {
   checkArgument(schema.string, "name", name);
-  return /[\p{Cc}"]/u.test(name) ? JSON.stringify(name) : name;
+  const isPlain = escapeLine(name) === name && !name.includes('"');
+  return isPlain ? name : escapeLine(JSON.stringify(name));
 }

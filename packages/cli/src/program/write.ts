@@ -4,7 +4,7 @@
 import { hash } from "node:crypto";
 import type { ClientCallOptions, StateClient } from "@quorate/client";
 import { fullCodeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
-import { copyError } from "@quorate/contracts/internal";
+import { copyError, shellWord } from "@quorate/contracts/internal";
 import { type Call, type PlannedCalls, rejectionOf, type State } from "@quorate/state";
 import { callers } from "@quorate/state/internal";
 import { connectClient } from "../cluster/client.ts";
@@ -144,7 +144,8 @@ function withHint(
     return copyError(cause, { outcome: "unknown", cause, hint });
   }
   const hint =
-    `Read the data back to check, or retry with \`--idempotency-key ${idempotencyKey}\`. The ` +
+    "Read the data back to check, or retry with " +
+    `\`--idempotency-key ${shellWord(idempotencyKey, "value")}\`. The ` +
     "key lasts for at least `stateLimits.keyWindowMs` (one minute by default).";
   return copyError(cause, { outcome: "unknown", cause, hint, details: { idempotencyKey } });
 }

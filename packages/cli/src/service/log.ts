@@ -1,6 +1,7 @@
 // Implements the service's `logger` option, which produces either JSON or human-readable text.
 
 import type { Logger as NodeLogger } from "@quorate/contracts";
+import { describeThrown, escapeLine, shortenFields } from "@quorate/contracts/internal";
 import { formatLogLine, type LogLine } from "@quorate/raft/internal";
 import { type DestinationStream, type Logger, pino } from "pino";
 import type { Config } from "../config/types.ts";
@@ -9,7 +10,7 @@ type Line = Omit<LogLine, "text"> & {
   readonly cluster: string;
   readonly msg: string;
   readonly text?: string;
-  readonly err?: { readonly stack?: string } | null;
+  readonly err?: unknown;
 };
 
 /**
@@ -21,13 +22,16 @@ export function createLogger(
   destination: DestinationStream,
   displayName: () => string | undefined = () => undefined,
 ): Logger {
-  const formatters = { level: (level: string) => ({ level }) };
+  const formatters = { level: (level: string) => ({ level }), log: shortenLogFields };
   return pino(
     {
       base: { cluster, node: id },
       ...(id === undefined && { mixin: () => ({ node: displayName() }) }),
       timestamp: pino.stdTimeFunctions.isoTime,
       formatters,
+      serializers: { err: serializeThrown },
+      // JSON allows some control characters that terminals and log viewers act on.
+      hooks: { streamWrite: (line) => `${escapeLine(line.trimEnd())}\n` },
       level: log.level,
     },
     destination,
@@ -54,11 +58,29 @@ export function nodeLoggerOf(logger: Logger): NodeLogger {
 export function prettyLine(json: string, usesColor: boolean): string {
   // The cast is safe because the line came from `createLogger`.
   const line = JSON.parse(json) as Line;
-  const { level, time, cluster: _cluster, node, msg, hint, repeats, ...details } = line;
+  const { level, time, cluster: _cluster, node, msg, hint, repeats, err, ...details } = line;
   const fields = Object.entries(details).map(([name, value]) => `${name}=${fieldText(value)}`);
   const text = line.text ?? [msg, ...fields].join(" ");
-  const stack = line.text === undefined ? undefined : (line.stack ?? line.err?.stack);
+  const stack = line.stack ?? traceOf(err);
   return `${formatLogLine({ time, level, node, text, hint, repeats, stack }, usesColor)}\n`;
+}
+
+/** Leaves stack traces alone, because their messages have already been shortened. */
+function shortenLogFields(all: Record<string, unknown>): Record<string, unknown> {
+  const { err, stack, ...fields } = all;
+  return { ...shortenFields(fields), stack, err };
+}
+
+/** Gives an error a `stack` that also describes its properties and causes. */
+function serializeThrown(err: unknown): unknown {
+  if (!(err instanceof Error)) return shortenFields({ err })["err"];
+  return { ...shortenFields(pino.stdSerializers.err(err)), stack: describeThrown(err) };
+}
+
+function traceOf(err: unknown): string | undefined {
+  if (err === undefined || err === null) return undefined;
+  const { stack }: { stack?: unknown } = Object(err);
+  return typeof stack === "string" ? stack : describeThrown(err);
 }
 
 function fieldText(value: unknown): string {

@@ -61,3 +61,15 @@ test("list, show and doctor report a failed run until a run succeeds", async () 
   await runAhead("backup", 1000);
   expect(await quorate("doctor")).not.toContain("backup");
 });
+
+test.each(["report\r", "a\nb", "a\u2028b", 'a\\n",name="b'])(
+  "doctor reports a failing job named %j",
+  async (name) => {
+    await expect(runAhead(name, 0, () => expect.unreachable())).rejects.toThrow(
+      "not to be reached",
+    );
+    const quoted = JSON.stringify(name).replace("\u2028", "\\u2028");
+    expect(await quorate("doctor")).toContain(`job ${quoted} is failing`);
+    await runAhead(name, 1000);
+  },
+);

@@ -53,3 +53,18 @@ test("snapshot save names the cause of a transfer that breaks", async () => {
   const { stderr } = await run(["snapshot", "save", join(temporaryDirectory(), "saved")], nodes);
   expect(stderr).toContain("stopped after 0 of 9 bytes (other side closed).");
 });
+
+test("a suggested command quotes its path", async () => {
+  const file = join(temporaryDirectory(), "old $data");
+  writeFileSync(file, "");
+  const { stderr } = await run(["archive", "list", file], {});
+  expect(stderr).toContain(`quorate snapshot inspect '${file}'`);
+});
+
+test.each([["members"], ["status", "--endpoints"]])(
+  "an argument of %s can't forge a line",
+  async (...words) => {
+    const { stderr } = await run([...words, "a\n  \u2028FORGED"], {});
+    expect(stderr).toContain("a\\n  \\u2028FORGED");
+  },
+);

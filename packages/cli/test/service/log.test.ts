@@ -68,3 +68,17 @@ test("a line without a sentence shows its fields", () => {
     '\u001b[32mINFO \u001b[39m n1  ready http=h:1 data="a b"\n',
   );
 });
+
+test("an error can't forge a line or fill the log, in either format", () => {
+  let json = "";
+  const logger = createLogger(
+    { cluster: "c", id: "n1", log: { level: "info", format: "json" } },
+    { write: (line) => (json += line) },
+  );
+  const cause = new Error(`tea\nFORGED\u009b\u2028${"x".repeat(1_000_000)}`);
+  nodeLoggerOf(logger).error({ err: new AggregateError([cause], "failed", { cause }) }, "failed");
+  const pretty = prettyLine(json, false);
+  expect(json.length).toBeLessThan(30_000);
+  expect(json + pretty).not.toMatch(/^\s*FORGED|[\u009b\u2028]/m);
+  expect(pretty).toMatch(/cause: Error: tea\\nFORGED.*\n +at /);
+});

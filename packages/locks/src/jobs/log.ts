@@ -2,6 +2,7 @@
 // a client.
 
 import { messageOf } from "@quorate/contracts";
+import { describeThrown, oneLine } from "@quorate/contracts/internal";
 import type { InternalCaller } from "../caller.ts";
 import type { IncompleteRun } from "../state/jobs.ts";
 
@@ -15,8 +16,8 @@ export function jobLogOf({ monitor }: InternalCaller): JobLog {
   const logger = monitor?.logger;
   if (logger === undefined) {
     return {
-      onError: (error) => console.error(error),
-      onIncomplete: (run) => console.warn(describeIncomplete(run)),
+      onError: (error) => console.error(describeThrown(error)),
+      onIncomplete: (run) => console.warn(oneLine(describeIncomplete(run))),
     };
   }
   return {

@@ -1,7 +1,7 @@
 // Keeps a node's recent events and suppresses repeats. If a node waits all night for a quorum, only
 // its first few attempts are recorded, so they don't push out the events that led up to the outage.
 
-import { remedyOf } from "@quorate/contracts/internal";
+import { oneLine, remedyOf } from "@quorate/contracts/internal";
 import { type EventLevel, kindOf, type MonitoredEvent } from "./event-kinds.ts";
 
 /** An event, along with its timestamp, log level and description. */
@@ -117,7 +117,7 @@ export class EventHistory {
     const sequence = this.lastSequence + 1;
     const description = describe(event, this.#latestByType.get(event.type));
     this.#latestByType.set(event.type, event);
-    const text = this.#withNames(description).replaceAll(/\p{Cc}+/gu, " ");
+    const text = oneLine(this.#withNames(description).replaceAll(/\p{Cc}+/gu, " "));
     const hint = hintOf(event, level);
     const remedy = hint === undefined ? {} : { hint: this.#withNames(hint) };
     const first = { ...event, ...remedy, sequence, timeMs, level, text };

@@ -2,6 +2,7 @@
 // so their output looks the same.
 
 import type { Logger } from "@quorate/contracts";
+import { describeThrown, oneLine } from "@quorate/contracts/internal";
 import { formatHint } from "../loop/events.ts";
 
 export type LogLine = {
@@ -28,19 +29,17 @@ export function formatLogLine(line: LogLine, usesColor = false): string {
   const shownLabel = usesColor ? `\u001b[${ANSI_COLOURS[level]}m${label}\u001b[39m` : label;
   const fact = repeats === undefined ? text : `${text} (${repeats} similar suppressed)`;
   const message = hint === undefined ? fact : `${fact.replace(/\.$/, "")}. ${formatHint(hint)}`;
-  const parts = [message, ...(stack?.split("\n") ?? [])];
-  // Strip control characters. Some of this text comes from remote hosts, which could otherwise
-  // forge log lines or send escape sequences to the terminal.
-  const printable = parts.map((part) => part.replaceAll(/\p{Cc}+/gu, " "));
-  return `${time} ${shownLabel} ${node}  ${printable.join("\n  ")}`;
+  // Some of this text comes from clients and remote hosts, which could otherwise forge log lines or
+  // send escape sequences to the terminal.
+  const lines = [message, ...(stack?.split("\n") ?? [])].map(oneLine);
+  return `${time} ${shownLabel} ${oneLine(node)}  ${lines.join("\n  ")}`;
 }
 
 /** Returns the default logger, which prints warnings and errors to the console. */
 export function consoleLogger(origin: () => Pick<LogLine, "time" | "node">): Logger {
   const printAt = (level: "warn" | "error") => (fields: object, text: string) => {
-    const line = formatLogLine({ ...fields, ...origin(), level, text });
-    if ("err" in fields) console[level]("%s:", line, fields.err);
-    else console[level](line);
+    const trace = "err" in fields ? { stack: describeThrown(fields.err) } : {};
+    console[level](formatLogLine({ ...fields, ...trace, ...origin(), level, text }));
   };
   return { debug() {}, info() {}, warn: printAt("warn"), error: printAt("error") };
 }

@@ -2,6 +2,7 @@
 // event a level, a description and a hint, and suppresses repeats.
 
 import { type Clock, type Logger, systemClock } from "@quorate/contracts";
+import { oneLine } from "@quorate/contracts/internal";
 import type { NodeEvent } from "../api.ts";
 import { NodeMonitor } from "./monitor.ts";
 
@@ -40,12 +41,12 @@ export function withLogging<Options extends LoggingOptions>(options: Options): O
 
 /**
  * Wraps a logger so that it can't stop the node by throwing, for example after its output stream
- * has been closed.
+ * has been closed. Messages are kept to one line, because the logger may print them as they are.
  */
 function guarded(logger: Logger): Logger {
   const at = (level: keyof Logger) => (fields: object, message: string) => {
     try {
-      logger[level](fields, message);
+      logger[level](fields, oneLine(message));
     } catch {
       // There's nowhere to report this error, because the logger is the only output we were given.
     }

@@ -58,3 +58,13 @@ test("a thread that blocks twice in a minute is only reported once", () => {
   const blocked = { type: "incident", code: "QUORATE_SLOW", detail: "blocked" } as const;
   expect(printed(blocked, blocked).split("\n")).toHaveLength(1);
 });
+
+test("an error that quotes a client's input can't forge a line or control the terminal", () => {
+  using error = vi.spyOn(console, "error").mockReturnValue();
+  const monitor = new NodeMonitor({});
+  monitor.setNodeId("n\n1");
+  monitor.logger.error({ err: new Error("tea\nFORGED\u001b") }, "a\u2028b");
+  expect(error).toHaveBeenCalledExactlyOnceWith(
+    expect.stringMatching(/^\S+ ERROR n\\n1 {2}a\\u2028b\n {2}Error: tea\\nFORGED\\u001b\n +at /),
+  );
+});

@@ -2,6 +2,7 @@
 // and when it's removed.
 
 import type { Clock } from "@quorate/contracts";
+import { shellWord } from "@quorate/contracts/internal";
 import type {
   AddressBook,
   DiagnosisLine,
@@ -122,7 +123,9 @@ export class MembershipMonitor {
     const { addresses } = this.#parts;
     const nodeId = this.#nodeId;
     const flags = flagsFor(addresses.of(nodeId) ?? {});
-    return `quorate members add ${nodeId} ${flags}`;
+    const operand = shellWord(nodeId, "operand");
+    const words = nodeId.startsWith("-") ? [flags, operand] : [operand, flags];
+    return `quorate members add ${words.join(" ")}`;
   }
 }
 
@@ -133,7 +136,9 @@ export class MembershipMonitor {
 function flagsFor({ peer, http = "HOST:PORT", client }: MemberAddress): string {
   const known = { peer, http: http.replace(/^http:\/\//, ""), client };
   return Object.entries(known)
-    .flatMap(([name, address]) => (address === undefined ? [] : [`--${name} ${address}`]))
+    .flatMap(([name, address]) =>
+      address === undefined ? [] : [`--${name} ${shellWord(address, "value")}`],
+    )
     .join(" ");
 }
 

@@ -1,7 +1,9 @@
 // The way to the leader, levels of reading, and errors of the cluster.
 
 import { QuorateError } from "@quorate/contracts";
-import { beforeEach, expect, test } from "vitest";
+import { copyError } from "@quorate/contracts/internal";
+import { AddressBook } from "@quorate/raft/internal";
+import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { noLeader, notLeader, timedOut } from "../support/errors.ts";
 import { FakeService } from "../support/fake-service.ts";
 
@@ -222,4 +224,31 @@ test.each([
 ])("?$query is 400", async ({ query, field }) => {
   const reply = await service.request("GET", `/v1/counters/a?${query}`);
   expect(reply).toMatchObject({ status: 400, json: { code: "QUORATE_REQUEST_INVALID", field } });
+});
+
+test.each([
+  ["n 3/50%", "n 3/50%"],
+  ["节点", "%E8%8A%82%E7%82%B9"],
+  ["a\r\nb", "a%0D%0Ab"],
+  ["n3 ", "n3%20"],
+])("a redirect to leader %j names it as %j", async (leaderId, header) => {
+  becomeFollower();
+  service.status = { ...service.status, leaderId };
+  service.failure = copyError(notLeader, { details: { leaderId } });
+  vi.spyOn(AddressBook.prototype, "of").mockReturnValue({ http: "http://主机:8103" });
+  onTestFinished(() => void vi.restoreAllMocks());
+  const reply = await service.request("GET", "/v1/counters/a", redirecting);
+  expect(reply.status).toBe(307);
+  expect(reply.headers.get("raft-leader")).toBe(header);
+  expect(new URL(reply.headers.get("location") ?? "").host).toBe(new URL("http://主机:8103").host);
+  expect(reply.json).toMatchObject({ leader: { id: leaderId } });
+});
+
+test("an error response doesn't echo a huge input", async () => {
+  const input = "x".repeat(100_000);
+  const echoing = { message: `invalid key "${input}"`, details: { input } };
+  service.failure = new QuorateError({ code: "QUORATE_INPUT_INVALID", ...echoing });
+  const reply = await service.request("GET", "/v1/counters/a");
+  expect(reply.json).toMatchObject({ detail: expect.stringContaining('invalid key "xxx') });
+  expect(JSON.stringify(reply.json).length).toBeLessThan(5000);
 });

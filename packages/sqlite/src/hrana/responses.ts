@@ -1,7 +1,7 @@
 // Encodes Hrana results and errors as JSON.
 
 import type { QuorateError } from "@quorate/contracts";
-import { isAnyQuorateError } from "@quorate/contracts/internal";
+import { isAnyQuorateError, shortenText } from "@quorate/contracts/internal";
 import { primaryCodeOf } from "../sql/errors.ts";
 import type { Result, Value } from "../sql/statement.ts";
 
@@ -55,7 +55,7 @@ export function encodeError(error: unknown): HranaError {
   // they'll pass on to the application.
   const code = error.details["wasRolledBack"] === true ? "TRANSACTION_CLOSED" : error.code;
   // Clients only expose the code and message, so append the hint and outcome to the message.
-  let { message } = error;
+  let message = shortenText(error.message);
   if (!code.startsWith("SQLITE_") && hint) message += ` (${hint})`;
   if (outcome === "unknown") message += " [outcome unknown: the write may have taken effect]";
   const primary = primaryCodeOf(code);

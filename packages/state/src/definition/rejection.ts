@@ -4,6 +4,7 @@
 
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { oneLine } from "@quorate/contracts/internal";
 
 // Use the global symbol registry, because a definition may come from a library that has its own
 // copy of this package.
@@ -113,7 +114,7 @@ export function rejectionError(code: string, details: unknown): QuorateError {
   const reason = details === undefined ? code : `${code} ${describe(details)}`;
   return new QuorateError({
     code,
-    message: `the command rejected the call: ${reason}`,
+    message: `the command rejected the call: ${oneLine(reason)}`,
     hint: "nothing was changed; use `rejectionOf(error)` to get the typed details",
     details: { rejection: details },
     outcome: "none",

@@ -2,6 +2,7 @@
 // rejections that commands return deliberately, see `definition/rejection.ts`.
 
 import { QuorateError } from "@quorate/contracts";
+import { oneLine } from "@quorate/contracts/internal";
 import type { Data } from "../data/plain-data.ts";
 import { type Rejected, rejectedWith } from "../protocol/completion.ts";
 
@@ -21,7 +22,7 @@ export class RejectionError extends QuorateError {
 
   constructor(code: string, message: string, details: { readonly [name: string]: Data }) {
     super({ code, message, details });
-    this.#completion = rejectedWith(code, message, details);
+    this.#completion = rejectedWith(code, oneLine(message), details);
   }
 
   /**
@@ -84,7 +85,7 @@ export function unknownTable(name: string): RejectionError {
 }
 
 export function commandFailed({ path, error }: CommandFailure): Rejected {
-  const message = `command "${path}" threw ${describeError(error)}`;
+  const message = `command "${path}" threw ${oneLine(describeError(error))}`;
   return rejectedWith("QUORATE_COMMAND_FAILED", message, { path });
 }
 

@@ -6,7 +6,7 @@
 //              2 · step · code · details · message
 
 import { fullCodeOf, QuorateError } from "@quorate/contracts";
-import { copyError } from "@quorate/contracts/internal";
+import { copyError, shortenText } from "@quorate/contracts/internal";
 import type { Data } from "../data/plain-data.ts";
 import { Decoder } from "../data/decoder.ts";
 import { bytesOf, type Encoder } from "../data/encoder.ts";
@@ -41,7 +41,7 @@ export function rejectedWith(
   message: string,
   details: { readonly [name: string]: Data } = {},
 ): Rejected {
-  return { type: "rejected", code, details, message: message.toWellFormed() };
+  return { type: "rejected", code, details, message: shortenText(message).toWellFormed() };
 }
 
 /**

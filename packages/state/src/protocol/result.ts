@@ -5,7 +5,7 @@
 //   failure   4 · the error's properties
 
 import { codeOf, type EntryId, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
-import { fieldsOf } from "@quorate/contracts/internal";
+import { fieldsOf, shortDetailsOf, shortenText } from "@quorate/contracts/internal";
 import { copyData } from "../data/plain-data.ts";
 import { Decoder } from "../data/decoder.ts";
 import { bytesOf } from "../data/encoder.ts";
@@ -64,7 +64,8 @@ export function encodeResult(result: CallResult): Uint8Array {
 export function encodeFailure(error: unknown): Uint8Array {
   const failure = isQuorateError(error) ? error : unexpected(error);
   const fields = { ...fieldsOf(failure), code: codeOf(error) ?? failure.code };
-  const data = copyData({ ...fields, details: plainDetails(failure.details) });
+  const [message, hint] = [fields.message, fields.hint].map((text) => text && shortenText(text));
+  const data = copyData({ ...fields, message, hint, details: plainDetails(failure) });
   return bytesOf((writer) => {
     writer.byte(FAILURE);
     writer.value(data);
@@ -134,9 +135,9 @@ function unexpected(cause: unknown): QuorateError {
  * Returns a copy of an error's details. Only plain data can be sent over the wire, so anything else
  * is replaced with an empty object.
  */
-function plainDetails(details: unknown): unknown {
+function plainDetails(failure: QuorateError): unknown {
   try {
-    return copyData(details);
+    return copyData(shortDetailsOf(failure));
   } catch {
     return {};
   }

@@ -8,6 +8,7 @@
 import type { ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
 import { codeOf, fullCodeOf } from "@quorate/contracts";
+import { shortenText } from "@quorate/contracts/internal";
 import { temporaryStatuses, willReconnect } from "../streams/reconnection.ts";
 import { jsonLine, problemHeaders } from "./format.ts";
 import { describeProblem, problemType } from "./problem-catalogue.ts";
@@ -99,7 +100,7 @@ function problemText(code: string, detail: string, details: Details = {}): strin
     type: problemType(code),
     title,
     status,
-    detail,
+    detail: shortenText(detail),
     code,
     ...details,
     hint,

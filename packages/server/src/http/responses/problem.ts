@@ -3,7 +3,12 @@
 import { clientPath } from "@quorate/client/protocol";
 import { errorCatalogue, fullCodeOf, QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { copyError, withServiceHint } from "@quorate/contracts/internal";
+import {
+  copyError,
+  shortDetailsOf,
+  shortenText,
+  withServiceHint,
+} from "@quorate/contracts/internal";
 import { withRemoval } from "@quorate/raft/internal";
 import type { Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
@@ -23,6 +28,9 @@ export type ProblemOptions = {
   readonly hint?: string;
   readonly headers?: Readonly<Record<string, string>>;
 };
+
+/** Marks details that were flattened from a command's rejection. JSON omits symbol keys. */
+export const fromRejection: unique symbol = Symbol("fromRejection");
 
 /** Statuses that browsers, proxies and HTTP libraries retry automatically. */
 const retriedStatuses: ReadonlySet<number> = new Set([307, 308, 408, 421, 429, 503]);
@@ -54,15 +62,16 @@ export function problemResponse(
   const isAuthenticated = scope !== undefined;
   const { monitor, raft } = service.node;
   const named = isAuthenticated ? monitor.names.inError(withRemoval(failure, raft)) : failure;
+  const hint = options.hint ?? (named.hint === "" ? entry.hint : withServiceHint(named).hint);
   const body = {
-    ...failure.details,
+    ...publicDetailsOf(failure),
     type: problemType(failure.code),
     title: entry.title,
     status,
     detail: publicMessageOf(named),
-    instance: pathOf(c.req.url),
+    instance: shortenText(pathOf(c.req.url)),
     code: failure.code,
-    hint: options.hint ?? (named.hint === "" ? entry.hint : withServiceHint(named).hint),
+    hint: shortenText(hint),
     retryable: failure.retryable,
     outcome: failure.outcome,
     leader: isAuthenticated ? leaderOf(service, leaderId) : null,
@@ -96,9 +105,16 @@ export function impliesNoEffect(c: Context, status: number): boolean {
 /** Returns the problem details fields for a single rejected command in a batch. */
 export function rejectionFields(error: QuorateError): object {
   checkArgument(schema.object({ code: schema.string, details: schema.anyObject }), "error", error);
-  const { code, details } = error;
   const { status } = describeProblem(fullCodeOf(error));
-  return { ...details, status, code, detail: publicMessageOf(error) };
+  return { ...publicDetailsOf(error), status, code: error.code, detail: publicMessageOf(error) };
+}
+
+/** A rejection's details may include a stored value, which must be sent in full. */
+function publicDetailsOf(error: QuorateError): QuorateError["details"] {
+  const { details } = error;
+  return fromRejection in details
+    ? Object.fromEntries(Object.entries(details))
+    : shortDetailsOf(error);
 }
 
 /**
@@ -118,7 +134,7 @@ function publicMessageOf({ code, message, details }: QuorateError): string {
         "for details."
       );
     default:
-      return message;
+      return shortenText(message);
   }
 }
 
