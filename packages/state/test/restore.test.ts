@@ -20,8 +20,11 @@ test("onRestore gets the time of the restore and may exceed the limits, which ho
 
 test("if one onRestore throws, none has an effect", () => {
   const second = defineState({ tables: {}, onRestore: () => void JSON.parse("{") });
-  const member = new Member({ restores, second });
+  const failures: unknown[] = [];
+  const onCommandFailed = (failure: unknown): void => void failures.push(failure);
+  const member = new Member({ restores, second }, { onCommandFailed });
   expect(() => member.engine.runRestore(1000, member.context)).toThrow(SyntaxError);
+  expect(failures).toEqual([{ path: "onRestore", error: expect.any(SyntaxError) }]);
   member.call("restores.note");
   expect(member.read("restores.latest")).toBeUndefined();
 });

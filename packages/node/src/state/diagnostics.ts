@@ -1,10 +1,11 @@
 // Reports conditions and metrics for tables, sessions, jobs and the database.
 
-import { type QuorateError, reasonOf } from "@quorate/contracts";
+import type { QuorateError } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import type { MachineDiagnostics, MetricTable, Condition } from "@quorate/raft";
 import { rejecting } from "@quorate/raft/internal";
 import type { DatabaseStatus, Engine, StateLimits } from "@quorate/state";
+import { rejectionCondition } from "../calls/leader/rejection-condition.ts";
 import type { Job } from "./jobs.ts";
 
 export type StateDiagnostics = MachineDiagnostics<{
@@ -41,7 +42,8 @@ function* stateConditions(machine: Observed, id: NodeId): Generator<Condition> {
   const { outdated, divergence } = machine;
   const { rejection } = machine.layer;
   if (rejection !== undefined) {
-    yield { ...rejecting(rejection.code, rejection.message), reason: reasonOf(rejection) };
+    const { code, reason, detail } = rejectionCondition(rejection);
+    yield { ...rejecting(code, detail), reason };
   }
   if (outdated !== undefined) {
     yield rejecting(

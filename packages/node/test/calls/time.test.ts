@@ -112,6 +112,7 @@ test("if onRestore throws, writes are rejected until a leader has a correction",
     error: { code: "QUORATE_COMMAND_FAILED", details: { reason: "onRestore" }, outcome: "none" },
   });
   expect(first.warnings).toEqual(["QUORATE_COMMAND_FAILED/onRestore"]);
+  expect(first.warningDetails).toEqual([expect.not.stringContaining("oops")]);
   const second = await log.addLeader();
   expect(await second.call(add(1))).toMatchObject({ value: 1 });
 });

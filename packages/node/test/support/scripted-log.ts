@@ -149,6 +149,7 @@ export class Member {
   readonly layer: CallLayer;
   readonly tables: TableEngine;
   readonly warnings: string[] = [];
+  readonly warningDetails: string[] = [];
   readonly incidents: string[] = [];
   readonly pausesMs: number[] = [];
   readonly #log: ScriptedLog;
@@ -165,7 +166,10 @@ export class Member {
       wallClock: () => clock.wallTime(),
       random: seededRandom(1),
       timeLimit: options.timeLimit ?? ((run) => run()),
-      onCondition: (condition) => this.warnings.push(fullCodeOf(condition)),
+      onCondition: (condition) => {
+        this.warnings.push(fullCodeOf(condition));
+        this.warningDetails.push(condition.detail);
+      },
       onIncident: ({ detail }) => this.incidents.push(detail),
     });
     this.layer.connect({

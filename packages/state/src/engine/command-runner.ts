@@ -107,6 +107,9 @@ export class CommandRunner {
       const writeBytes = pending.appendCallEffects(context.revision);
       pending.keepCall();
       return writeBytes > 0 ? 1 : 0;
+    } catch (error) {
+      this.#report({ path: "onRestore", error });
+      throw error;
     } finally {
       pending.rollBackCall();
       this.closeTables();
@@ -271,13 +274,17 @@ export class CommandRunner {
   #rejectionFor(failure: CommandFailure): Rejected {
     const rejected = RejectionError.completionOf(failure.error);
     if (rejected !== undefined) return rejected;
+    this.#report(failure);
+    return commandFailed(failure);
+  }
+
+  #report(failure: CommandFailure): void {
     try {
       this.#options.onCommandFailed?.(failure);
     } catch {
       // The callback might itself throw on an unusual error value, such as a revoked proxy. Ignore
       // that, because the caller still needs its completion.
     }
-    return commandFailed(failure);
   }
 
   /** Creates a fresh context for each command, in case the command modifies it. */

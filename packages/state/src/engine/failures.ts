@@ -8,7 +8,7 @@ import { type Rejected, rejectedWith } from "../protocol/completion.ts";
 
 /** An error thrown by a command, which indicates a bug in that command. */
 export type CommandFailure = {
-  /** The command's path, such as `counters.add`. */
+  /** The command's path, such as `counters.add`, or `onRestore` for that hook. */
   readonly path: string;
   readonly error: unknown;
 };
