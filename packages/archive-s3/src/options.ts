@@ -63,11 +63,6 @@ const optionsSchema = exactObject<S3ArchiveOptions>({
 /** Parses and validates the options. Throws `QUORATE_OPTIONS_INVALID` if they're invalid. */
 export function parseOptions(given: S3ArchiveOptions | string): S3ArchiveOptions {
   const options = typeof given === "string" ? parseUrl(given) : given;
-  // Handle this case separately, because the schema's error message would leak the secret string.
-  if (typeof options?.credentials === "string") {
-    const message = "`credentials` must be an object with `accessKeyId` and `secretAccessKey`.";
-    throw invalidOption(message, HINT);
-  }
   check(optionsSchema, { name: "", value: options, hint: HINT });
   if (options.kmsKeyId !== undefined && options.serverSideEncryption === "AES256") {
     const message = '`kmsKeyId` requires `serverSideEncryption` to be "aws:kms" or "aws:kms:dsse".';

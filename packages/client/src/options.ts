@@ -2,7 +2,7 @@
 
 import { type Clock, type QuorateError, type Random, systemClock } from "@quorate/contracts";
 import { check, invalidOption, schema } from "@quorate/contracts/adapter-kit";
-import { consistencies } from "@quorate/contracts/internal";
+import { consistencies, describeAddress } from "@quorate/contracts/internal";
 import type { ChangesOptions, WatchOptions } from "@quorate/state";
 import { type CallResult, keySchema } from "@quorate/state/protocol";
 import { type Credentials, fetchWith, tokenFor } from "./links/credentials.ts";
@@ -127,8 +127,7 @@ const {
 } = schema;
 
 const connectOptions = exactObject<ConnectOptions>({
-  // The token is validated by `tokenFor` instead, because a schema error would leak it in the
-  // message.
+  // `tokenFor` validates the token, because its maximum length depends on the endpoint.
   token: () => undefined,
   insecure: optional(flag),
   endpoints: listOf(text),
@@ -224,13 +223,14 @@ export function completeConnectOptions(options: ConnectOptions): ConnectSettings
 export function endpointOf(address: string): string {
   const page: Record<string, string | undefined> = Object(Reflect.get(globalThis, "location"));
   const url = URL.parse(address, address.startsWith("/") ? page["href"] : undefined);
-  const subject = `endpoint "${address}"`;
   if (url === null || !/^(?:https?|tcp|tls):$/.test(url.protocol) || url.hostname === "") {
     const hint =
       "use the form tcp://HOST:PORT, tls://HOST:PORT, http://HOST:PORT or https://HOST:PORT";
-    throw invalidOption(`${subject} isn't a valid node address`, hint);
+    const message = `${describeAddress(address)} in \`endpoints\` isn't a valid node address`;
+    throw invalidOption(message, hint);
   }
   const endpoint = baseOf(url);
+  const subject = `endpoint "${endpoint}"`;
   if (url.search + url.hash !== "") {
     throw invalidOption(
       `${subject} must not include a query string or fragment`,

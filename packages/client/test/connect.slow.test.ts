@@ -46,7 +46,7 @@ test.each<[string, unknown, RegExp]>([
   ["no endpoints", { endpoints: [] }, /`endpoints`.* empty/],
   ["another protocol", { endpoints: ["ftp://a"] }, /"ftp:\/\/a" .*valid node address/],
   ["a path of a client port", { endpoints: ["tcp://a:1/v1"] }, /"tcp:\/\/a:1\/v1" .*a path/],
-  ["a query", { endpoints: ["http://a/v1?b"] }, /"http:\/\/a\/v1\?b" .*a query/],
+  ["a query", { endpoints: ["http://a/v1?b"] }, /"http:\/\/a\/v1" .*a query/],
   ["a path alone outside of a page", { endpoints: ["/v1"] }, /"\/v1" .*valid node address/],
   ["a client port without a port", { endpoints: ["tcp://a"] }, /"tcp:\/\/a" .*missing a port/],
   ["a name as cluster id", { endpoints: ["tcp://a:1"], clusterId: "shop" }, /^clusterId must be /],

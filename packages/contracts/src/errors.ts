@@ -7,7 +7,11 @@ import {
   type ErrorReason,
   type Outcome,
 } from "./error-catalogue.ts";
+import { hideSecrets } from "./hide-secrets.ts";
 import { errorPage, siteAddress } from "./site.ts";
+
+/** The errors that may quote a setting, and whose text is therefore searched for secrets. */
+const SETTING_CODES = /^QUORATE_(?:OPTIONS|CONFIG|ARGUMENT)_INVALID$/;
 
 /** The fields accepted by the `QuorateError` constructor. */
 export type ErrorFields<Code extends string = string> = {
@@ -63,7 +67,8 @@ export class QuorateError<Code extends string = string> extends Error {
   /** The URL of the documentation for this error code, if it has a public page. */
   declare readonly docs?: string;
 
-  constructor(fields: ErrorFields<Code>) {
+  constructor(given: ErrorFields<Code>) {
+    const fields = SETTING_CODES.test(given.code) ? withoutSecrets(given) : given;
     super(fields.message, fields.cause === undefined ? undefined : { cause: fields.cause });
     this.name = "QuorateError";
     this.code = fields.code;
@@ -76,6 +81,15 @@ export class QuorateError<Code extends string = string> extends Error {
     const docs = errorPage(fields.code, siteAddress);
     if (docs !== undefined) this.docs = docs;
   }
+}
+
+function withoutSecrets<Code extends string>(fields: ErrorFields<Code>): ErrorFields<Code> {
+  const details = Object.entries(fields.details ?? {}).map(([name, value]) => [
+    name,
+    typeof value === "string" ? hideSecrets(value) : value,
+  ]);
+  const message = hideSecrets(fields.message);
+  return { ...fields, message, details: Object.fromEntries(details) };
 }
 
 /**

@@ -10,12 +10,7 @@ import type {
   Transport,
   TransportWithoutCodec,
 } from "@quorate/contracts";
-import {
-  type HostPort,
-  invalidOption,
-  parseHostPort,
-  schema,
-} from "@quorate/contracts/adapter-kit";
+import { type HostPort, parseHostPort, schema } from "@quorate/contracts/adapter-kit";
 import { type OptionTable, row } from "@quorate/contracts/internal";
 import type { AdapterModule, StartNodeOptions, WorkerOptions } from "@quorate/node";
 import { nodeOptions } from "@quorate/node/internal";
@@ -225,28 +220,21 @@ export function parseAddress(value: unknown): HostPort | undefined {
   return parseHostPort(/^\d+$/.test(given) ? `127.0.0.1:${given}` : given, 0);
 }
 
-/**
- * Validates `archive` without echoing its value as the standard error would, since it may contain
- * credentials. Adapters are validated later by `startNode`.
- */
-function checkArchive(value: unknown, option: string): undefined {
+/** Adapters are validated later by `startNode`. */
+function checkArchive(value: unknown, path: string): schema.Mismatch | undefined {
   if (typeof value === "string") {
     parseLocation(value);
-    return;
+    return undefined;
   }
-  if ("put" in Object(value) || "module" in Object(value)) return;
-  const message = `\`${option}\` must be a string or an archive adapter`;
+  if ("put" in Object(value) || "module" in Object(value)) return undefined;
   const hint =
     'pass "s3://BUCKET/PREFIX", a directory path, or the adapter returned by `s3Archive(…)`';
-  throw invalidOption(message, hint, option);
+  return { path, expected: "a string or an archive adapter", value, hint };
 }
 
-/**
- * Checks the type of `secret` without echoing its value as the standard error would. The transport
- * validates each secret's format later.
- */
-function checkSecretType(value: unknown, option: string): undefined {
-  if (listOf(text)([value].flat(), option) === undefined) return;
-  const message = `\`${option}\` must be a non-empty string or an array of non-empty strings`;
-  throw invalidOption(message, NEW_SECRET, option);
+/** The transport validates each secret's format later. */
+function checkSecretType(value: unknown, path: string): schema.Mismatch | undefined {
+  if (listOf(text)([value].flat(), path) === undefined) return undefined;
+  const expected = "a non-empty string or an array of non-empty strings";
+  return { path, expected, value, hint: NEW_SECRET };
 }

@@ -210,15 +210,11 @@ const tlsSchema = exactObject({
  * This schema only checks types. Ranges and addresses are checked by the `read*` functions below.
  */
 const transportOptions = exactObject<CommonOptions & NatsOwnConnection>({
-  // Server URLs are validated separately, because a schema error would include the URL and could
-  // leak a password.
+  // `readOwnConnection` validates the URLs.
   servers: () => undefined,
   discoversServers: optional(schema.flag),
   credentialsFile: optional(schema.text),
-  // If we're given a string here it's probably a private seed, so redact it from the error message.
-  authenticator: optional((value, path) =>
-    schema.callback(typeof value === "string" ? "…" : value, path),
-  ),
+  authenticator: optional(schema.callback),
   tls: optional(tlsSchema),
   insecure: optional(schema.flag),
   connection: optional(port("a connection", "publish", "subscribe")),

@@ -177,7 +177,7 @@ const transportOptions = exactObject<TcpTransportOptions>({
     "an object that maps peer IDs to addresses, or a function",
     (peers) => typeof peers === "function" || (typeof peers === "object" && peers !== null),
   ),
-  // Leave validation to `Secret`, because a schema error would include the secret in its message.
+  // `Secret` validates this option.
   secret: () => undefined,
   tls: optional(onlyKeys("ca", "cert", "key", "reloadMs", "expiryWarningDays", "wallClock")),
   dnsServers: optional(is("a list of IP addresses, with optional ports", areDnsServers)),

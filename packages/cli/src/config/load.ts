@@ -9,7 +9,7 @@
 
 import { readFileSync } from "node:fs";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
-import { decodeFile } from "@quorate/contracts/internal";
+import { decodeFile, describePath } from "@quorate/contracts/internal";
 import { type Adapters, defaultAdapters } from "../adapters.ts";
 import { checkConfig } from "./check.ts";
 import { hasRandomId } from "./combinations.ts";
@@ -141,19 +141,18 @@ function fillInId(unchecked: Unchecked, source: string, adapters: Adapters): Unc
 function readBytes(file: string): Uint8Array {
   try {
     return readFileSync(file);
-  } catch (cause) {
-    const code = codeOf(cause) ?? String(cause);
+  } catch (error) {
+    const code = codeOf(error);
     const reason = code === "ENOENT" ? "no such file" : `can't be read (${code})`;
     throw new QuorateError<string>({
       code: "QUORATE_CONFIG_INVALID",
-      message: `${file}: ${reason}`,
+      message: `${describePath(file)}: ${reason}`,
       hint: "Specify the path to the config file with `--config FILE`.",
-      cause,
     });
   }
 }
 
 /** Strips the file excerpt from a `JSON.parse` error message, because it may contain a secret. */
 function describeJsonError(error: unknown): string {
-  return messageOf(error).replace(/, (\.\.\.)?".*/s, "");
+  return messageOf(error).replace(/(?:, |^)(?:\.\.\.)?".*/s, "") || "unexpected text";
 }

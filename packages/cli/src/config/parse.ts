@@ -1,7 +1,7 @@
 // Parses a configuration against its schema, and turns each Valibot issue into a problem that gives
-// the key, the offending value and a hint.
+// the key, what's wrong with its value and a hint.
 
-import { checkPath } from "@quorate/contracts/internal";
+import { checkPath, describeValue, quoteValue } from "@quorate/contracts/internal";
 import { clientLimitOptions, httpLimitOptions } from "@quorate/server/internal";
 import { startOptions } from "quorate/internal";
 import * as v from "valibot";
@@ -13,8 +13,6 @@ import { configSchema, type Settings } from "./schema.ts";
 
 type Issue = v.BaseIssue<unknown>;
 type Path = readonly v.IssuePathItem[];
-
-const MAX_QUOTED_LENGTH = 60;
 
 const typeNames: Readonly<Record<string, string>> = {
   string: "a string",
@@ -87,21 +85,25 @@ function unknownKeys(pathOfFirst: Path): readonly Problem[] {
   const hint = `Valid keys in ${owner}: ${known.join(", ")}.`;
   return Object.keys(pathOfFirst.at(-1)?.input ?? {})
     .filter((key) => !known.includes(key))
-    .map((key) => ({ path, message: `unknown key "${key}"${didYouMean(key, known)}`, hint }));
+    .map((key) => ({
+      path,
+      message: `unknown key ${quoteValue(key)}${didYouMean(key, known)}`,
+      hint,
+    }));
 }
 
 function wrongValue(issue: Issue, items: Path): Problem {
   const path = formatPath(items);
   const key = configKeys.find((each) => each.path.every((step, at) => step === items[at]?.key));
-  const { hint, isSecret, enum: choices, default: defaultValue } = key?.schema ?? {};
+  const { hint, enum: choices, default: defaultValue } = key?.schema ?? {};
   if (issue.kind === "validation") {
     const shownDefault = defaultValue === undefined ? "" : `, ${JSON.stringify(defaultValue)}`;
     const removalHint = `Remove it to use the default${shownDefault}.`;
     return { path, message: issue.message, hint: hint ?? removalHint };
   }
   if (choices !== undefined) {
-    const available = `Valid values: ${choices.map(quote).join(", ")}.`;
-    return { path, message: `${quote(issue.input)} is not a valid value`, hint: available };
+    const available = `Valid values: ${choices.map(quoteValue).join(", ")}.`;
+    return { path, message: `${quoteValue(issue.input)} is not a valid value`, hint: available };
   }
   if (issue.type === "strict_object") {
     // Every required key in the schema is a string, so the expected type can be hard-coded.
@@ -111,20 +113,12 @@ function wrongValue(issue: Issue, items: Path): Problem {
       hint: hint ?? seeExample,
     };
   }
-  const found = isSecret === true ? "" : `, but got ${quote(issue.input)}`;
-  return { path, message: issue.message + found, hint: hint ?? seeExample };
+  const message = `${issue.message}, but got ${describeValue(issue.input)}`;
+  return { path, message, hint: hint ?? seeExample };
 }
 
 /** Formats a Valibot issue path as a string such as `access.tokens[0].role`. */
 function formatPath(path: Path): string {
   const steps = path.map(({ key }) => (typeof key === "number" ? `[${key}]` : `.${String(key)}`));
   return steps.join("").slice(1);
-}
-
-/**
- * Formats a value as truncated JSON, redacting the part of any URL that could contain a password.
- */
-export function quote(value: unknown): string {
-  const json = (JSON.stringify(value) ?? "nothing").replaceAll(/[^"]*@/g, "...@");
-  return json.length > MAX_QUOTED_LENGTH ? `${json.slice(0, MAX_QUOTED_LENGTH - 3)}...` : json;
 }

@@ -2,7 +2,7 @@
 // startup attempt. Also suggests corrections for misspelled words.
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
-import { escapeLine } from "@quorate/contracts/internal";
+import { escapeLine, hideSecrets } from "@quorate/contracts/internal";
 import { closestMatch } from "leven";
 
 /** A configuration error that prevents the node from starting. */
@@ -42,7 +42,8 @@ export class Problems {
   }
 
   add({ code = "QUORATE_CONFIG_INVALID", ...problem }: Problem): void {
-    this.#problems.push({ code, ...problem });
+    const texts = { path: hideSecrets(problem.path), message: hideSecrets(problem.message) };
+    this.#problems.push({ code, ...problem, ...texts });
   }
 
   /**

@@ -2,8 +2,8 @@
 // remaining keys in those sections can only be validated by the adapters themselves (see
 // ../service/compose.ts).
 
+import { quoteValue } from "@quorate/contracts/internal";
 import type { Adapters } from "../adapters.ts";
-import { quote } from "./parse.ts";
 import type { Problems } from "./problems.ts";
 import type { Settings } from "./schema.ts";
 import type { Rows } from "./types.ts";
@@ -32,8 +32,8 @@ export function selectRows(
   function select<Row>(section: keyof Rows, rows: Readonly<Record<string, Row>>): Row | undefined {
     const { type } = settings[section];
     if (Object.hasOwn(rows, type)) return rows[type];
-    const hint = `Available types: ${Object.keys(rows).map(quote).join(", ")}.`;
-    problems.add({ path: `${section}.type`, message: `unknown type ${quote(type)}`, hint });
+    const hint = `Available types: ${Object.keys(rows).map(quoteValue).join(", ")}.`;
+    problems.add({ path: `${section}.type`, message: `unknown type ${quoteValue(type)}`, hint });
     return undefined;
   }
   const storage = select("storage", adapters.storages);

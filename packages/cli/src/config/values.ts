@@ -13,8 +13,6 @@ export type Metadata = {
   readonly argument?: string;
   /** The hint to show when this key fails validation. */
   readonly hint?: string;
-  /** If true, the value is never included in error messages. */
-  readonly isSecret?: boolean;
 };
 
 /**

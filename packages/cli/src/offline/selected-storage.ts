@@ -1,10 +1,10 @@
 // Chooses the storage adapter that `recover` and `restore` use to open a data directory.
 
+import { quoteValue } from "@quorate/contracts/internal";
 import { readdir } from "node:fs/promises";
 import { files } from "@quorate/storage-file";
 import { sqlite } from "@quorate/storage-sqlite";
 import type { Adapters } from "../adapters.ts";
-import { quote } from "../config/parse.ts";
 import { UsageError } from "../program/cli.ts";
 import { createAdapter } from "../service/compose.ts";
 import { readRecord } from "./storage-record.ts";
@@ -48,9 +48,9 @@ export function selectStorage(
   const row = rows.get(type);
   if (row === undefined) {
     const hint =
-      `Available types: ${[...rows.keys()].map(quote).join(", ")}. For any other storage type, ` +
+      `Available types: ${[...rows.keys()].map(quoteValue).join(", ")}. For any other storage type, ` +
       "use the CLI of the service that provides it.";
-    throw new UsageError(`unknown storage type ${quote(type)}`, hint);
+    throw new UsageError(`unknown storage type ${quoteValue(type)}`, hint);
   }
   return {
     type,
@@ -60,7 +60,7 @@ export function selectStorage(
       if (!stores.storage.supports.durable) {
         const hint = "Select a durable storage type with `--storage`.";
         throw new UsageError(
-          `the ${quote(type)} storage loses its data when the process exits`,
+          `the ${quoteValue(type)} storage loses its data when the process exits`,
           hint,
         );
       }

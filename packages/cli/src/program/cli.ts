@@ -3,7 +3,13 @@
 
 import type { FetchFunction, StateClient } from "@quorate/client";
 import { QuorateError } from "@quorate/contracts";
-import { isAnyQuorateError, replaceIds } from "@quorate/contracts/internal";
+import {
+  describeAddress,
+  hideKeys,
+  hideSecrets,
+  isAnyQuorateError,
+  replaceIds,
+} from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
 import { Command } from "commander";
 import { fetchWithCredentials } from "../cluster/credentials.ts";
@@ -55,7 +61,7 @@ export class UsageError extends Error {
   readonly hint: string;
 
   constructor(message: string, hint: string) {
-    super(message);
+    super(hideSecrets(message));
     this.hint = hint;
   }
 }
@@ -110,7 +116,7 @@ export class Cli {
     this.io = {
       ...io,
       stdout: (text) => io.stdout(io.isTerminal ? escapeControls(text) : text),
-      stderr: (text) => io.stderr(escapeControls(this.forPeople(redactKeys(text)))),
+      stderr: (text) => io.stderr(escapeControls(this.forPeople(hideKeys(text)))),
     };
   }
 
@@ -209,7 +215,7 @@ export class Cli {
 
   /** Prints a notice to stderr. Each argument is one line, whatever text it quotes. */
   tell(...lines: string[]): void {
-    this.io.stderr(linesText(lines.map(redactKeys)));
+    this.io.stderr(linesText(lines.map(hideKeys)));
   }
 
   /** Prints `json` on a single line if `-o json` was given, or `text` otherwise. */
@@ -246,7 +252,7 @@ export function baseOf(endpoint: string): string {
   const url = URL.parse(endpoint);
   if (url === null || !/^https?:$/.test(url.protocol)) {
     const hint = "This command uses HTTP, so endpoints must be in the form http://HOST:PORT.";
-    throw new UsageError(`"${endpoint}" is not an HTTP address`, hint);
+    throw new UsageError(`${describeAddress(endpoint)} is not an HTTP address`, hint);
   }
   return url.origin + url.pathname.replace(/\/+$/, "");
 }
@@ -258,9 +264,4 @@ function tooLate(): QuorateError {
     hint: "Await every write before the command's action returns.",
     outcome: "none",
   });
-}
-
-/** Hides archive keys, which an error could quote if one was passed as the wrong argument. */
-export function redactKeys(text: string): string {
-  return text.replaceAll(/AGE-SECRET-KEY-(PQ-)?1[A-Z\d]+/gi, "AGE-SECRET-KEY-(hidden)");
 }

@@ -5,7 +5,13 @@
 // `Cli.change`).
 
 import { codeOf, fullCodeOf, type QuorateError } from "@quorate/contracts";
-import { isAnyQuorateError, oneLine, stackOf, withServiceHint } from "@quorate/contracts/internal";
+import {
+  hideKeys,
+  isAnyQuorateError,
+  oneLine,
+  stackOf,
+  withServiceHint,
+} from "@quorate/contracts/internal";
 import { CommanderError } from "commander";
 import { type Cli, UsageError } from "./cli.ts";
 import { describeCode, exitCodes } from "./exit-codes.ts";
@@ -102,7 +108,11 @@ function printJson(
     retryable: error.retryable === true && !isAfterChange,
     details,
   };
-  cli.print({ error: json }, "");
+  // System errors quote their path, which may be a key that was passed as the wrong argument.
+  const text = JSON.stringify({ error: json }, (_, value) =>
+    typeof value === "string" ? hideKeys(value) : value,
+  );
+  cli.io.stdout(`${text}\n`);
 }
 
 function printText(

@@ -23,12 +23,13 @@ import { addStatusCommand } from "../commands/status.ts";
 import { addTlsCommands } from "../commands/tls.ts";
 import { addTokenCommands } from "../commands/token.ts";
 import { checkArgumentBytes } from "./bytes.ts";
-import { Cli, type CliIo, redactKeys } from "./cli.ts";
+import { Cli, type CliIo } from "./cli.ts";
 import { createCommandContext } from "./command-context.ts";
 import { separateValues } from "./dashed-values.ts";
 import { exitCodeOfFailure, reportFailure } from "./failure.ts";
 import { addClusterOptions } from "./options.ts";
 import { checkPathArguments } from "./path-arguments.ts";
+import { withoutValues } from "./usage-text.ts";
 
 /** The `admin` port used by applications generated with `npm create quorate`. */
 const TEMPLATE_ADMIN = "8101";
@@ -48,9 +49,10 @@ export async function runCommand<S extends State>(
   // Apply these settings first, because subcommands copy them when they're created.
   cli.program.exitOverride().configureOutput({
     writeOut: (text) => io.stdout(text),
-    writeErr: (text) => io.stderr(redactKeys(text)),
+    writeErr: (text) => io.stderr(text),
     // Commander's errors quote the arguments, and may end with a suggestion on a second line.
-    outputError: (text) => cli.tell(...text.trimEnd().split(/\n(?=\(Did you mean .*$)/)),
+    outputError: (text) =>
+      cli.tell(...withoutValues(text.trimEnd()).split(/\n(?=\(Did you mean .*$)/)),
     getOutHasColors: () => false,
     getErrHasColors: () => false,
   });

@@ -126,11 +126,15 @@ const bad: readonly {
     value: undefined,
     text: "n1.json: data: required key is missing (expected a string)",
   },
-  { path: ["members"], value: [], text: "n1.json: members: must be an object, but got []" },
+  {
+    path: ["members"],
+    value: [],
+    text: "n1.json: members: must be an object, but got an array of length 0",
+  },
   {
     path: ["members", "n2"],
     value: "x",
-    text: 'n1.json: members.n2: must be an object, but got "x"',
+    text: "n1.json: members.n2: must be an object, but got a string of 1 character",
   },
   {
     path: ["members", "n2", "http"],
@@ -154,7 +158,11 @@ const bad: readonly {
     value: "127.0.0.1:1",
     text: 'n1.json: members.n2: unknown key "htp"; did you mean "http"?',
   },
-  { path: ["raft"], value: [], text: "n1.json: raft: must be an object, but got []" },
+  {
+    path: ["raft"],
+    value: [],
+    text: "n1.json: raft: must be an object, but got an array of length 0",
+  },
   {
     path: ["members", "constructor"],
     value: { peer: "127.0.0.1:7104", http: "127.0.0.1:8104" },
@@ -163,7 +171,7 @@ const bad: readonly {
   {
     path: ["access"],
     value: { tokens: ["quorate_token"] },
-    text: "n1.json: access.tokens[0]: must be an object",
+    text: "n1.json: access.tokens[0]: must be an object, but got a string of 13 characters",
   },
   {
     path: ["access"],

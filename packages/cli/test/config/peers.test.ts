@@ -103,7 +103,7 @@ test.each([
   [{ transport: { type: "tcp", insecure: true } }, "`insecure` can't be combined with `secret`"],
   [{ transport: { type: "nats", servers: ["tls://a"] } }, "protected by the broker"],
   [{ secret: [OLD, "password"] }, "secret[1] must be 32 random bytes"],
-  [{ secret: { first: OLD } }, "`secret` must be a non-empty string or an array"],
+  [{ secret: { first: OLD } }, "secret must be a non-empty string or an array"],
   [
     { secret: undefined, transport: { type: "nats", servers: ["tls://a"] } },
     "`subjectPrefix` is required",

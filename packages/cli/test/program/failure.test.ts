@@ -61,10 +61,18 @@ test("a suggested command quotes its path", async () => {
   expect(stderr).toContain(`quorate snapshot inspect '${file}'`);
 });
 
+const forgery = "a\n  \u2028FORGED";
+
+test("an argument that an error quotes can't forge a line", async () => {
+  const { stderr } = await run(["token", "create", "--role", "read", forgery], {});
+  expect(stderr).toContain("a\\n  \\u2028FORGED");
+});
+
 test.each([["members"], ["status", "--endpoints"]])(
   "an argument of %s can't forge a line",
   async (...words) => {
-    const { stderr } = await run([...words, "a\n  \u2028FORGED"], {});
-    expect(stderr).toContain("a\\n  \\u2028FORGED");
+    const { exitCode, stderr } = await run([...words, forgery], {});
+    expect(exitCode).toBe(2);
+    expect(stderr).not.toContain("FORGED");
   },
 );

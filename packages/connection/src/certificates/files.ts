@@ -69,7 +69,10 @@ export type CertificateFilesEvents = {
 export class CertificateFiles {
   readonly #options: Required<CertificateFilesOptions>;
   readonly #events: CertificateFilesEvents;
-  /** How each file is described in error messages, such as `tls.cert (n1.pem)`. */
+  /**
+   * How each file is described in error messages, such as `tls.cert (n1.pem)`. Only use these after
+   * reading the files, because until then a path might really be a private key.
+   */
   readonly #sources: CertificateSet;
   #inUse: { readonly texts: CertificateSet; readonly credentials: Credentials } | undefined;
   #cancel: () => void = () => {};
@@ -147,12 +150,13 @@ export class CertificateFiles {
   }
 
   async #read(): Promise<CertificateSet> {
-    const { ca, cert, key } = this.#options.files;
+    const { name, files } = this.#options;
+    const { ca, cert, key } = files;
     // Read the files sequentially so that, if several are unreadable, the error always refers to
     // the same one.
-    const caText = ca === undefined ? undefined : await read(ca, this.#sources.ca ?? ca);
-    const certText = await read(cert, this.#sources.cert);
-    const own = { cert: certText, key: await read(key, this.#sources.key) };
+    const caText = ca === undefined ? undefined : await read(ca, describe(`${name}.ca`, ca));
+    const certText = await read(cert, describe(`${name}.cert`, cert));
+    const own = { cert: certText, key: await read(key, `${name}.key`) };
     return caText === undefined ? own : { ca: caText, ...own };
   }
 
@@ -204,6 +208,11 @@ export class CertificateFiles {
   }
 }
 
+/** Only includes the path if it looks like a certificate's, because it could be a misplaced key. */
+function describe(option: string, path: string): string {
+  return /^.{1,1024}\.(?:pem|crt|cer)$/.test(path) ? `${option} (${path})` : option;
+}
+
 async function read(path: string, source: string): Promise<string> {
   try {
     return new TextDecoder("utf-8", { fatal: true }).decode(await readFile(path));
@@ -211,6 +220,10 @@ async function read(path: string, source: string): Promise<string> {
     if (codeOf(error) === "ERR_ENCODING_INVALID_ENCODED_DATA") {
       throw unusable(source, "the file isn't UTF-8 text", error);
     }
-    throw unusable(source, `the file can't be read (${codeOf(error) ?? String(error)})`, error);
+    if (path.includes("-----BEGIN")) {
+      throw unusable(source, "it must be the path of a file, not the PEM text itself");
+    }
+    // Don't attach the system error as the cause, because it quotes the path.
+    throw unusable(source, `the file can't be read (${codeOf(error)})`);
   }
 }

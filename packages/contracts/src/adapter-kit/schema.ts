@@ -3,6 +3,7 @@
 
 import { idRule, isId } from "@quorate/core/internal";
 import { QuorateError } from "../errors.ts";
+import { describeValue, quoteValue } from "./describe-value.ts";
 import { findPathMistake } from "./path-mistakes.ts";
 
 /** Describes the part of a value that failed validation. */
@@ -15,6 +16,11 @@ export type Mismatch = {
    * name.
    */
   readonly isName?: true;
+  /**
+   * Lets the error show `value` if it's a number or a short string. By default, the error only gives
+   * its type and size, in case it's a secret.
+   */
+  readonly isQuotable?: true;
   /** How to fix this particular mistake. It replaces the hint that was passed to `check`. */
   readonly hint?: string;
 };
@@ -54,9 +60,10 @@ export function check(schema: Schema, checked: Checked): void {
   const { path, expected } = mismatch;
   const part = path || "the options argument";
   const subject = mismatch.isName ? `property names in ${part}` : part;
+  const describe = mismatch.isQuotable ? quoteValue : describeValue;
   throw new QuorateError({
     code,
-    message: `${subject} must be ${expected}, not ${describeValue(mismatch.value)}.`,
+    message: `${subject} must be ${expected}, not ${describe(mismatch.value)}.`,
     hint: mismatch.hint ?? hint,
     details: { option: path, expected },
   });
@@ -80,10 +87,16 @@ export function checkArgument(schema: Schema, name: string, value: unknown): voi
 
 /**
  * Creates a schema from a predicate, for example
- * `is("an even number", (value) => value % 2 === 0)`.
+ * `is("an even number", (value) => value % 2 === 0)`. Its errors don't reveal the value.
  */
 export function is(expected: string, accepts: (value: unknown) => boolean): Schema {
   return (value, path) => (accepts(value) ? undefined : { path, expected, value });
+}
+
+/** Like `is`, but for amounts and choices, which aren't secret and so can be shown in errors. */
+function isPublic(expected: string, accepts: (value: unknown) => boolean): Schema {
+  return (value, path) =>
+    accepts(value) ? undefined : { path, expected, value, isQuotable: true };
 }
 
 export const text: Schema = is(
@@ -108,7 +121,7 @@ export const number: Schema = is("a number", (value) => typeof value === "number
 /** Accepts any object or array, regardless of its contents. */
 export const anyObject: Schema = is("an object", isObject);
 
-export const flag: Schema = is("true or false", (value) => typeof value === "boolean");
+export const flag: Schema = isPublic("true or false", (value) => typeof value === "boolean");
 
 export const callback: Schema = is("a function", (value) => typeof value === "function");
 
@@ -124,7 +137,7 @@ export const bytes: Schema = is(
 );
 
 /** Accepts a non-negative number of milliseconds, including fractions and `Infinity`. */
-export const duration: Schema = is(
+export const duration: Schema = isPublic(
   "a non-negative number of milliseconds",
   (value) => typeof value === "number" && value >= 0,
 );
@@ -140,7 +153,7 @@ export const signal: Schema = is(
 /** Accepts an integer between `from` and `to` inclusive. */
 export function wholeNumber({ from, to }: { readonly from: number; readonly to?: number }): Schema {
   const bounds = to === undefined ? `of at least ${from}` : `from ${from} to ${to}`;
-  return is(
+  return isPublic(
     `a whole number ${bounds}`,
     (value) =>
       Number.isSafeInteger(value) &&
@@ -153,7 +166,7 @@ export const count: Schema = wholeNumber({ from: 0 });
 
 export function oneOf(...allowed: readonly string[]): Schema {
   const names = allowed.map((name) => JSON.stringify(name)).join(" or ");
-  return is(names, (value) => typeof value === "string" && allowed.includes(value));
+  return isPublic(names, (value) => typeof value === "string" && allowed.includes(value));
 }
 
 /**
@@ -237,7 +250,7 @@ export function exactObject<T>(
 ): Schema {
   const values = object<T>(properties);
   const names = new Set(Object.keys(properties));
-  const known = names.size === 0 ? is("absent", () => false) : oneOf(...names);
+  const known = names.size === 0 ? isPublic("absent", () => false) : oneOf(...names);
   return (value, path) => {
     const mismatch = values(value, path);
     if (mismatch !== undefined || !isObject(value)) return mismatch;
@@ -271,30 +284,10 @@ function hasMethods(value: unknown, methods: readonly string[]): value is object
 }
 
 /**
- * Briefly describes a value for an error message. Object contents are left out because they could
- * be large or contain secrets.
- */
-function describeValue(value: unknown): string {
-  if (typeof value === "string") {
-    // Don't echo anything that looks like a URL with credentials, since it could leak a password or
-    // token.
-    if (value.includes("@") && value.includes(":")) return "a string that may contain credentials";
-    return value.length > 40 ? `a string of ${value.length} characters` : JSON.stringify(value);
-  }
-  if (typeof value === "function") {
-    return value.constructor.name.startsWith("Async") ? "an async function" : "a function";
-  }
-  if (!isObject(value)) return String(value);
-  if (Array.isArray(value)) return `an array of length ${value.length}`;
-  const name: unknown = value.constructor?.name;
-  return typeof name === "string" && name !== "Object" ? `an object of type ${name}` : "an object";
-}
-
-/**
  * Accepts a valid cluster name or node ID. Without this check, a node whose name can't be encoded
  * would start normally and then drop every message to its peers.
  */
 export const id: Schema = (value, path) => {
   if (isId(value)) return undefined;
-  return text(value, path) ?? { path, expected: idRule, value };
+  return text(value, path) ?? { path, expected: idRule, value, isQuotable: true };
 };

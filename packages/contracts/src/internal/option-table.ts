@@ -3,15 +3,13 @@
 // variable, help text and JSON Schema.
 
 import { check, object, type Schema } from "../adapter-kit/schema.ts";
+import { describeKey } from "../adapter-kit/describe-value.ts";
 import { invalidOption } from "../adapter-kit/invalid-option.ts";
 
 export type OptionTable<Name extends string = string> = Readonly<Record<Name, OptionRow>>;
 
 export type OptionRow = {
-  /**
-   * Validates the option's value. It can throw its own error instead, for example to avoid printing
-   * a secret.
-   */
+  /** Validates the option's value. It can throw its own error instead of returning a mismatch. */
   readonly check: Schema;
   /** True if the option must be set. Defaults to false. */
   readonly isRequired?: boolean;
@@ -71,9 +69,10 @@ export function copyOptions<T extends object>(caller: string, options: T, table:
     const unknown = Object.keys(values).find((name) => !Object.hasOwn(rows, name));
     if (unknown !== undefined) {
       const offered = Object.keys(rows).filter((name) => rows[name]?.isInternal !== true);
-      const message = `unknown option \`${prefix}${unknown}\` passed to \`${caller}\``;
+      const option = prefix + describeKey(unknown);
+      const message = `unknown option \`${option}\` passed to \`${caller}\``;
       const hint = `the valid options are ${offered.toSorted().join(", ")}`;
-      throw invalidOption(message, hint, prefix + unknown);
+      throw invalidOption(message, hint, option);
     }
     for (const [name, { group }] of Object.entries(rows)) {
       const value: unknown = Reflect.get(values, name);

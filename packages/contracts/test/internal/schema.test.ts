@@ -37,7 +37,7 @@ const rejected: readonly [string, schema.Schema, unknown][] = [
   ['it must be a non-empty string, not "".', schema.text, ""],
   ["it must be true or false, not 1.", schema.flag, 1],
   ["it must be a function, not null.", schema.callback, null],
-  ['it must be a Uint8Array, not "hello".', schema.bytes, "hello"],
+  ["it must be a Uint8Array, not a string of 5 characters.", schema.bytes, "hello"],
   ["it must be a Uint8Array, not an object of type Uint16Array.", schema.bytes, new Uint16Array(1)],
   ["it must be a Uint8Array, not an object of type Promise.", schema.bytes, Promise.resolve()],
   ["it must be a non-negative number of milliseconds, not NaN.", schema.duration, Number.NaN],
@@ -59,6 +59,8 @@ const rejected: readonly [string, schema.Schema, unknown][] = [
     schema.port("a store", "load", "close"),
     { load() {} },
   ],
+  ["it must be a non-empty string, not a number with 6 digits.", schema.text, 123_456],
+  ['it must be a function, not "10.0.0.1:7100".', schema.callback, "10.0.0.1:7100"],
   ["it must be an array, not 5.", schema.listOf(schema.text), 5],
   ["it[1] must be a non-empty string, not 5.", schema.listOf(schema.text), ["a", 5]],
   [

@@ -35,7 +35,7 @@ async function leader(): Promise<TestNode> {
 
 describe("a call with an invalid argument", () => {
   test.each<[keyof Untyped, readonly unknown[], string]>([
-    ["propose", ["hello"], 'data must be a Uint8Array, not "hello".'],
+    ["propose", ["hello"], "data must be a Uint8Array, not a string of 5 characters."],
     ["propose", [{ add: 1 }], "data must be a Uint8Array, not an object."],
     ["propose", [], "data must be a Uint8Array, not undefined."],
     [
@@ -167,7 +167,7 @@ describe("starting with invalid options", () => {
       { snapshots: { store: memoryLogStorage() } },
       "snapshots.store must be a snapshot store with the methods",
     ],
-    [{ onEvent: "log" }, 'onEvent must be a function, not "log".'],
+    [{ onEvent: "log" }, "onEvent must be a function, not a string of 3 characters."],
     [{ snapshot: {} }, "unknown option `snapshot` passed to `RaftNode.start`"],
   ])("%j is rejected", async (wrong, message) => {
     const started = RaftNode.start({ ...correct(), ...wrong });
