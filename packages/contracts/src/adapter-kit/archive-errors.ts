@@ -1,6 +1,7 @@
 // Key validation and error construction shared by all archive adapters.
 
 import { messageOf, QuorateError } from "../errors.ts";
+import { hideSecrets } from "../hide-secrets.ts";
 import { checkArgument, is, object, oneOf, type Schema, string, text } from "./schema.ts";
 
 export type ArchiveFailure = {
@@ -32,7 +33,9 @@ export const archiveFolder: Schema = /* @__PURE__ */ is(
 export function archiveFailed(failure: ArchiveFailure): QuorateError {
   const reasons = oneOf("unreachable", "denied", "missing");
   checkArgument(object({ archive: text, key: string, reason: reasons }), "failure", failure);
-  const { archive, action, key, reason, cause, hint } = failure;
+  const { archive, action, key, reason, hint } = failure;
+  // A client library's message may quote an endpoint that contains credentials.
+  const cause = typeof failure.cause === "string" ? hideSecrets(failure.cause) : failure.cause;
   const why = reason === "missing" ? "object not found" : messageOf(cause ?? reason);
   // Don't name the folder when a listing fails. It may not exist, and an operator would waste time
   // looking for it.

@@ -57,7 +57,7 @@ export function describeKey(key: string): string {
  */
 export function describePath(path: string): string {
   const isFileName = path.length <= 1024 && /^[^\n"{]*\.[a-z]{2,5}$/.test(path);
-  return isFileName ? path : describeValue(path);
+  return isFileName ? path : "the given path";
 }
 
 function describeObject(value: object): string {

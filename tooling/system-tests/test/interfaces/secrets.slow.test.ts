@@ -185,6 +185,17 @@ test.each([
   expect(leaks).toEqual([]);
 });
 
+test("a password in a malformed AWS_ENDPOINT_URL stays hidden", async () => {
+  const credentials = { accessKeyId: "id", secretAccessKey: "key" };
+  const leaks = await leaksOf({ password: secretTexts["a password"] }, (password: string) => {
+    vi.stubEnv("AWS_ENDPOINT_URL_S3", undefined);
+    vi.stubEnv("AWS_ENDPOINT_URL", `ann:${password}@${servers}`);
+    return s3Archive({ bucket: "shop", region: "eu-west-1", credentials }).delete("a");
+  });
+
+  expect(leaks).toEqual([]);
+});
+
 /** These options accept any text, which then becomes a name. */
 const freeText = ["cluster", "id", "version", "data"];
 const otherOptions = Object.keys(startOptions).filter((name) => !freeText.includes(name));
