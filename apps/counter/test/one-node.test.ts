@@ -32,6 +32,7 @@ test("a body of 1 MiB fits into the log, even if it holds only fractions", async
 
 test("when the state is full, writes that make it larger are rejected, and reads and deletions go on", async () => {
   await using service = await startService({
+    access: "open",
     cluster: "test",
     id: "n1",
     members: { n1: { http: "http://n1.test" } },

@@ -14,6 +14,7 @@ type Settings = Pick<ServiceOptions, "stateLimits" | "authorize" | "access" | "c
 /** Starts a node that has a counter and a register for each of `keys`. */
 async function start(keys: readonly string[], settings: Settings = {}) {
   const service = await startService({
+    access: "open",
     cluster: "test",
     id: "n1",
     members: { n1: { http: "http://n1.test" } },

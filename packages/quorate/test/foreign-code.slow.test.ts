@@ -105,7 +105,7 @@ test.each<[string, () => object]>([
   const place = { peers: [`127.0.0.1:${port}`], voters: 1, secret, ...optionsOf() };
   await using node = await start({ state, closeTimeoutMs: 0, ...place });
   await node.ready();
-  await using service = await serve(node);
+  await using service = await serve(node, { access: "open" });
   const { raft, monitor } = node;
   const streams = [node.watch.locks.get("x"), raft.status(), raft.events()];
   const parts = [node, raft, monitor].flatMap(membersOf);

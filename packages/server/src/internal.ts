@@ -1,6 +1,7 @@
 // Helpers that the server shares with other Quorate packages, mainly the CLI. They follow semantic
 // versioning but don't validate their arguments. Importing this module doesn't load the server.
 
+export { isLocalName } from "./access/local-only.ts";
 export { accessMistake, createToken, roles } from "./access/rules.ts";
 
 export { clientLimitOptions } from "./client-port/limits.ts";

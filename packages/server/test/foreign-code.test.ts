@@ -19,8 +19,10 @@ function reactive<T>(value: T): T {
 }
 
 test("a service, its client, a watch and a feed work in the state of Vue", async () => {
-  await using service = reactive(await serve(await singleMember(), { http: 0, client: 0 }));
-  service.setAccess(undefined);
+  await using service = reactive(
+    await serve(await singleMember(), { access: "open", http: 0, client: 0 }),
+  );
+  service.setAccess("open");
   expect(await service.handle(new Request("http://localhost/livez"))).toMatchObject({ ok: true });
   await using client = reactive(connect<Shop>(reactive({ endpoints: [service.clientUrl ?? ""] })));
   await client.call.counters.add(reactive(hit));
@@ -34,6 +36,7 @@ test("a service, its client, a watch and a feed work in the state of Vue", async
 
 test("the caller of a route works in the state of Vue", async () => {
   await using service = await serve(await singleMember(), {
+    access: "open",
     authorize: { allow: () => true },
     routes: new Hono<ServiceEnv>().post("/hit", async (c) => {
       const caller = reactive(c.var.caller);

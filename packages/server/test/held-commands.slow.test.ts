@@ -96,7 +96,7 @@ test.each([
   ["a follower", "b", {}],
 ])("an HTTP request to %s is told to stop", async (_, id, more) => {
   const { cluster } = await hold(addOver("http", { timeoutMs: 5000 }));
-  const { handle } = await serve(cluster.member(id).node, {});
+  const { handle } = await serve(cluster.member(id).node, { access: "open" });
   const headers = { "content-type": "application/json", "idempotency-key": "k", ...more };
   const init = { method: "POST", headers, body: JSON.stringify(hit) };
   const request = new Request("http://localhost/v1/call/counters/add", init);

@@ -82,7 +82,7 @@ test("closing the service closes its ports and the node", async () => {
 });
 
 test("without ports, `handle` responds", async () => {
-  const { url, clientUrl, handle } = await start({});
+  const { url, clientUrl, handle } = await start({ access: "open" });
   expect([url, clientUrl]).toEqual([undefined, undefined]);
   expect((await handle(new Request("http://a.test/livez"))).status).toBe(200);
 });
@@ -91,7 +91,7 @@ test("a follower that cannot redirect, because the nodes have no HTTP addresses,
   const cluster = await Cluster.start();
   onTestFinished(() => cluster.close());
   const [follower = ""] = cluster.followers;
-  const { handle } = await serve(cluster.member(follower).node);
+  const { handle } = await serve(cluster.member(follower).node, { access: "open" });
   const request = new Request("http://a.test/v1/read/counters/all", {
     headers: { prefer: "redirect" },
   });
@@ -215,7 +215,7 @@ test("an unknown option is rejected, because a misspelled one would leave the no
 });
 
 test("handle returns a real Response, as other HTTP servers require", async () => {
-  const service = await start({ http: 0 });
+  const service = await start({ http: 0, access: "open" });
   const response = await service.handle(new Request(`${service.url}/v1/read/counters/all`));
   expect(await Response.prototype.json.call(response)).toHaveProperty("result");
 });
@@ -233,6 +233,7 @@ test("a route that cannot make an event from a result ends its stream, and is re
     throw defect;
   };
   const { handle } = await start({
+    access: "open",
     onDefect: (error) => defects.push(error),
     routes: new Hono().get("/all", (c) => streamWatch(c, { path: "counters.all" }, membersOf)),
   });
@@ -241,7 +242,7 @@ test("a route that cannot make an event from a result ends its stream, and is re
 });
 
 test("over HTTP, a call that is too large and a host that is not allowed are reported as such", async () => {
-  const { url = "", handle } = await start({ http: 0 });
+  const { url = "", handle } = await start({ http: 0, access: "open" });
   await using client = connect<Shop>({ endpoints: [url] });
   const large = client.call.counters.add({ name: "x".repeat(3_000_000), by: 1 });
   await expect(large).rejects.toMatchObject({ code: "QUORATE_TOO_LARGE", outcome: "none" });

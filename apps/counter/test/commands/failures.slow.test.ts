@@ -43,6 +43,7 @@ test.each([...reads, ...writes])(
 
 test("a watch on a node that has never had a leader ends with 3", async () => {
   await using service = await startService({
+    access: "open",
     cluster: "alone",
     id: "a",
     members: { a: "a", b: "b" },

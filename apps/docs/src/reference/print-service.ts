@@ -23,7 +23,11 @@ async function print(root: Command): Promise<void> {
 }
 
 async function openApiDocument(): Promise<Service["openApi"]> {
-  await using node = await startService({ cluster: "reference", storage: memoryLogStorage() });
+  await using node = await startService({
+    cluster: "reference",
+    storage: memoryLogStorage(),
+    access: "open",
+  });
   const response = await node.handle(new Request("http://localhost/openapi.json"));
   if (!response.ok) throw new Error(`GET /openapi.json failed: ${await response.text()}`);
   return response.json();

@@ -7,7 +7,11 @@ import { allMetrics } from "../../src/reference/metrics.ts";
 import { routesOf } from "../../src/reference/routes.ts";
 import { describeService } from "../../src/reference/service.ts";
 
-const service = await startService({ cluster: "test", storage: memoryLogStorage() });
+const service = await startService({
+  access: "open",
+  cluster: "test",
+  storage: memoryLogStorage(),
+});
 afterAll(() => service.close());
 const { commands, openApi } = describeService();
 const parametersOf = (name: string) =>

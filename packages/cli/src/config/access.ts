@@ -2,7 +2,7 @@
 
 import { formatHostPort, isLoopback } from "@quorate/contracts/adapter-kit";
 import type { Access } from "@quorate/server";
-import { accessMistake } from "@quorate/server/internal";
+import { accessMistake, isLocalName } from "@quorate/server/internal";
 import type { Problems } from "./problems.ts";
 import type { Config } from "./types.ts";
 
@@ -62,7 +62,7 @@ export function checkAccess(config: Config, problems: Problems): Access | undefi
  * Without `access`, every client has full permissions, so the node must only be reachable from the
  * local host.
  */
-function requireLoopback({ id, members, listen }: Config, problems: Problems): void {
+function requireLoopback({ id, members, listen, http }: Config, problems: Problems): void {
   // With `peers`, the peer port is exempt. It listens on all interfaces, but the shared secret
   // protects it.
   const addresses =
@@ -70,10 +70,12 @@ function requireLoopback({ id, members, listen }: Config, problems: Problems): v
       ? [listen.http, listen.client]
       : [...Object.values({ ...members[id] }), ...Object.values(listen)];
   const exposed = addresses.find((address) => address !== undefined && !isLoopback(address.host));
-  if (exposed === undefined) return;
+  const name = exposed ? formatHostPort(exposed) : http.hosts.find((host) => !isLocalName(host));
+  if (name === undefined) return;
+  const subject = exposed ? name : `"${name}" in \`http.hosts\``;
   problems.add({
     path: "access",
-    message: `required because ${formatHostPort(exposed)} is reachable from other hosts`,
+    message: `required because ${subject} is reachable from other hosts`,
     hint: `${createToken}, or set \`access\` to "open" if you trust the network.`,
   });
 }

@@ -122,6 +122,7 @@ const exitCodesOfErrors: Readonly<Record<string, number>> = {
   QUORATE_INPUT_INVALID: usage,
   QUORATE_REQUEST_INVALID: usage,
   "QUORATE_FORBIDDEN/host": usage,
+  "QUORATE_FORBIDDEN/localOnly": usage,
   "QUORATE_FORBIDDEN/origin": usage,
   "QUORATE_TLS_FAILED/unusable": usage,
   "QUORATE_TLS_FAILED/required": usage,

@@ -169,6 +169,11 @@ const bad: readonly {
     text: 'n1.json: members.constructor: "constructor" is a reserved name',
   },
   {
+    path: ["http", "hosts"],
+    value: ["shop.localhost", "shop.example"],
+    text: 'n1.json: access: required because "shop.example" in `http.hosts` is reachable from other hosts',
+  },
+  {
     path: ["access"],
     value: { tokens: ["quorate_token"] },
     text: "n1.json: access.tokens[0]: must be an object, but got a string of 13 characters",

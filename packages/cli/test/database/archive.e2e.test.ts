@@ -81,7 +81,7 @@ it("restores from a snapshot in the archive, or from a backup", async () => {
   const backup = newPath();
   const old = await open({ state });
   await old.migrate([CREATE, FILL]);
-  await using service = await serve(old.node);
+  await using service = await serve(old.node, { access: "open" });
   await quorate(["snapshot", "save", backup], service);
   const data = newPath();
   await quorate(["restore", backup, "--data", data]);

@@ -51,7 +51,7 @@ describe("snapshot save and restore", () => {
     const file = join(temporaryDirectory(), "shop.snapshot");
     const data = join(temporaryDirectory(), "restored");
     await using old = await openShop(temporaryDirectory());
-    await using service = await serve(old.node, {});
+    await using service = await serve(old.node, { access: "open" });
     await old.node.call.notes.set({ key: "motto", text: "Drink more" });
 
     expect(await quorate(["snapshot", "save", file], service)).toMatchObject({ exitCode: 0 });
@@ -72,7 +72,7 @@ describe("snapshot save and restore", () => {
   it("reject a file that is cut short, extended or changed, and write nothing", async () => {
     const file = join(temporaryDirectory(), "shop.snapshot");
     await using old = await openShop(temporaryDirectory());
-    await using service = await serve(old.node, {});
+    await using service = await serve(old.node, { access: "open" });
     await quorate(["snapshot", "save", file], service);
     const intact = readFileSync(file);
     const offsets = [0, 40, PAGE_BYTES, intact.length - 1];

@@ -8,7 +8,7 @@ import { quorate } from "./commands.ts";
 it("names the node whose transaction keeps writes waiting", async () => {
   const cluster = await VirtualCluster.start(["create table orders (item)"]);
   const { leader, follower } = cluster;
-  await using service = await serve(leader.node, {});
+  await using service = await serve(leader.node, { access: "open" });
   const finish = await blockWrites(cluster);
 
   const { stdout } = await cluster.settle(quorate(["status"], service));
@@ -21,7 +21,7 @@ it("names the node whose transaction keeps writes waiting", async () => {
 it("names the active node of a program with standbys", async () => {
   const cluster = await VirtualCluster.start(["create table orders (item)"]);
   const { leader, follower } = cluster;
-  await using service = await serve(leader.node, {});
+  await using service = await serve(leader.node, { access: "open" });
   leader.engine.monitor.activeNodeId = follower.node.id;
 
   const { stdout } = await cluster.settle(quorate(["status"], service));
@@ -35,7 +35,7 @@ it.each([
 ] as const)("`leader transfer` when the application %s", async (_, active, notice) => {
   const cluster = await VirtualCluster.start();
   const { leader, follower } = cluster;
-  await using service = await serve(leader.node, {});
+  await using service = await serve(leader.node, { access: "open" });
   leader.engine.monitor.activeNodeId = cluster[active].node.id;
 
   const transfer = quorate(["leader", "transfer", follower.node.id], service);

@@ -29,6 +29,7 @@ const cinema: Cinema = {
 
 function start(definition: Cinema) {
   return startService(definition, {
+    access: "open",
     cluster: "test",
     id: "n1",
     members: { n1: { http: "http://n1.test" } },

@@ -34,6 +34,7 @@ afterAll(() => service.close());
 
 async function startShop() {
   const started = await startService(shop, {
+    access: "open",
     cluster: "test",
     id: "n1",
     members: { n1: { http: "http://n1.test" } },

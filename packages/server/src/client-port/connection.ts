@@ -211,7 +211,8 @@ export class ClientConnection {
    * token.
    */
   #checkUser(): void {
-    this.#caller?.permissions
+    if (this.#caller?.hasRole("read") !== true) return;
+    this.#caller.permissions
       ?.user()
       .catch((error: unknown) => this.#disconnect(rejectionOf(error)));
   }
@@ -254,7 +255,8 @@ export class ClientConnection {
       this.reject(caller);
       return;
     }
-    if (caller.permissions === undefined) {
+    // A monitoring tool can only ask for the status, so it doesn't have to be a user.
+    if (caller.permissions === undefined || !caller.hasRole("read")) {
       this.#welcome(caller);
       return;
     }

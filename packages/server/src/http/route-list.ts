@@ -4,7 +4,7 @@
 
 import type { StandardSchema } from "@quorate/state";
 import type { Hono } from "hono";
-import { findTargetHandler } from "hono/utils/handler";
+import { findTargetHandler, isMiddleware } from "hono/utils/handler";
 import type { Role } from "../access/rules.ts";
 
 /** Any Hono app, regardless of its type arguments. */
@@ -26,6 +26,8 @@ export type Responses = Readonly<Record<number, StandardSchema | string | null>>
 export type Declaration = {
   readonly summary?: string;
   readonly role?: Role;
+  /** True if the route can be used without passing `authorize.identify`. */
+  readonly isPublic?: boolean;
   readonly query?: Fields;
   readonly headers?: Fields;
   /** The fields of a JSON body, or a media type if the handler reads the body itself. */
@@ -81,6 +83,14 @@ export function listRoutes(apps: readonly Routes[]): readonly ListedRoute[] {
     }
   }
   return [...listed.values()];
+}
+
+/**
+ * Returns false for middleware. Both `app.use` and `app.all` register the ALL method, so we tell
+ * them apart by whether the handler takes `next`.
+ */
+export function isRoute({ method, handler }: Routes["routes"][number]): boolean {
+  return method !== "ALL" || !isMiddleware(findTargetHandler(handler));
 }
 
 export function defaultRoleOf(method: string): Role {

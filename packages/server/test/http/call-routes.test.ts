@@ -13,7 +13,7 @@ let service: RunningService;
 
 beforeEach(async () => {
   node = await singleMember();
-  service = await serve(node);
+  service = await serve(node, { access: "open" });
   return () => service.close();
 });
 

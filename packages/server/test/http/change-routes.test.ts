@@ -27,6 +27,7 @@ beforeEach(async () => {
   const transport = memoryNetwork().transport("a");
   node = await startNode({ cluster: "c", id: "a", members: { a: "a" }, state, storage, transport });
   service = await serve(node, {
+    access: "open",
     client: 0,
     http: { host: "127.0.0.1", port: 0, limits: { maxWatches: 2 } },
   });

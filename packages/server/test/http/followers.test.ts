@@ -11,7 +11,7 @@ async function started(options: ServeOptions = {}, stateLimits = {}) {
   const cluster = await Cluster.start({}, stateLimits);
   onTestFinished(() => cluster.close());
   const client = async (id = "") => {
-    const { handle } = await serve(cluster.member(id).node, options);
+    const { handle } = await serve(cluster.member(id).node, { access: "open", ...options });
     return async (path: string, body?: unknown, headers: Record<string, string> = {}) => {
       const request = new Request(`http://localhost${path}`, {
         headers: { "content-type": "application/json", authorization: "Bearer ann", ...headers },

@@ -49,7 +49,7 @@ function failingAfterRoute(error: Error): Hono {
 
 async function start(options: ServeOptions) {
   const node = await singleMember();
-  const service = await serve(node, { http: 0, ...options });
+  const service = await serve(node, { access: "open", http: 0, ...options });
   onTestFinished(() => service.close());
   const url = service.url ?? "";
   const post = (path = "/own") =>
@@ -160,7 +160,10 @@ test("a node that does not lead rejects parallel calls with the outcome none", a
     onEvent: ignore,
   });
   const work = (c: Context) => Promise.all([read.counters.get("hits", c), write(c), batch(c)]);
-  await using service = await serve(node, { routes: new Hono().post("/own", failingAfter(work)) });
+  await using service = await serve(node, {
+    access: "open",
+    routes: new Hono().post("/own", failingAfter(work)),
+  });
   // Prevent forwarding, or the writes would still be waiting for a leader when the read fails.
   const init = { method: "POST", headers: { prefer: "redirect" } };
   const response = await service.handle(new Request("http://localhost/own", init));

@@ -18,6 +18,7 @@ const named = (name: string): Handler => {
 async function start(options: ServeOptions) {
   const defects: unknown[] = [];
   const service = await serve(await singleMember(), {
+    access: "open",
     http: 0,
     onDefect: (error) => defects.push(error),
     ...options,

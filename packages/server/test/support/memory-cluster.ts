@@ -73,6 +73,7 @@ export class MemoryCluster implements AsyncDisposable {
       snapshots: { store: memorySnapshotStore(disk), retainEntries: 0 },
       transport: this.#transportOf(id),
       raft: this.#raft,
+      access: "open",
       onDefect: (error) => this.defects.push(error),
     });
     this.#running.set(id, service);

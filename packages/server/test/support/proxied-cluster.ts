@@ -24,7 +24,7 @@ export async function proxiedCluster(options: ServeOptions = {}, script = "") {
   const starting = ids.map(async (id) => {
     const place = { id, members, storage: memoryLogStorage(), transport: network.transport(id) };
     const node = await startNode({ cluster: "counting", state: shop, onEvent() {}, ...place });
-    const service = await serve(node, { http: 0, ...options });
+    const service = await serve(node, { access: "open", http: 0, ...options });
     onTestFinished(() => service.close());
     services.set(id, service);
     await node.ready();

@@ -9,7 +9,7 @@ import { type SampleState, sampleState } from "./sample-state.ts";
 export const sampleService = { state: sampleState, routes: sampleRoutes, version: "9.9.9" };
 
 export type SampleOptions = Omit<StartNodeOptions<State>, "state"> &
-  Pick<ServeOptions, "http" | "metrics" | "onDefect">;
+  Pick<ServeOptions, "access" | "http" | "metrics" | "onDefect">;
 export type RunningSample = RunningService & { readonly node: StateNode<SampleState> };
 
 export type AnyService = RunningService & {
@@ -18,10 +18,10 @@ export type AnyService = RunningService & {
 export type StartService = (options: SampleOptions) => Promise<AnyService>;
 
 export async function startSample(options: SampleOptions): Promise<RunningSample> {
-  const { http, metrics, onDefect, ...ofNode } = options;
+  const { access = "open", http, metrics, onDefect, ...ofNode } = options;
   const { state, routes } = sampleService;
   const { version = sampleService.version } = ofNode;
   const node = await startNode({ ...ofNode, version, state });
-  const served = await serve(node, { http, metrics, onDefect, routes, version });
+  const served = await serve(node, { access, http, metrics, onDefect, routes, version });
   return { ...served, node };
 }

@@ -65,6 +65,7 @@ export class VirtualCluster implements AsyncDisposable {
       wallClock: () => epochMs + this.clock.now(),
       random: this.#random,
       archiveKey: "none",
+      access: "open",
       onEvent: () => {},
       ...options,
       raft: { electionTimeoutMs: [150, 300], heartbeatMs: 50, ...options.raft },

@@ -14,7 +14,7 @@ vi.setConfig({ testTimeout: 120_000 });
 async function served(options: ServeOptions = {}) {
   const data = temporaryDirectory();
   const db = await openDatabase({ data });
-  const service = await serve(db.node, options);
+  const service = await serve(db.node, { access: "open", ...options });
   onTestFinished(() => service.close());
   await db.migrate(["create table notes (id integer primary key, body)"]);
   await db.sql`insert into notes (body) values ('first')`;

@@ -33,7 +33,7 @@ export async function startShop({ hasWorker = false, onBuy = () => {} } = {}) {
   const { clock, leader, follower: db } = cluster;
   // The cluster has this state, but does not keep its type.
   const node = db.node as unknown as StateNode<typeof state>;
-  const service = await serve(leader.node, {});
+  const service = await serve(leader.node, { access: "open" });
   const client = connect<typeof state>({
     endpoints: ["http://localhost:1"],
     fetch: async (url, init) => service.handle(new Request(url, init)),

@@ -5,6 +5,8 @@
 
 import { isIP } from "node:net";
 import type { Context } from "hono";
+import { isLocalName } from "../../access/local-only.ts";
+import { scopeOf } from "../context.ts";
 import { requestError } from "../responses/problem.ts";
 import { isHealthCheck } from "../routes/probes.ts";
 import type { Service } from "../service.ts";
@@ -40,7 +42,7 @@ export function rejectOtherSites(c: Context, service: Service, rules: SiteRules)
   const { hostRules, onOriginRejected } = rules;
   // Exempt health checks, because load balancers send them with arbitrary host names.
   if (isHealthCheck(c.req.path)) return;
-  if (hostRules.rejectsOtherHosts) checkHost(service, c.req.url, hostRules);
+  if (hostRules.rejectsOtherHosts) checkHost(c, service, hostRules);
   if (safeMethods.includes(c.req.method) || !isFromPage(c.req.raw)) return;
   if (isFromOwnPage(service, c.req.raw, hostRules)) return;
 
@@ -63,13 +65,14 @@ export function isFromOwnPage(service: Service, request: Request, rules: HostRul
   );
 }
 
-function checkHost(service: Service, url: string, rules: HostRules): void {
-  if (loopbackUrl.test(url)) return;
-  const name = URL.parse(url)?.hostname;
-  if (name !== undefined && isOwnName(service, name, rules)) return;
-  const message =
-    `Node "${service.node.id}" doesn't accept requests for host ` +
-    `name "${name?.slice(0, 256)}".`;
+function checkHost(c: Context, service: Service, rules: HostRules): void {
+  if (loopbackUrl.test(c.req.url)) return;
+  const name = URL.parse(c.req.url)?.hostname ?? "";
+  // A request to any other name or address must have been forwarded to the loopback port.
+  const { isLocalOnly } = scopeOf(c).caller.control;
+  if (isLocalOnly ? isLocalName(name) : isOwnName(service, name, rules)) return;
+  const shown = name.slice(0, 256);
+  const message = `Node "${service.node.id}" doesn't accept requests for host name "${shown}".`;
   throw requestError("QUORATE_FORBIDDEN", message, { reason: "host" });
 }
 

@@ -60,7 +60,8 @@ function countWatch(c: Context): void {
   }
 
   let isAllowed = true;
-  const permissions = streamedActions.length > 0 ? caller.permissions : undefined;
+  const isAuthorized = streamedActions.length > 0 || caller.permissions?.hasUser === true;
+  const permissions = isAuthorized ? caller.permissions : undefined;
   const stopChecking = permissions?.keepChecking(streamedActions, () => {
     isAllowed = false;
   });

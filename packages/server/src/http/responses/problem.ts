@@ -59,7 +59,7 @@ export function problemResponse(
   const status = options.status ?? usualStatus;
   const { leaderId, term } = service.node.raft.currentStatus();
   // Don't reveal anything about the cluster to unauthenticated clients.
-  const isAuthenticated = scope !== undefined;
+  const isAuthenticated = scope !== undefined && !scope.caller.isStranger;
   const { monitor, raft } = service.node;
   const named = isAuthenticated ? monitor.names.inError(withRemoval(failure, raft)) : failure;
   const hint = options.hint ?? (named.hint === "" ? entry.hint : withServiceHint(named).hint);
