@@ -15,19 +15,26 @@ const HISTORY_QUERY =
   /^select "name"(?:, "timestamp" from \S+|(?:, "timestamp")? from \S+ order by "timestamp".*)$/;
 
 export class KyselyGuard {
-  /** Stays set after a refusal, because several migrators may be sharing the client. */
-  #isMigrating = false;
+  /**
+   * How many migrators have looked up the lock row but haven't read the list yet. Several can share
+   * a guard, and each is only refused once, so that later reads of the list work again.
+   */
+  #startingMigrators = 0;
 
   /** Throws if a migrator is about to decide what to run without being in a transaction. */
   checkOutsideTransaction({ sql, args }: Statement): void {
     if (Array.isArray(args) && args[0] === LOCK_ID && LOCK_QUERY.test(sql)) {
-      this.#isMigrating = true;
+      this.#startingMigrators += 1;
     }
-    if (this.#isMigrating && HISTORY_QUERY.test(sql)) throw unsafeMigrator();
+    if (this.#startingMigrators === 0 || !HISTORY_QUERY.test(sql)) return;
+    this.#startingMigrators -= 1;
+    throw unsafeMigrator();
   }
 
   noteInTransaction({ sql }: Statement): void {
-    if (this.#isMigrating && HISTORY_QUERY.test(sql)) this.#isMigrating = false;
+    // Reset the count, because a migrator that loses the race to insert the lock row looks it up
+    // twice.
+    if (this.#startingMigrators > 0 && HISTORY_QUERY.test(sql)) this.#startingMigrators = 0;
   }
 }
 
@@ -36,6 +43,7 @@ function unsafeMigrator(): QuorateError {
     "Kysely's migrator isn't using a transaction, so several nodes could run the same migration";
   const hint =
     "use the `ClusterDialect` from docs/sqlite/tools.md, whose adapter sets " +
-    "`supportsTransactionalDdl`, and don't set `disableTransactions`";
+    "`supportsTransactionalDdl`, and don't set `disableTransactions`. If you were only listing " +
+    "migrations while another migrator was starting, try again";
   return new QuorateError({ code: "QUORATE_ARGUMENT_INVALID", message, hint, outcome: "none" });
 }

@@ -48,6 +48,11 @@ function kyselyOf(db: Database, Dialect: typeof LibsqlDialect = ClusterDialect):
   return new Kysely({ dialect: new Dialect({ client: libsql(db) }) });
 }
 
+function remoteMigrator(service: HranaService, Dialect: typeof LibsqlDialect): Migrator {
+  const client = service.client("write") as never; // the dialect has its own copy of the types
+  return new Migrator({ db: new Kysely({ dialect: new Dialect({ client }) }), provider });
+}
+
 async function start() {
   const cluster = await VirtualCluster.start();
   const kysely = kyselyOf(cluster.follower);
@@ -108,10 +113,7 @@ describe("Kysely", () => {
   it("only runs a remote migrator if it uses a transaction", async () => {
     const cluster = await VirtualCluster.start();
     const service = await HranaService.start(cluster.follower);
-    const migratorWith = (Dialect: typeof LibsqlDialect) => {
-      const client = service.client("write") as never; // the dialect has its own copy of the types
-      return new Migrator({ db: new Kysely({ dialect: new Dialect({ client }) }), provider });
-    };
+    const migratorWith = (Dialect: typeof LibsqlDialect) => remoteMigrator(service, Dialect);
 
     const refused = await cluster.settle(migratorWith(LibsqlDialect).migrateToLatest());
     const accepted = await cluster.settle(migratorWith(ClusterDialect).migrateToLatest());
@@ -119,6 +121,30 @@ describe("Kysely", () => {
     expect(refused.error).toMatchObject({ message: expect.stringContaining("ClusterDialect") });
     expect(accepted).toMatchObject({ results: [{ status: "Success" }, { status: "Success" }] });
     expect(await cluster.settle(migratorWith(LibsqlDialect).getMigrations())).toHaveLength(2);
+  });
+
+  it("lets a remote program list and run its migrations once it has the right dialect", async () => {
+    const cluster = await VirtualCluster.start();
+    const service = await HranaService.start(cluster.follower);
+    await cluster.settle(remoteMigrator(service, LibsqlDialect).migrateToLatest());
+    const migrator = remoteMigrator(service, ClusterDialect);
+
+    const listed = await cluster.settle(migrator.getMigrations());
+    const migrated = await cluster.settle(migrator.migrateToLatest());
+
+    expect(listed).toHaveLength(2);
+    expect(migrated).toMatchObject({ results: [{ status: "Success" }, { status: "Success" }] });
+  });
+
+  it("runs a query that resembles the migrator's after refusing a migrator", async () => {
+    const cluster = await VirtualCluster.start();
+    const db = kyselyOf(cluster.follower, LibsqlDialect);
+    await cluster.settle(sql`create table events (name, timestamp)`.execute(db));
+    await cluster.settle(new Migrator({ db, provider }).migrateToLatest());
+
+    const events = sql`select "name", "timestamp" from "events"`.execute(db);
+
+    expect(await cluster.settle(events)).toMatchObject({ rows: [] });
   });
 
   it("lists the migrations outside a transaction", async () => {
