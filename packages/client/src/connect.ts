@@ -200,6 +200,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
    * doesn't respond within the timeout, which defaults to one second.
    */
   async status(endpoint: string, options: ClientRequestOptions = {}): Promise<StatusReport> {
+    checkArgument(schema.string, "endpoint", endpoint);
     checkArgument(argumentSchemas.bounds, "options", options);
     const address = endpointOf(endpoint);
     const endpoints = new Endpoints([address]);

@@ -143,3 +143,13 @@ test("a refused read doesn't wait for a hung node", async () => {
   await expect(read()).rejects.toMatchObject({ code: "QUORATE_FORBIDDEN" });
   expect(clock.now()).toBeLessThan(1000);
 });
+
+test.each([undefined, null, 8101, { timeoutMs: 5 }])("status(%j) is refused", async (endpoint) => {
+  const client = connect<Shop>({ endpoints: ["http://127.0.0.1:1"] });
+  onTestFinished(() => client.close());
+
+  await expect(client.status(endpoint as never)).rejects.toMatchObject({
+    code: "QUORATE_ARGUMENT_INVALID",
+    message: expect.stringContaining("endpoint"),
+  });
+});
