@@ -4,6 +4,7 @@
 import { isQuorateError } from "@quorate/contracts";
 import { checkVariableEncoding, copyError, type OptionRow } from "@quorate/contracts/internal";
 import { IN_MEMORY } from "./adapters.ts";
+import { rejectMisspelledVariables } from "./misspelled-variables.ts";
 import { type OwnOptions, parseAddress, startOptions } from "./options.ts";
 import { hasOwnCredentials } from "./unused-secret.ts";
 
@@ -23,8 +24,10 @@ export async function withEnvironment<Options extends OwnOptions, Result>(
   if (options.data === IN_MEMORY) return run(options);
   checkVariableEncoding(environment);
   const defaults = defaultsFor(options, environment);
+  const complete = { ...options, ...defaults };
+  if (complete.data !== IN_MEMORY) rejectMisspelledVariables(complete, Object.keys(environment));
   try {
-    return await run({ ...options, ...defaults });
+    return await run(complete);
   } catch (error) {
     throw withVariable(error, defaults);
   }
