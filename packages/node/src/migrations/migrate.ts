@@ -7,7 +7,7 @@
 // includes it.
 //
 //   releases.ts          asks another node which steps its release includes
-//   outdated-node.ts     stops a node that's missing a breaking step from acting as leader
+//   outdated-node.ts     stops a node whose release can't serve calls from acting as leader
 
 import { fullCodeOf, isQuorateError, QuorateError } from "@quorate/contracts";
 import { afterPossibleEffect, conditionOf, isTemporary } from "@quorate/contracts/internal";

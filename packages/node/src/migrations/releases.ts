@@ -2,14 +2,20 @@
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
-import { ask, callTypes } from "../peer-calls.ts";
+import { aboutOf, ask, callTypes } from "../peer-calls.ts";
 import type { NodeParts } from "../state/node-parts.ts";
 
 const TIMEOUT_MS = 1000;
+const AS_SUCCESSOR = "successor";
 const stepsSchema = schema.listOf(schema.text);
+const request = { type: callTypes.migrationSteps, expected: stepsSchema, timeoutMs: TIMEOUT_MS };
 
-/** Returns the names of this node's migration steps, in response to a peer's `stepsOf` request. */
-export function ownSteps({ machine }: NodeParts): string[] {
+/**
+ * Returns the names of this node's migration steps, in response to a peer's request. Returns null
+ * if the peer is looking for a successor and this node can't serve calls either.
+ */
+export function ownSteps({ machine }: NodeParts, call: Uint8Array): string[] | null {
+  if (machine.refusal !== undefined && aboutOf(call, schema.text) === AS_SUCCESSOR) return null;
   return machine.tables.migrations.steps.map(({ name }) => name);
 }
 
@@ -18,6 +24,13 @@ export function ownSteps({ machine }: NodeParts): string[] {
  * respond.
  */
 export function stepsOf({ peers }: NodeParts, id: NodeId): Promise<string[] | undefined> {
-  const request = { type: callTypes.migrationSteps, expected: stepsSchema, timeoutMs: TIMEOUT_MS };
   return ask<string[]>(peers, { to: id, ...request });
+}
+
+/**
+ * Like `stepsOf`, but also resolves with undefined if the peer can't serve calls. Older versions of
+ * Quorate ignore `about`, and always return their steps.
+ */
+export function stepsOfSuccessor({ peers }: NodeParts, id: NodeId): Promise<string[] | undefined> {
+  return ask<string[]>(peers, { to: id, about: AS_SUCCESSOR, ...request });
 }

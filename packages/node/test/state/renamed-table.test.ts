@@ -146,3 +146,50 @@ test("a newer table that has been used doesn't look like a rename once it's empt
   // Only the abandoned record counts, and not the stored table names.
   expect(node.machine.tables.size.keys).toBe(1);
 });
+
+/** Fills "seats" on three nodes, and then restarts the given ones with that table renamed. */
+async function renameOn(ids: readonly string[]) {
+  const startOne = async (id: string, name: string) => {
+    const node = await cluster.startWith(id, { shop: releaseWith([name]) });
+    onTestFinished(() => node.close());
+    return node;
+  };
+  const nodes = {
+    a: await startOne("a", "seats"),
+    b: await startOne("b", "seats"),
+    c: await startOne("c", "seats"),
+  };
+  await cluster.settle(nodes.a.call.shop.fill("seats"));
+  for (const id of ["a", "b", "c"] as const) {
+    if (!ids.includes(id)) continue;
+    await nodes[id].close();
+    nodes[id] = await startOne(id, "bookings");
+    await expect(cluster.settle(nodes[id].ready())).rejects.toMatchObject(refusal);
+  }
+  return nodes;
+}
+
+test.each([[["c"]], [["b", "c"]]])(
+  "the old release keeps working if a node of %j is elected with a renamed table",
+  async (ids) => {
+    const { a, b, c } = await renameOn(ids);
+    const leader = [a, b].find(({ raft }) => raft.currentStatus().role === "leader");
+    await cluster.settle(Promise.resolve(leader?.raft.transferLeadership("c")));
+    await cluster.clock.run(3000);
+
+    await cluster.settle(a.call.shop.clear("seats"));
+
+    expect(c.raft.currentStatus().role).toBe("follower");
+    expect(await cluster.settle(a.read.shop.has("seats"))).toBe(false);
+  },
+);
+
+test("the leader stays if every node has renamed the table", async () => {
+  const { a } = await renameOn(["a", "b", "c"]);
+  await cluster.clock.run(3000);
+  const { term } = a.raft.currentStatus();
+
+  await cluster.clock.run(5000);
+
+  expect(a.raft.currentStatus().term).toBe(term);
+});
