@@ -32,7 +32,7 @@ export function rejectMisspelledVariables(options: OwnOptions, variables: readon
  * an application's own variables, such as `QUORATE_PATH`.
  */
 function isNearMiss(given: string, name: string): boolean {
-  const at = [...name].findIndex((letter, index) => letter !== given[index]);
+  const at = name.split("").findIndex((letter, index) => letter !== given[index]);
   if (at === -1) return given.length <= name.length + 1;
   const [rest, wanted] = [given.slice(at), name.slice(at)];
   const swapped = wanted.charAt(1) + wanted.charAt(0) + wanted.slice(2);

@@ -21,7 +21,7 @@ export function stepAsideIfOutdated(parts: NodeParts, leaderChanges: LeaderChang
   const check = (): void => {
     if (isAvoiding || parts.machine.refusal === undefined) return;
     isAvoiding = true;
-    void avoidLeading(parts, leaderChanges).then(() => {
+    void avoidLeading(parts, leaderChanges).finally(() => {
       isAvoiding = false;
       if (!parts.ending.signal.aborted) check();
     });

@@ -123,7 +123,7 @@ describe("Kysely", () => {
     expect(await cluster.settle(migratorWith(LibsqlDialect).getMigrations())).toHaveLength(2);
   });
 
-  it("lets a remote program list and run its migrations once it has the right dialect", async () => {
+  it("lets a remote program list and run migrations once it has the right dialect", async () => {
     const cluster = await VirtualCluster.start();
     const service = await HranaService.start(cluster.follower);
     await cluster.settle(remoteMigrator(service, LibsqlDialect).migrateToLatest());
