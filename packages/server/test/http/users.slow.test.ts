@@ -14,6 +14,8 @@ import {
 import { singleMember } from "../support/single-member.ts";
 
 const secret = () => new Response("private");
+const staticFiles = publicRoute((_c, next) => next());
+const page = publicRoute(() => new Response("public"));
 const session = { cookie: "user=ann" };
 const preflight = { origin: "https://shop.example", "access-control-request-method": "POST" };
 const access = { tokens: [{ name: "prometheus", role: "monitor", hash: hashToken("t") }] } as const;
@@ -45,20 +47,36 @@ const privateApps: Record<string, [Hono, string]> = {
   "a POST to a health check's path": [new Hono().post("/readyz", secret), "POST /readyz"],
   "middleware that responds": [new Hono().use(async (_c, _next) => secret()), "GET /a"],
   "a mounted handler": [new Hono().mount("/old", secret), "GET /old/a"],
-  "an app with its own error handler": [
-    new Hono().get("/a", secret).onError((_error, c) => c.text("oops", 500)),
+  "a mounted handler before a public fallback": [
+    new Hono().mount("/api", secret).get("*", page),
+    "GET /api/a",
+  ],
+  "a mounted handler after public files": [
+    new Hono().use("*", staticFiles).mount("/", secret),
+    "GET /a",
+  ],
+  "a route with the same pattern as public files": [
+    new Hono().get("*", staticFiles).get("*", secret),
     "GET /a",
   ],
   "a route before a public pattern": [
-    new Hono().get("/a", secret).get("/:page", publicRoute(), (c) => c.text("public")),
+    new Hono().get("/a", secret).get(
+      "/:page",
+      publicRoute((c) => c.text("public")),
+    ),
     "GET /a",
   ],
   "a route that a public one falls through to": [
-    new Hono().use("*", publicRoute()).get("/a", secret),
+    new Hono().use("*", staticFiles).get("/a", secret),
     "GET /a",
   ],
   "another method of a public path": [
-    new Hono().get("/a", publicRoute(), (c) => c.text("public")).post("/a", secret),
+    new Hono()
+      .get(
+        "/a",
+        publicRoute((c) => c.text("public")),
+      )
+      .post("/a", secret),
     "POST /a",
   ],
 };
@@ -72,7 +90,7 @@ test.each(Object.entries(privateApps))("%s is only served to users", async (_nam
 });
 
 test("every built-in route needs a user, except the health checks and the dashboard", async () => {
-  const { send, service } = await start(new Hono().use("*", publicRoute()));
+  const { send, service } = await start(new Hono().use("*", staticFiles));
   const lines = service.routes.map(({ method, path }) => `${method} ${path}`);
   const responses = await Promise.all(lines.map((line) => send(line)));
   expect(lines.filter((_line, position) => responses[position]?.status !== 401).toSorted()).toEqual(
@@ -81,7 +99,10 @@ test("every built-in route needs a user, except the health checks and the dashbo
 });
 
 test("a public route and the middleware before it run without a user", async () => {
-  const routes = new Hono().use(cors()).post("/login", publicRoute(), (c) => c.text("welcome"));
+  const routes = new Hono().use(cors()).post(
+    "/login",
+    publicRoute((c) => c.text("welcome")),
+  );
   const { ask, identify } = await start(routes);
   const { body, headers } = await ask("POST /login");
   expect([body, headers.get("access-control-allow-origin")]).toEqual(["welcome", "*"]);
@@ -89,7 +110,7 @@ test("a public route and the middleware before it run without a user", async () 
 });
 
 test("a public route still needs a token if `access` requires one", async () => {
-  const { ask } = await start(new Hono().get("/a", publicRoute(), secret), { access });
+  const { ask } = await start(new Hono().get("/a", publicRoute(secret)), { access });
   expect(await ask("GET /a")).toMatchObject({ status: 401 });
 });
 
@@ -144,4 +165,22 @@ test("with open access, a client's status request needs a user", async () => {
 test("a monitor doesn't get the home page of a handler that's mounted at the root", async () => {
   const { ask } = await start(new Hono().mount("/", secret), { access, authorize: undefined });
   expect((await ask("GET /", { authorization: "Bearer t" })).body).toContain("<html");
+});
+
+test("a stranger's write doesn't reach a handler that's mounted before a public fallback", async () => {
+  const handler = vi.fn<typeof secret>(secret);
+  const { ask } = await start(new Hono().mount("/api", handler).all("*", page));
+  expect(await ask("POST /api/a")).toMatchObject({ status: 401 });
+  expect(handler).not.toHaveBeenCalled();
+});
+
+test("a public fallback is served through the middleware before it", async () => {
+  const { ask } = await start(new Hono().use(cors()).get("*", page));
+  expect(await ask("GET /shop/tea")).toMatchObject({ status: 200, body: "public" });
+});
+
+test("the application's error handler can send a stranger to its login page", async () => {
+  const routes = new Hono().get("/a", secret).onError((_error, c) => c.redirect("/login"));
+  const { ask } = await start(routes);
+  expect(await ask("GET /a")).toMatchObject({ status: 302, body: "" });
 });
