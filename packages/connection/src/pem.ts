@@ -11,6 +11,8 @@ const blockPattern =
  * comment.
  */
 const fragmentPattern = /-{4,}|^[A-Za-z0-9+/=]{60,}\s*$/m;
+/** Matches a single line that has a directory or a file extension, and no PEM markers. */
+const pathPattern = /^(?!.*-----)(?=.*(?:[/\\]|\.\w+$)).{1,1024}$/;
 const keyPattern = /PRIVATE KEY$/;
 /** Other block types that are allowed to appear in a certificate file. */
 const companionPattern = /(?:PRIVATE KEY|PARAMETERS)$/;
@@ -65,6 +67,9 @@ export function unusable(source: string, reason: string, cause?: unknown): Quora
 }
 
 function blocksIn(text: string, source: string): readonly Block[] {
+  if (pathPattern.test(text)) {
+    throw unusable(source, "it looks like a path, but it must be the contents of a PEM file");
+  }
   const blocks: Block[] = [];
   // Strip out each block but keep its newlines, so that errors in the remaining text report the
   // right line number.

@@ -51,6 +51,7 @@ describe("a text is rejected", () => {
       /incomplete PEM block/,
     ],
     ["with something else in it", older + crl, /unsupported "X509 CRL"/],
+    ["that is a path", "tls/n1.pem", /must be the contents of a PEM file/],
     ["without certificates", key, /doesn't contain a certificate/],
   ])("%s", (_what, text, message) => {
     expect(() => certificatesIn(text, "ca.pem")).toThrow(message);
@@ -62,6 +63,7 @@ test("a private key is found next to certificates", () => {
 });
 
 test.each([
+  ["a path", "key.pem", /must be the contents of a PEM file/],
   ["missing", cert, /doesn't contain a private key/],
   ["encrypted", key.replaceAll("PRIVATE", "ENCRYPTED PRIVATE"), /key is encrypted/],
 ])("a private key that is %s is reported", (_what, text, message) => {

@@ -40,6 +40,10 @@ const MISTAKES = [
 
 /** Describes the first mistake in a path, or returns undefined if there isn't one. */
 export function findPathMistake(path: string): PathMistake | undefined {
+  if (path.includes("-----BEGIN")) {
+    const hint = "save the PEM text in a file, and pass the file path instead";
+    return { problem: "is PEM text rather than a file path", expected: "a file path", hint };
+  }
   const mistake = MISTAKES.find(({ pattern }) => pattern.test(path));
   if (mistake === undefined) return undefined;
   const hint =

@@ -166,7 +166,8 @@ export const count: Schema = wholeNumber({ from: 0 });
 
 export function oneOf(...allowed: readonly string[]): Schema {
   const names = allowed.map((name) => JSON.stringify(name)).join(" or ");
-  return isPublic(names, (value) => typeof value === "string" && allowed.includes(value));
+  const expected = names || "omitted because there is nothing to choose from";
+  return isPublic(expected, (value) => typeof value === "string" && allowed.includes(value));
 }
 
 /**

@@ -53,6 +53,7 @@ const rejected: readonly [string, schema.Schema, unknown][] = [
     schema.wholeNumber({ from: 64 }),
     2 ** 53,
   ],
+  ['it must be omitted because there is nothing to choose from, not "c".', schema.oneOf(), "c"],
   ['it must be "a" or "b", not "c".', schema.oneOf("a", "b"), "c"],
   [
     "it must be a store with the methods load, close, not an object.",
