@@ -18,7 +18,10 @@ const small = encodeCall({ path: "counters.get", input: "hits" });
 
 async function leaderHandler(): Promise<RequestHandler> {
   cluster = await Cluster.start();
-  return new RequestHandler(cluster.member(cluster.leader).node, () => undefined, cluster.clock);
+  return new RequestHandler(cluster.member(cluster.leader).node, () => undefined, {
+    clock: cluster.clock,
+    onDefect: () => {},
+  });
 }
 
 function endOf(bytes: Uint8Array): string | undefined {

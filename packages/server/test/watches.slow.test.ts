@@ -233,7 +233,10 @@ test("events differ if only the time has changed between them", async () => {
 
 test("a node rejects a watch whose client has seen a later index than the leader confirms", async () => {
   cluster = await Cluster.start();
-  const handler = new RequestHandler(cluster.member("a").node, () => undefined, cluster.clock);
+  const handler = new RequestHandler(cluster.member("a").node, () => undefined, {
+    clock: cluster.clock,
+    onDefect: () => {},
+  });
   const onResult = vi.fn<() => void>();
   const onEnd = vi.fn<(failure: Uint8Array) => void>();
   handler.watch(

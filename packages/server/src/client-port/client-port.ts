@@ -21,7 +21,8 @@ export class ClientPort {
   #onEmpty: () => void = () => {};
 
   constructor({ node, addressOf, ...parts }: ClientPortParts) {
-    const handler = new RequestHandler(node, addressOf, parts.clock);
+    const { clock, access } = parts;
+    const handler = new RequestHandler(node, addressOf, { clock, onDefect: access.onDefect });
     const unread = new UnreadResponses(parts.limits);
     this.#shared = { ...parts, clusterName: node.cluster, nodeId: node.id, handler, unread };
   }

@@ -266,7 +266,7 @@ export class Cluster {
       access,
       addressOf,
     });
-    const handler = new RequestHandler(node, addressOf, clock);
+    const handler = new RequestHandler(node, addressOf, { clock, onDefect: () => {} });
     const streams = new WatchStreams(handler, clock);
     const app = new Hono().all("*", (c) => {
       const caller = access.identify(tokenOf(c.req.raw), {}, c.req.raw.headers) as Caller;

@@ -14,6 +14,7 @@ import type { Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { needsNewConnection } from "../../node/cut-off.ts";
 import { clusterHeaderOf } from "../../node/expected-cluster.ts";
+import { asQuorateError, publicErrorOf, withoutExceptionText } from "../../node/public-errors.ts";
 import { findScope } from "../context.ts";
 import type { Service } from "../service.ts";
 import { problemHeaders } from "./format.ts";
@@ -45,10 +46,8 @@ export function problemResponse(
   error: unknown,
   options: ProblemOptions = {},
 ): Response {
-  const known = asQuorateError(error);
-  if (known === undefined) service.onDefect(error);
   const scope = findScope(c);
-  const thrown = known ?? unexpectedException();
+  const thrown = publicErrorOf(error, service.onDefect);
   const failure = scope?.writes.mayHaveEffect === true ? afterWrite(thrown) : thrown;
   if (scope !== undefined) {
     scope.errorWithoutEffect = failure.outcome === "none" ? failure : undefined;
@@ -68,7 +67,7 @@ export function problemResponse(
     type: problemType(failure.code),
     title: entry.title,
     status,
-    detail: publicMessageOf(named),
+    detail: shortenText(named.message),
     instance: shortenText(pathOf(c.req.url)),
     code: failure.code,
     hint: shortenText(hint),
@@ -106,7 +105,8 @@ export function impliesNoEffect(c: Context, status: number): boolean {
 export function rejectionFields(error: QuorateError): object {
   checkArgument(schema.object({ code: schema.string, details: schema.anyObject }), "error", error);
   const { status } = describeProblem(fullCodeOf(error));
-  return { ...publicDetailsOf(error), status, code: error.code, detail: publicMessageOf(error) };
+  const detail = shortenText(withoutExceptionText(error).message);
+  return { ...publicDetailsOf(error), status, code: error.code, detail };
 }
 
 /** A rejection's details may include a stored value, which must be sent in full. */
@@ -115,27 +115,6 @@ function publicDetailsOf(error: QuorateError): QuorateError["details"] {
   return fromRejection in details
     ? Object.fromEntries(Object.entries(details))
     : shortDetailsOf(error);
-}
-
-/**
- * Returns a message that's safe to send to clients. Exception messages may contain sensitive data,
- * so they only go to the node's log.
- */
-function publicMessageOf({ code, message, details }: QuorateError): string {
-  switch (fullCodeOf({ code, details })) {
-    case "QUORATE_COMMAND_FAILED":
-      return (
-        `Command "${String(details["path"])}" threw an error. See ` +
-        "the leader's log for details."
-      );
-    case "QUORATE_COMMAND_FAILED/onRestore":
-      return (
-        "Writes are being rejected because `onRestore` threw an error. See the leader's log " +
-        "for details."
-      );
-    default:
-      return shortenText(message);
-  }
 }
 
 /**
@@ -184,20 +163,6 @@ export function pathOf(url: string): string {
 }
 
 /**
- * Also recognizes errors from a different copy of `@quorate/contracts`, which would fail an
- * `instanceof` check.
- */
-function asQuorateError(error: unknown): QuorateError | undefined {
-  if (error instanceof QuorateError) return error;
-  const isCopy =
-    error instanceof Error &&
-    error.name === "QuorateError" &&
-    "code" in error &&
-    "outcome" in error;
-  return isCopy ? (error as QuorateError) : undefined; // same name and fields
-}
-
-/**
  * Changes the outcome to `unknown` for an error thrown after a write, because `none` would promise
  * that the whole request had no effect.
  */
@@ -210,13 +175,4 @@ function afterWrite(error: QuorateError): QuorateError {
     "This request made a write that may have taken effect. Read the data to check before you " +
     "retry.";
   return copyError(error, { hint, retryable: false, outcome: "unknown" });
-}
-
-/**
- * The exception could come from either the application or Quorate, so the message doesn't blame
- * either one.
- */
-function unexpectedException(): QuorateError {
-  const message = "The request failed with an unexpected exception.";
-  return new QuorateError({ code: "QUORATE_INTERNAL", message, hint: "", outcome: "unknown" });
 }
