@@ -23,7 +23,7 @@ const shop = defineState({
     fail,
     refuse: () => rejection("SOLD_OUT", { item: "tea" }),
     echo: (_tables, bytes: Uint8Array) => bytes,
-    reset: ({ notes }) => void notes.set("a", ""),
+    reset: ({ notes }) => notes.set("a", ""),
   },
   adminCommands: ["reset"],
   queries: { fail },

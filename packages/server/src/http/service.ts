@@ -28,5 +28,5 @@ export type Service = {
   /** Returns true if each response should close its connection. */
   closesConnections(): boolean;
   /** Reports an unexpected error, which indicates a bug in the service. */
-  onDefect(error: unknown): void;
+  readonly onDefect: (error: unknown) => void;
 };
