@@ -34,7 +34,7 @@ export function withoutExceptionText(error: QuorateError): QuorateError {
   return copyError(error, { message: failureMessage(error.details) });
 }
 
-/** Removes the text of exceptions from a write's result, including each call in a batch or bundle. */
+/** Removes the text of exceptions from a write's result, including batches and bundles. */
 export function publicResultOf(result: CallResult): CallResult {
   const completion = publicCompletionOf(result, MAX_NESTING);
   return completion === result ? result : { ...result, ...completion };

@@ -132,7 +132,7 @@ const entries: Readonly<Record<string, Entry>> = {
   "QUORATE_REQUEST_INVALID/route": entry(
     404,
     "The route was not found",
-    "See `GET /openapi.json` for a list of routes. If the service is mounted under a path prefix, " +
+    "See `GET /openapi.json` for a list of routes. If the service is mounted under a prefix, " +
       "strip the prefix before passing the request on. If a name or key contains a slash, encode " +
       "it as %2F. If you already did, a proxy has probably decoded it, so configure the proxy to " +
       "forward the path unchanged.",
