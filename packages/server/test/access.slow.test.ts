@@ -308,7 +308,7 @@ test.each([
   [{ client: { host: "0.0.0.0", port: 0 } }, "unencrypted"],
   [
     { access: { tokens: [{ ...app, hash: "app-token" }] } },
-    /^access.tokens\[0].hash must be "sha256:" followed by 64 hex digits \(the result of `hashToken`/,
+    /^access.tokens\[0].hash must be "sha256:" followed .* `hashToken`, not the token itself\)$/,
   ],
   [{ access: { tokens: [app, { ...app, role: "admin" }] } }, "twice"],
   [{ access: { tokens, limits: { watches: 1 } } }, "access.limits.watches must be one of the keys"],
