@@ -72,6 +72,8 @@ function failure(error: unknown): Reply {
   }
   // Pass the outcome on to the client. If it's "unknown", the booking may have succeeded despite
   // the error.
-  const { code, message, outcome } = error;
+  const { code, outcome } = error;
+  // The text of an exception that a command threw may quote stored data.
+  const message = code === "QUORATE_COMMAND_FAILED" ? "see the server log" : error.message;
   return { status: statusOfCode[code] ?? 503, body: { code, message, outcome } };
 }
