@@ -3,6 +3,12 @@
 
 import { resolve } from "node:path";
 import type { Codec, TransportWithoutCodec } from "@quorate/contracts";
+import {
+  type BridgedTransport,
+  type BridgeOptions,
+  bridgeTransports,
+} from "@quorate/contracts/adapter-kit";
+import { originOf } from "@quorate/contracts/internal";
 import { memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
 import type { NodeStores } from "@quorate/raft";
 import { files } from "@quorate/storage-file";
@@ -33,9 +39,33 @@ export function defaultStores(data: string): NodeStores {
 export async function transportOf(
   options: OwnOptions,
 ): Promise<Exclude<OwnOptions["transport"], TransportWithoutCodec>> {
-  const { transport, secret } = options;
+  const bridge = bridgeOptionsOf(options.transport);
+  if (bridge === undefined) return completed(options.transport ?? "tcp", options);
+  const [old, next] = [await completed(bridge.old, options), await completed(bridge.new, options)];
+  return bridgeTransports({ ...bridge, old, new: next });
+}
+
+/** Returns the transports that a node will listen on, with `"tcp"` standing for the default. */
+export function transportsIn({ transport }: OwnOptions): readonly unknown[] {
+  const bridge = bridgeOptionsOf(transport);
+  return bridge === undefined ? [transport ?? "tcp"] : [bridge.old, bridge.new];
+}
+
+/** Returns true if the node will use the default TCP transport, possibly alongside another one. */
+export function usesDefaultTcp(options: OwnOptions): boolean {
+  return transportsIn(options).includes("tcp");
+}
+
+function bridgeOptionsOf(transport: unknown): BridgeOptions | undefined {
+  const origin = originOf(transport);
+  // The cast is safe because `bridgeTransports` has validated its options.
+  return origin?.export === "bridgeTransports" ? (origin.options as BridgeOptions) : undefined;
+}
+
+async function completed(transport: BridgedTransport, options: OwnOptions) {
+  const { secret } = options;
   if (needsCodec(transport)) return transport.withCodec(await codecFor(options));
-  if (transport !== undefined) return transport;
+  if (transport !== "tcp") return transport;
   const { tcp } = await import("@quorate/transport-tcp");
   return tcp({ ...(secret !== undefined && { secret }), codec: await codecFor(options) });
 }

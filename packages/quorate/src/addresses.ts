@@ -1,5 +1,6 @@
 // Works out a node's network addresses from the options passed to `start`.
 
+import { usesDefaultTcp } from "./adapters.ts";
 import { type OwnOptions, splitList } from "./options.ts";
 
 /**
@@ -9,9 +10,11 @@ import { type OwnOptions, splitList } from "./options.ts";
  * and unencrypted, so in that case we bind to loopback instead.
  */
 export function listenOf(options: OwnOptions): string | number | undefined {
-  const { listen, peers = [], secret, transport } = options;
+  const { listen, peers = [], secret } = options;
   const isPort = /^\d+$/.test(String(listen));
-  if (secret !== undefined || transport !== undefined) return isPort ? Number(listen) : listen;
+  if (secret !== undefined || !usesDefaultTcp(options)) {
+    return isPort ? Number(listen) : listen;
+  }
   if (isPort) return `127.0.0.1:${listen}`;
   // If `peers` has only one address, it must be this node's. Use the full address, because the port
   // alone would bind to all interfaces.

@@ -3,7 +3,7 @@
 
 import { isQuorateError } from "@quorate/contracts";
 import { checkVariableEncoding, copyError, type OptionRow } from "@quorate/contracts/internal";
-import { IN_MEMORY } from "./adapters.ts";
+import { IN_MEMORY, usesDefaultTcp } from "./adapters.ts";
 import { rejectMisspelledVariables } from "./misspelled-variables.ts";
 import { type OwnOptions, parseAddress, startOptions } from "./options.ts";
 import { hasOwnCredentials } from "./unused-secret.ts";
@@ -70,7 +70,11 @@ function defaultsFor(options: OwnOptions, environment: Environment): Defaults {
     const text = environment[variable.name];
     if (text === undefined || (text === "" && variable.rejectsEmpty !== true)) continue;
     // An empty secret is only a mistake if the default transport needs it.
-    if (name === "secret" && isSet("transport") && (text === "" || hasOwnCredentials(options))) {
+    if (
+      name === "secret" &&
+      !usesDefaultTcp(options) &&
+      (text === "" || hasOwnCredentials(options))
+    ) {
       continue;
     }
     if (given[name] === undefined) {

@@ -70,6 +70,9 @@ async function networkOptionsOf(placement: Placement, options: OwnOptions): Prom
     case "peers":
       return { transport, listen: listenOf(options), peers: splitList(placement.peers) };
     case "broker":
-      return { transport, listen: undefined, peers: undefined };
+      // Only a bridge is created from an address, which it needs for its other transport.
+      return typeof transport === "function"
+        ? { transport, listen: listenOf(options), peers: options.peers && splitList(options.peers) }
+        : { transport, listen: undefined, peers: undefined };
   }
 }

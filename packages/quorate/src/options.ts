@@ -109,7 +109,8 @@ export type OwnOptions = {
   /**
    * A custom transport to use instead of TCP, or a function that creates one from the listen
    * address. With `nats({ servers })`, nodes discover each other through the broker, so `peers`,
-   * `listen` and `address` are ignored.
+   * `listen` and `address` are ignored. To change a running cluster's transport, use
+   * `bridgeTransports`.
    */
   readonly transport?:
     | Transport

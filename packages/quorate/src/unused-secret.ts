@@ -4,6 +4,7 @@
 import { invalidOption } from "@quorate/contracts/adapter-kit";
 import { originOf } from "@quorate/contracts/internal";
 import { usesBroker } from "@quorate/raft/internal";
+import { transportsIn, usesDefaultTcp } from "./adapters.ts";
 import type { OwnOptions } from "./options.ts";
 
 const CONFLICT = "the `secret` and `transport` options can't be used together";
@@ -14,16 +15,18 @@ const CONFLICT = "the `secret` and `transport` options can't be used together";
  * checks below apply to it.
  */
 export function hasOwnCredentials(options: OwnOptions): boolean {
-  if (usesBroker(options)) return false;
-  // A module reference lists its options in the same way as a portable adapter's origin.
-  const factoryCall = originOf(options.transport) ?? Object(options.transport);
-  const { secret, tls } = Object(factoryCall.options);
-  return secret !== undefined || tls !== undefined;
+  if (usesDefaultTcp(options)) return false;
+  return transportsIn(options).some((transport) => {
+    // A module reference lists its options in the same way as a portable adapter's origin.
+    const { secret, tls } = Object((originOf(transport) ?? Object(transport)).options);
+    return !usesBroker({ transport }) && (secret !== undefined || tls !== undefined);
+  });
 }
 
 /** Rejects a secret if the nodes only connect to a broker. This also applies to the CLI. */
 export function rejectSecretWithBroker(options: OwnOptions): void {
-  if (options.secret === undefined || !usesBroker(options)) return;
+  const onlyUsesBrokers = transportsIn(options).every((transport) => usesBroker({ transport }));
+  if (options.secret === undefined || !onlyUsesBrokers) return;
   throw invalidOption(
     `${CONFLICT}: nodes only connect to the broker, so their traffic is only protected by the ` +
       "broker's authentication and TLS",
@@ -34,8 +37,8 @@ export function rejectSecretWithBroker(options: OwnOptions): void {
 }
 
 /** Rejects a secret if the application supplies the transport, since we can't pass it on. */
-export function rejectSecretWithTransport({ secret, transport }: OwnOptions): void {
-  if (secret === undefined || transport === undefined) return;
+export function rejectSecretWithTransport(options: OwnOptions): void {
+  if (options.secret === undefined || usesDefaultTcp(options)) return;
   throw invalidOption(
     `${CONFLICT}: \`secret\` only applies to the default transport`,
     "remove `secret` and pass it to `tcp({ codec, secret })` instead. With any other transport, " +

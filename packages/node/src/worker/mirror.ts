@@ -53,7 +53,7 @@ export class Mirror {
     if (this.state !== "running") return;
     const hasChanged = report.status.role !== before?.role;
     if (report.hasEvents || hasChanged || hasHiddenLeader) this.statuses.onChange();
-    this.statuses.onAwaitingVoters(report.status.isAwaitingVoters);
+    this.statuses.onReadiness(report.status);
   }
 
   /** Called once this thread has applied every entry up to a report's `lastApplied`. */

@@ -8,6 +8,7 @@ import { stopped } from "../../errors.ts";
 import { Waiting } from "../../loop/waiting.ts";
 
 type Wait = {
+  readonly currentStatus: () => NodeStatus;
   readonly statuses: () => AsyncIterable<NodeStatus>;
   readonly id: string;
   /** Aborted when the node stops. If the node failed, the abort reason is the cause. */
@@ -32,7 +33,7 @@ export function isInPlace(status: NodeStatus): boolean {
   const record = configuration.records?.find((each) => each.id === id);
   const isOwnStore = (record?.incarnation ?? incarnation) === incarnation;
   if (status.clusterId === undefined || !isOwnStore) return false;
-  if (configurationIndex > commitIndex) return false;
+  if (configurationIndex > commitIndex || status.transportProblem !== undefined) return false;
   if (configuration.voters.includes(id)) return true;
   if (status.isAwaitingVoters) return false;
   // A rejected promotion mustn't block a rolling update, because the fix for it is to restart
@@ -45,10 +46,10 @@ export function isInPlace(status: NodeStatus): boolean {
  * Resolves once {@link isInPlace} is true, or rejects with `QUORATE_MEMBER_BEHIND` at the deadline.
  */
 export async function untilInPlace(wait: Wait): Promise<void> {
-  const { id, clock, deadlineMs, signal } = wait;
+  const { clock, deadlineMs, signal } = wait;
   const caller = new Waiting<void>(clock.now(), signal && { signal }, "none");
   const hasDeadline = Number.isFinite(deadlineMs);
-  const onDeadline = () => caller.reject(notInPlace(id));
+  const onDeadline = () => caller.reject(notInPlace(wait.currentStatus()));
   const cancelTimer = hasDeadline ? clock.schedule(deadlineMs, onDeadline) : undefined;
   void followStatus(wait, caller);
   try {
@@ -71,7 +72,12 @@ async function followStatus({ statuses, id, ending, minIndex }: Wait, caller: Wa
   caller.reject(stopped(id, "none", ending.reason));
 }
 
-export function notInPlace(id: string): QuorateError {
+export function notInPlace({ id, transportProblem }: NodeStatus): QuorateError {
+  if (transportProblem !== undefined) {
+    const message = `node "${id}" isn't ready: ${transportProblem}`;
+    const hint = "don't restart any other node until this one is ready";
+    return new QuorateError({ code: "QUORATE_MEMBER_BEHIND", message, hint });
+  }
   return new QuorateError({
     code: "QUORATE_MEMBER_BEHIND",
     message:

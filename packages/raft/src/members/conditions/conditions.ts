@@ -1,6 +1,7 @@
 // Detects membership conditions (warnings that stay active until their cause is fixed) and reports
 // each one once. Their messages are in messages.ts and no-leader.ts.
 
+import { remedyOf } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import { votersOf } from "@quorate/core/internal";
 import type { Condition } from "../../api.ts";
@@ -12,6 +13,7 @@ import type { Suspension } from "../suspension/suspension.ts";
 import type { Identity } from "../identity/identity.ts";
 import type { Deployment } from "../peers/deployment.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
+import type { TransportChange } from "../peers/transport-change.ts";
 import type { Duplicates } from "./duplicates.ts";
 import { duplicate, listsTooFew, otherCluster, wrongDisk } from "./messages.ts";
 import { type Advice, noLeader } from "./no-leader.ts";
@@ -23,6 +25,7 @@ type Dependencies = {
   readonly contacts: Contacts;
   readonly peers: PeerRegistry;
   readonly deployment: Deployment;
+  readonly transportChange: TransportChange;
   readonly duplicates: Duplicates;
   readonly suspension: Suspension;
   readonly changes: AutomaticChanges;
@@ -73,7 +76,9 @@ export class Conditions {
    * event. Throws `QUORATE_CLUSTER_MISMATCH` if this node is running on another cluster's disk.
    */
   reconcile(nowMs: number, { leaderlessMs }: { readonly leaderlessMs: number }): boolean {
-    const { identity, duplicates, suspension } = this.#dependencies;
+    const { identity, duplicates, suspension, transportChange } = this.#dependencies;
+    const isTransportChanging = transportChange.reconcile(nowMs);
+    const ofTransport = transportChange.mismatch ?? [];
     const ofSuspension = suspension.conditions;
     const ofOtherClusters = this.#checkOtherClusters(nowMs);
     const ofLists = this.#checkMemberLists(nowMs, leaderlessMs);
@@ -82,10 +87,20 @@ export class Conditions {
     const ofElections = lacksLeader ? this.#explainNoLeader(nowMs) : [];
     const ofEmptyStore = identity.conditions();
     this.#report(
-      [ofSuspension, ofOtherClusters, ofEmptyStore, ofLists, ofDuplicates, ofElections].flat(),
+      [
+        ofSuspension,
+        ofTransport,
+        ofOtherClusters,
+        ofEmptyStore,
+        ofLists,
+        ofDuplicates,
+        ofElections,
+      ].flat(),
     );
     const isListConditionDue = this.#shortListSinceMs !== undefined && ofLists.length === 0;
-    return ofOtherClusters.length + ofDuplicates.length > 0 || isListConditionDue;
+    return (
+      ofOtherClusters.length + ofDuplicates.length > 0 || isListConditionDue || isTransportChanging
+    );
   }
 
   #explainNoLeader(nowMs: number): readonly Condition[] {
@@ -97,6 +112,12 @@ export class Conditions {
     const waitsForPartner = ofWitness !== undefined && changes.desiredVoters !== undefined;
     // These cases are already reported by `QUORATE_NOT_BOOTSTRAPPED` and the `removed` event.
     if (!identity.hasData || (isRemoved && !waitsForPartner)) return [];
+    const { mismatch } = this.#dependencies.transportChange;
+    // The other voters are running, so the usual advice could lead to a needless recovery.
+    if (mismatch !== undefined) {
+      const detail = `node "${id}" has no leader because of a transport mismatch`;
+      return [{ code: "QUORATE_NO_LEADER", detail, hint: remedyOf(mismatch) }];
+    }
     const voters = votersOf(configuration);
     const silent = voters.filter((voter) => voter !== id && !peers.isReplying(voter, nowMs));
     const { discovered, isAlone } = deployment;

@@ -68,14 +68,14 @@ export class Route {
 
   /**
    * Records a newly started process's address, and switches to it immediately if the current
-   * address has failed.
+   * address has failed. A broker's `process@host` address ends with its process, so it's replaced too.
    */
   onStarted(address: string | undefined, nowMs: number): void {
     if (address === undefined || address === this.#address) return;
     this.learn("announced", address);
     this.#tried.delete(address);
     this.#timeoutMs = FIRST_TIMEOUT_MS;
-    if (this.#hasFailed) this.#use(address, nowMs);
+    if (this.#hasFailed || this.#address?.includes("@") === true) this.#use(address, nowMs);
   }
 
   /** Records that the transport can't reach the current address. */

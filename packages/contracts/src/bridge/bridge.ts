@@ -1,0 +1,223 @@
+// A transport that listens on two others and sends on one. It only uses their public interface.
+//
+// Apart from what it listens on, a bridge behaves like the transport that it sends on, including how
+// it discovers nodes. That's why it can join a cluster in which the others only have that one.
+
+import { formatHostPort, parseHostPort } from "../adapter-kit/host-port.ts";
+import { alreadyStarted } from "../adapter-kit/transport-reports.ts";
+import type { Codec } from "../codec.ts";
+import type { Message } from "../message.ts";
+import type {
+  Discovery,
+  PeerDirectory,
+  Transport,
+  TransportEvent,
+  TransportReceiver,
+} from "../transport.ts";
+
+/** Maps the old transport's ports to the new one's. */
+export type PortMap = Readonly<Record<number, number>>;
+
+type Parts = {
+  readonly old: Transport;
+  readonly new: Transport;
+  readonly sendOn: "old" | "new";
+  readonly newPorts: PortMap;
+};
+
+/** Events about sending to a peer, which only matter for the transport that we send to it on. */
+const SENDING_EVENTS: readonly TransportEvent["type"][] = [
+  "peerConnected",
+  "peerDisconnected",
+  "peerUnreachable",
+  "messagesDropped",
+];
+
+export class Bridge implements Transport {
+  readonly name: string;
+  readonly isBridge = true;
+  readonly maxMessageBytes: number;
+  readonly codec: Codec | undefined;
+  readonly discovery: Discovery | undefined;
+  readonly #parts: Parts;
+  readonly #sender: Transport;
+  readonly #other: Transport;
+  /** The latest event from each transport that can't use its broker. */
+  readonly #brokerFailures = new Map<Transport, TransportEvent>();
+  /** The peers that we can only reach through the other transport's broker. */
+  #behindBroker: ReadonlySet<string> = new Set();
+  /** Events wait here until both transports have started, because they would wake the node. */
+  #heldEvents: TransportEvent[] | undefined = [];
+  #receiver: TransportReceiver | undefined;
+  #closing: Promise<void> | undefined;
+
+  constructor(parts: Parts) {
+    const [sender, other] =
+      parts.sendOn === "old" ? [parts.old, parts.new] : [parts.new, parts.old];
+    this.#parts = parts;
+    this.#sender = sender;
+    this.#other = other;
+    this.name = `${nameOf(sender)} (also listening on ${nameOf(other)})`;
+    // Any entry that's accepted now may have to be replicated over either transport later.
+    this.maxMessageBytes = Math.min(limitOf(sender), limitOf(other));
+    this.codec = lessCompactOf(sender.codec, other.codec);
+    const { discovery } = sender;
+    this.discovery = discovery && {
+      usesBroker: discovery.usesBroker,
+      resolve: (name) => discovery.resolve(name),
+      identify: (address) => discovery.identify(this.#addressOn(sender, address)),
+    };
+  }
+
+  /** Stops Vue from wrapping this object in a proxy, which would break access to private fields. */
+  get [Symbol.toStringTag](): string {
+    return "Bridge";
+  }
+
+  get isRemote(): boolean | undefined {
+    return this.#other.isRemote === true ? true : (this.#sender.isRemote ?? this.#other.isRemote);
+  }
+
+  get warnings(): readonly string[] {
+    return [this.#sender, this.#other].flatMap(({ warnings = [] }) => warnings);
+  }
+
+  async start(receiver: TransportReceiver): Promise<void> {
+    if (this.#receiver !== undefined || this.#closing !== undefined) {
+      throw alreadyStarted("bridgeTransports");
+    }
+    this.#receiver = receiver;
+    const start = async (transport: Transport): Promise<void> =>
+      transport.start({
+        identity: receiver.identity,
+        hasNamedMembers: receiver.hasNamedMembers,
+        onMessage: (message, incarnation) => this.#onMessage(transport, message, incarnation),
+        onEvent: (event) => this.#onEvent(transport, event),
+      });
+    try {
+      await Promise.all([start(this.#sender), start(this.#other)]);
+    } catch (error) {
+      await this.close();
+      throw error;
+    }
+    const held = this.#heldEvents ?? [];
+    this.#heldEvents = undefined;
+    for (const event of held) this.#emit(event);
+  }
+
+  setPeers(peers: PeerDirectory): void {
+    // A node that has started sending through a broker stops advertising a `host:port` address.
+    const hasBrokerAddress = (peer: string) => peers.get(peer)?.includes("@") === true;
+    const needsBroker = usesBroker(this.#other) && !usesBroker(this.#sender);
+    this.#behindBroker = new Set(needsBroker ? [...peers.keys()].filter(hasBrokerAddress) : []);
+    const hasBroker = usesBroker(this.#other) || usesBroker(this.#sender);
+    for (const transport of [this.#sender, this.#other]) {
+      const directory = new Map<string, string | undefined>();
+      for (const [peer, address] of peers) {
+        if (hasBroker && !usesBroker(transport) && hasBrokerAddress(peer)) continue;
+        directory.set(peer, address && this.#addressOn(transport, address));
+      }
+      transport.setPeers(directory);
+    }
+  }
+
+  send(message: Message): void {
+    const transport = this.#transportTo(message.to);
+    transport.send(message);
+    if (message.type !== "announcement") return;
+    // Only a peer that has dropped our transport too early will act on this. See `isBridge`.
+    const unused = transport === this.#sender ? this.#other : this.#sender;
+    unused.send({ ...message, data: new Uint8Array(0) });
+  }
+
+  close(): Promise<void> {
+    this.#closing ??= this.#closeBoth();
+    return this.#closing;
+  }
+
+  async #closeBoth(): Promise<void> {
+    const closing = [this.#sender, this.#other].map(async (transport) => transport.close());
+    // Wait for both even if one fails, so that the next process finds its ports free.
+    await Promise.allSettled(closing);
+    await Promise.all(closing);
+  }
+
+  #onMessage(transport: Transport, message: Message, incarnation: string): void {
+    if (this.#heldEvents !== undefined || this.#closing !== undefined) return;
+    if (message.type === "announcement" && message.data.length === 0) return;
+    this.#receiver?.onMessage(message, incarnation);
+    if (message.type === "announcement" && transport !== this.#transportTo(message.from)) {
+      this.#emit({ type: "peerOnOtherTransport", peer: message.from });
+    }
+  }
+
+  #onEvent(transport: Transport, event: TransportEvent): void {
+    const peer = SENDING_EVENTS.includes(event.type) && "peer" in event ? event.peer : undefined;
+    if (peer !== undefined && transport !== this.#transportTo(peer)) return;
+    this.#emit(event);
+    if (event.type === "brokerConnected") {
+      this.#brokerFailures.delete(transport);
+      // The node only tracks one broker, so remind it if the other one is still unusable.
+      for (const failure of this.#brokerFailures.values()) this.#emit(failure);
+    } else if ("broker" in event) {
+      this.#brokerFailures.set(transport, event);
+    }
+  }
+
+  #emit(event: TransportEvent): void {
+    if (this.#closing !== undefined) return;
+    // An incident may explain why a transport is slow to start, so it can't wait.
+    if (this.#heldEvents === undefined || event.type === "incident") this.#receiver?.onEvent(event);
+    else this.#heldEvents.push(event);
+  }
+
+  #transportTo(peer: string): Transport {
+    return this.#behindBroker.has(peer) ? this.#other : this.#sender;
+  }
+
+  #addressOn(transport: Transport, address: string): string {
+    return transport === this.#parts.new ? withNewPort(address, this.#parts.newPorts) : address;
+  }
+}
+
+/** Returns the new transport's equivalent of an address, or the address itself if it has none. */
+export function withNewPort(address: string, newPorts: PortMap): string {
+  const parsed = parseHostPort(address);
+  const port = parsed && newPorts[parsed.port];
+  return parsed === undefined || port === undefined ? address : formatHostPort({ ...parsed, port });
+}
+
+/**
+ * Returns a codec that encodes each message in the larger of two encodings. The node only uses it to
+ * measure how much data fits in a message.
+ */
+function lessCompactOf(first: Codec | undefined, second: Codec | undefined): Codec | undefined {
+  if (first === undefined || second === undefined || first === second) return first ?? second;
+  return {
+    name: first.name === second.name ? first.name : `${first.name} or ${second.name}`,
+    version: first.version,
+    encode(envelope) {
+      const [one, another] = [first.encode(envelope), second.encode(envelope)];
+      return another.length > one.length ? another : one;
+    },
+    decode(bytes) {
+      try {
+        return first.decode(bytes);
+      } catch {
+        return second.decode(bytes);
+      }
+    },
+  };
+}
+
+function limitOf({ maxMessageBytes, codec }: Transport): number {
+  return Math.min(maxMessageBytes, codec?.maxBytes ?? maxMessageBytes);
+}
+
+function usesBroker({ discovery }: Transport): boolean {
+  return discovery?.usesBroker === true;
+}
+
+function nameOf({ name = "a custom transport" }: Transport): string {
+  return name;
+}
