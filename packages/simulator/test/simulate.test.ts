@@ -43,3 +43,20 @@ test("messages that overtake each other during the recovery do not count as a fa
   });
   expect(reached.reorderedMessages).toBe(0);
 });
+
+test("a workload's commands can be Buffers", async () => {
+  const { workload, ...others } = registers();
+  const { committed } = await simulate({
+    ...others,
+    seed: 1,
+    faults: "none",
+    durationMs: 1000,
+    shrinkRuns: 0,
+    workload(context) {
+      const operation = workload(context);
+      if (!("command" in operation)) return operation;
+      return { ...operation, command: Buffer.from(operation.command) };
+    },
+  });
+  expect(committed).toBeGreaterThan(1);
+});

@@ -138,7 +138,7 @@ export function corruptedInput(random: SeededRandom, valid: readonly Uint8Array[
 }
 
 function withChangedBytes(random: SeededRandom, original: Uint8Array): Uint8Array {
-  const bytes = original.slice();
+  const bytes = new Uint8Array(original);
   for (let count = random.integer(1, 5); count > 0; count -= 1) {
     const edge = random.pick(edges);
     // Length fields can span several bytes, so overwrite a run of them.

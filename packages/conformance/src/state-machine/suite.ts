@@ -187,7 +187,7 @@ function declareLaws({ law, options }: Suite<Setup, Sample>): void {
       const atOnce = snapshotBytes(machine.snapshot());
       const made: Uint8Array[] = [];
       for (const chunk of snapshotChunks(machine.snapshot())) {
-        made.push(chunk.slice());
+        made.push(new Uint8Array(chunk));
         await machine.apply(rest.splice(0, random.integer(0, 3)));
       }
       assertEqual(

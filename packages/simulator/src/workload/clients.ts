@@ -197,8 +197,9 @@ export class Clients {
     const { client, operation, number } = call;
     const isWrite = "command" in operation;
     // Copy the command for each attempt, because the checkers track commands by array identity.
+    // `slice` wouldn't do, since it doesn't copy a `Buffer`.
     const bytes = isWrite
-      ? { data: operation.command.slice(), retryable: operation.retryable }
+      ? { data: new Uint8Array(operation.command), retryable: operation.retryable }
       : { data: new Uint8Array() };
     const command = {
       ...bytes,
