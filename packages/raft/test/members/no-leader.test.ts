@@ -59,6 +59,21 @@ test.each([
   ]);
 });
 
+test.each([
+  'node "a" encodes messages as json 1, but the receiver only supports msgpack up to version 1',
+  "the peer uses another codec",
+])("the rejection '%s' is blamed on the codec, not the secret", async (detail) => {
+  const [a, b, c] = await site.bootstrap(0);
+  await closeAll([b, c]);
+  for (const peer of "bc") {
+    site.report("a", { type: "peerUnreachable", peer, code: "X", detail, isRejection: true });
+  }
+  await site.run(10_000);
+  expect(a.raft.currentStatus().conditions).toMatchObject([
+    { hint: "make sure all nodes use the same codec on a transport, and compatible versions" },
+  ]);
+});
+
 test("a rejection from one voter doesn't hide the fact that a majority is down", async () => {
   const options = { members: listOf("abcde") };
   const others = [await site.start("d", options), await site.start("e", options)];
