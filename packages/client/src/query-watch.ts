@@ -2,7 +2,7 @@
 // node goes down, and only buffers the latest result.
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
-import { rethrowAtCaller } from "@quorate/contracts/internal";
+import { cancellable, rethrowAtCaller } from "@quorate/contracts/internal";
 import { type Call, type Data, isSameData } from "@quorate/state";
 import { unwrap, decodeResult, encodeCall } from "@quorate/state/protocol";
 import type { ClientCalls } from "./calls.ts";
@@ -61,7 +61,11 @@ export class QueryWatch implements Receiver {
    * or the client is closed. Throws `QUORATE_CLUSTER_CHANGED` if the client reaches a different
    * cluster.
    */
-  async *results(): AsyncGenerator {
+  results(): AsyncGenerator {
+    return cancellable((cancelled) => this.#results(cancelled));
+  }
+
+  async *#results(cancelled: AbortSignal): AsyncGenerator<unknown, void, undefined> {
     const { signal } = this.#options;
     const { watches, isClosed, failure } = this.#calls;
     if (signal?.aborted === true) return;
@@ -69,6 +73,7 @@ export class QueryWatch implements Receiver {
     if (isClosed) return;
     watches.add(this.#stop);
     signal?.addEventListener("abort", this.#stop);
+    cancelled.addEventListener("abort", () => this.#end(undefined));
     this.#ask();
     try {
       for (;;) {
@@ -119,8 +124,8 @@ export class QueryWatch implements Receiver {
     const { endpoints, watchRetries, watchStream } = this.#calls;
     const outage = this.#currentOutage();
     outage.errors.set(this.#endpoint, cause);
-    const areAllBad = endpoints.order.every((each) => isBadEndpoint(outage.errors.get(each)));
-    if (isBadEndpoint(cause) ? areAllBad : !cause.retryable) {
+    const haveAllRefused = endpoints.order.every((each) => isRefusal(outage.errors.get(each)));
+    if (isRefusal(cause) ? haveAllRefused : !cause.retryable) {
       this.#end(cause);
       return;
     }
@@ -213,6 +218,13 @@ export function changesOfStatus(
     wasCurrent = status.isCurrent;
     onStatus?.(status);
   };
+}
+
+/** Returns true if asking the same endpoint again wouldn't help, although another might. */
+function isRefusal(error: QuorateError | undefined): boolean {
+  // Only this client can free up a place on its own connection.
+  const isConnectionFull = error?.code === "QUORATE_BUSY" && "maxWatches" in error.details;
+  return isConnectionFull || isBadEndpoint(error);
 }
 
 function watchLost({ path }: Call, timeoutMs: number, cause: QuorateError): QuorateError {

@@ -4,7 +4,7 @@
 
 import { type Clock, isQuorateError, systemClock } from "@quorate/contracts";
 import { check, checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { nodeOf, rethrowAtCaller } from "@quorate/contracts/internal";
+import { cancellable, nodeOf, rethrowAtCaller } from "@quorate/contracts/internal";
 import type { InternalCaller, LocksCaller } from "./caller.ts";
 import { jobLogOf } from "./jobs/log.ts";
 import { jobFields, type RunOptions, runOptions, type Work } from "./jobs/options.ts";
@@ -230,15 +230,26 @@ export class Locks {
    * The loop ends when `signal` aborts or the node or client is closed. It throws if the node
    * fails, or if the client finds itself connected to a different cluster.
    */
-  async *lead(name: string, options: LockOptions = {}): AsyncGenerator<Lock, void, undefined> {
+  lead(name: string, options: LockOptions = {}): AsyncGenerator<Lock, void, undefined> {
+    return cancellable((cancelled) => this.#lead(name, options, cancelled));
+  }
+
+  async *#lead(
+    name: string,
+    options: LockOptions,
+    cancelled: AbortSignal,
+  ): AsyncGenerator<Lock, void, undefined> {
     checkArgument(inputs.text, "name", name);
     checkArgument(schemas.lock, "options", options);
     const stopped = this.#parts.caller.signal;
     const { activity } = this.#parts;
-    const isOver = () => stopped.aborted || activity.isClosed || options.signal?.aborted === true;
+    const isOver = () =>
+      cancelled.aborted || stopped.aborted || activity.isClosed || options.signal?.aborted === true;
     while (!isOver()) {
       const lease = this.#lease(name, options);
       const unlink = link(lease, options.signal);
+      const release = (): void => void lease.release();
+      cancelled.addEventListener("abort", release);
       try {
         yield await this.#wait(lease);
         if (lease.check()) {
@@ -248,6 +259,7 @@ export class Locks {
         if (!isOver()) throw error;
       } finally {
         unlink();
+        cancelled.removeEventListener("abort", release);
         await this.#checkLeasesAfter(lease.release());
       }
     }

@@ -267,6 +267,7 @@ function tooManyWatches(): QuorateError {
     code: "QUORATE_BUSY",
     message: `this client has reached the limit of ${maxStreamWatches} watches over HTTP`,
     hint: "end some watches, or watch a single query that covers several keys",
+    retryable: false,
   });
 }
 

@@ -2,7 +2,7 @@
 // receives the latest one.
 
 import { isQuorateError } from "@quorate/contracts";
-import { rethrowAtCaller } from "@quorate/contracts/internal";
+import { cancellable, rethrowAtCaller } from "@quorate/contracts/internal";
 import { DEFAULT_TIMEOUT_MS } from "@quorate/raft/internal";
 import type { Call, WatchOptions } from "@quorate/state";
 import { CurrentWatches, type CurrentWatchesParts } from "./current-watches.ts";
@@ -36,14 +36,17 @@ export function queryWatcher(
   // them the whole node) until the signal aborts, which never happens in a simulated crash.
   const open = new Set<() => void>();
   closing.addEventListener("abort", () => open.forEach((onAbort) => onAbort()), { once: true });
-  return (call, options) => watchQuery({ watches, closing, open }, call, options);
+  return (call, options) =>
+    cancellable((cancelled) =>
+      watchQuery({ watches, closing, open }, call, { ...options, cancelled }),
+    );
 }
 
 async function* watchQuery(
   { watches, closing, open }: Shared,
   call: Call,
-  { signal, timeoutMs }: WatchOptions,
-): AsyncGenerator {
+  { signal, timeoutMs, cancelled }: WatchOptions & { readonly cancelled: AbortSignal },
+): AsyncGenerator<unknown, void, undefined> {
   let latest: unknown;
   let ending: { readonly error: unknown } | "aborted" | undefined;
   let news = Promise.withResolvers<void>();
@@ -67,6 +70,7 @@ async function* watchQuery(
   const patience = { startMs: timeoutMs ?? DEFAULT_TIMEOUT_MS, outageMs: timeoutMs };
   const stop = watches.add(call, { onResult, onError: (error) => end({ error }) }, patience);
   open.add(onAbort);
+  cancelled.addEventListener("abort", () => end("aborted"));
   signal?.addEventListener("abort", onAbort);
   if (closing.aborted || signal?.aborted === true) onAbort();
   try {

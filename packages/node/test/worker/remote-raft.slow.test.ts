@@ -2,7 +2,7 @@
 
 import { QuorateError } from "@quorate/contracts";
 import { decodeError, encodeError } from "@quorate/contracts/internal";
-import { memoryLogStorage } from "@quorate/memory";
+import { memoryArchive, memoryLogStorage } from "@quorate/memory";
 import { healthOf, metricsOf } from "@quorate/raft";
 import { expect, test, vi } from "vitest";
 import { ReplicatedState } from "../../src/state/replicated-state.ts";
@@ -253,4 +253,25 @@ test("an entry that fails while the transport starts does not crash the worker",
   });
   const ready = cluster.start(id, counters, { transport }).then((node) => node.ready());
   await expect(ready).rejects.toMatchObject({ code: "QUORATE_APPLY_FAILED" });
+});
+
+test("a follower waits for the archive, with a timeout and a signal", async () => {
+  const options = { archive: memoryArchive(), archiveIntervalMs: 3_600_000 };
+  const cluster = await ThreadedCluster.start(options);
+  const { raft, call } = cluster.node(cluster.roles[1]);
+  await cluster.clock.run(10_000);
+  await cluster.settle(call.counters.add(hit));
+  const abort = new AbortController();
+  const waits = [
+    raft.waitForArchive({ timeoutMs: 1 }),
+    raft.waitForArchive({ signal: abort.signal }),
+  ];
+  abort.abort();
+  expect(await cluster.settle(Promise.allSettled(waits))).toMatchObject([
+    { reason: { message: expect.stringContaining("within 1 ms") } },
+    { reason: { code: "QUORATE_ABORTED", outcome: "none" } },
+  ]);
+  const { lastApplied } = raft.currentStatus();
+  await cluster.settle(raft.waitForArchive({ timeoutMs: 5000 }));
+  expect(raft.currentStatus().archive?.archivedIndex).toBeGreaterThanOrEqual(lastApplied);
 });

@@ -1,5 +1,6 @@
 // Delivers events to async iterators.
 
+import { cancellable } from "@quorate/contracts/internal";
 import type { ConditionEvent } from "../api.ts";
 
 /**
@@ -37,30 +38,38 @@ export class Broadcast<T> {
 
   /**
    * Yields the values in `first`, followed by everything published from now on. Buffering starts
-   * immediately rather than on the first `next()`.
+   * immediately rather than on the first `next()`. Aborting the signal or calling `return()` ends
+   * the iterator at once and discards its buffer.
    */
-  read(first: readonly T[] = []): AsyncIterableIterator<T> {
+  read(first: readonly T[] = [], signal?: AbortSignal): AsyncIterableIterator<T> {
     const reader: Reader<T> = { buffer: [...first] };
-    this.#readers.add(reader);
-    return this.#drain(reader);
+    const end = (): void => {
+      this.#readers.delete(reader);
+      signal?.removeEventListener("abort", end);
+      reader.wake?.();
+    };
+    if (signal?.aborted !== true) {
+      this.#readers.add(reader);
+      signal?.addEventListener("abort", end);
+    }
+    return cancellable((cancelled) => {
+      cancelled.addEventListener("abort", end);
+      return this.#drain(reader, end);
+    });
   }
 
-  async *#drain(reader: Reader<T>): AsyncGenerator<T, undefined> {
-    try {
-      for (;;) {
-        const value = reader.buffer.shift();
-        if (value !== undefined) {
-          yield value;
-        } else if (this.#isClosed) {
-          return undefined;
-        } else {
-          await new Promise<void>((resolve) => {
-            reader.wake = resolve;
-          });
-        }
+  async *#drain(reader: Reader<T>, end: () => void): AsyncGenerator<T, void, undefined> {
+    while (this.#readers.has(reader)) {
+      const value = reader.buffer.shift();
+      if (value !== undefined) {
+        yield value;
+      } else if (this.#isClosed) {
+        end();
+      } else {
+        await new Promise<void>((resolve) => {
+          reader.wake = resolve;
+        });
       }
-    } finally {
-      this.#readers.delete(reader);
     }
   }
 }

@@ -154,6 +154,14 @@ function raftMetrics({ raft, monitor }: MonitoredNode): OwnMetrics {
       "1 if the disk is too full to accept writes, 0 otherwise",
       () => now().isDiskLow,
     ],
+    quorate_last_snapshot_bytes: [
+      "Size of this node's latest snapshot, or 0 if it has none",
+      () => now().lastSnapshot?.sizeBytes ?? 0,
+    ],
+    quorate_last_snapshot_duration_seconds: [
+      "Time spent on the last snapshot that this node took, or 0 if it hasn't taken one",
+      () => (now().lastSnapshot?.durationMs ?? 0) / 1000,
+    ],
     quorate_incoming_snapshot_bytes: [
       "Total size of the snapshot being received",
       () => now().incomingSnapshot?.sizeBytes ?? 0,

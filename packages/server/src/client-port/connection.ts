@@ -540,6 +540,7 @@ function tooManyWatches(maxWatches: number): QuorateError {
     code: "QUORATE_BUSY",
     message: `this connection has reached its limit of ${maxWatches} watches`,
     hint: "close some watches, or watch a single query that covers several keys",
+    details: { maxWatches },
     retryable: true,
   });
 }

@@ -36,6 +36,11 @@ type Settings = Pick<Reached, "name" | "intervalMs" | "keyId">;
 
 /** See `peer-calls.ts`. */
 const CALL_TYPE = 0x81;
+/**
+ * An optional second byte, which asks the leader to upload early because a caller is waiting.
+ * Leaders that predate it ignore it, and upload at their usual interval.
+ */
+const AWAITED = 1;
 
 const { count, object, optional, text } = schema;
 const reachedSchema = object<Reached>({
@@ -51,6 +56,10 @@ const reachedSchema = object<Reached>({
 export class Progress {
   reached: Reached;
   leaderWithoutArchive: NodeId | undefined;
+  /** Called whenever `reached.settledIndex` may have advanced. */
+  onChange = (): void => {};
+  /** Called when a follower says that one of its callers is waiting for the archive. */
+  onAwaited = (): void => {};
   readonly #settings: Settings;
   readonly #peers: PeerCalls;
 
@@ -58,7 +67,10 @@ export class Progress {
     this.#settings = settings;
     this.#peers = peers;
     this.reached = { ...settings, archivedIndex: 0, settledIndex: 0, neededIndex: 0 };
-    peers.handle(CALL_TYPE, () => encodeJson(this.reached));
+    peers.handle(CALL_TYPE, (request) => {
+      if (request[1] === AWAITED) this.onAwaited();
+      return encodeJson(this.reached);
+    });
   }
 
   /** The branch of this node's archive that the most recent leader used, if that's known. */
@@ -69,10 +81,12 @@ export class Progress {
   onArchived(index: number, branchId: string): void {
     const indexes = { archivedIndex: index, settledIndex: index, neededIndex: index };
     this.reached = { ...this.#settings, ...indexes, branchId };
+    this.onChange();
   }
 
   onIdleUpTo(settledIndex: number): void {
     this.reached = { ...this.reached, settledIndex };
+    this.onChange();
   }
 
   /**
@@ -83,9 +97,10 @@ export class Progress {
     this.reached = { ...this.reached, neededIndex };
   }
 
-  async askLeader(leaderId: NodeId): Promise<void> {
+  async askLeader(leaderId: NodeId, { isAwaited }: { readonly isAwaited: boolean }): Promise<void> {
     const before = this.reached;
-    const call = this.#peers.call(leaderId, Uint8Array.of(CALL_TYPE), {});
+    const request = isAwaited ? Uint8Array.of(CALL_TYPE, AWAITED) : Uint8Array.of(CALL_TYPE);
+    const call = this.#peers.call(leaderId, request, {});
     const response = await call.catch(() => undefined);
     // Discard the response if progress changed while we were waiting, since this node may have
     // become the leader.
@@ -95,5 +110,6 @@ export class Progress {
     this.leaderWithoutArchive = reached === undefined ? leaderId : undefined;
     // Ignore a leader that has only just started and hasn't listed the archive yet.
     if (reached !== undefined && reached.neededIndex > 0) this.reached = reached;
+    this.onChange();
   }
 }

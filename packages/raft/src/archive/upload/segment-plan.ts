@@ -33,6 +33,8 @@ export class SegmentPlan {
    * steps could use up the whole `close` timeout.
    */
   isLeaving = false;
+  /** Someone is waiting for the entries up to this index, so they're uploaded immediately. */
+  awaitedIndex = 0;
   readonly #snapshots: SnapshotWork | undefined;
   #dueAtMs = -Infinity;
   #waitingBytes = 0;
@@ -46,7 +48,7 @@ export class SegmentPlan {
 
   /** Returns true if the entries after `endIndex` should be uploaded now. */
   isDue({ endIndex, nowMs }: Record<"endIndex" | "nowMs", number>): boolean {
-    if (this.isLeaving || nowMs >= this.#dueAtMs) return true;
+    if (this.isLeaving || endIndex < this.awaitedIndex || nowMs >= this.#dueAtMs) return true;
     const { latestIndex = 0, maxPinnedBytes = Infinity } = this.#snapshots ?? {};
     // Upload right away if there's a newer snapshot. A follower that installs it won't have the
     // earlier entries, so it couldn't upload them after a failover.
