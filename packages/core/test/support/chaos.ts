@@ -161,7 +161,8 @@ export class Chaos {
       if (this.#now >= machine.raft.nextDeadline()) machine.raft.tick(this.#now);
       if (isFaulty && this.#chance(0.05)) {
         this.#proposed += 1;
-        machine.raft.propose(bytes(`command ${this.#proposed}`));
+        const length = this.#proposed % 40 === 0 ? 400 : 0;
+        machine.raft.propose(bytes(`command ${this.#proposed}`.padEnd(length)));
       }
       if (isFaulty && this.#chance(0.02)) this.#read(machine);
       this.#perform(machine, isFaulty);
@@ -254,8 +255,12 @@ export class Chaos {
    * Sends the latest snapshot to any peer that needs one, retrying at random intervals until the
    * peer has installed it.
    */
-  #sendSnapshots({ id, raft, disk, store }: Machine, isFaulty: boolean): void {
+  #sendSnapshots(machine: Machine, isFaulty: boolean): void {
+    const { id, raft, disk, store } = machine;
     const { term, peers } = raft.status();
+    const latestIndex = disk.snapshot?.position.index ?? 0;
+    const isTooOld = peers.some((peer) => peer.mode === "snapshot" && peer.nextIndex > latestIndex);
+    if (isTooOld) this.#takeSnapshot(machine);
     if (disk.snapshot === undefined) return;
     const { position } = disk.snapshot;
     for (const { id: to, mode } of peers) {
@@ -404,7 +409,7 @@ export class Chaos {
   }
 
   #boot(id: string, disk: ChaosDisk, store: number): Raft {
-    const raft = new Raft(
+    const raft: Raft = new Raft(
       {
         id,
         ...(this.#hasStores && { incarnation: incarnationOf(id, store) }),
@@ -412,6 +417,8 @@ export class Chaos {
         random: this.#random,
         checkInvariants: true,
         protection: this.#protection,
+        // Treat large entries from earlier terms as if the limit had since been lowered.
+        fitsInMessage: (entry): boolean => entry.term === raft.term,
         // Use small limits so that in-flight windows fill up and old entries have to be read back
         // from disk.
         limits: {

@@ -127,6 +127,8 @@ export function describeEvent(event: RaftEvent): string {
         `has no entry ${event.nextIndex} for ${event.peer}: ` +
         `the log begins at ${event.firstIndex}`
       );
+    case "entryTooLarge":
+      return `can't fit entry ${event.index} in a message to ${event.peer}`;
     case "snapshotInstalled":
       return `installs the snapshot up to ${event.index}:${event.term}`;
     case "messageIgnored":

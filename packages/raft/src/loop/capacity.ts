@@ -1,9 +1,10 @@
 // Works out the message sizes that a node's transport and codec can handle. Any code that sizes a
 // message should take its limit from here, or from `maxCommandBytes`, which is derived from it.
 
-import type { Transport } from "@quorate/contracts";
+import type { StoreIdentity, Transport } from "@quorate/contracts";
 import { invalidOption } from "@quorate/contracts/adapter-kit";
-import { measureCapacity, type MessageCapacity } from "@quorate/contracts/internal";
+import { entryFits, measureCapacity, type MessageCapacity } from "@quorate/contracts/internal";
+import type { RaftOptions } from "@quorate/core";
 import { defaultLimits } from "@quorate/core/internal";
 
 export type Capacity = MessageCapacity & {
@@ -38,4 +39,14 @@ export function capacityOf(
     throw invalidOption(message, hint, "transport");
   }
   return { ...capacity, commandLimitCause: commandBytes < maxCommandBytes ? origin : undefined };
+}
+
+/** Builds the core's test for entries that may have been written under a higher limit. */
+export function entryTestOf(
+  transport: Transport,
+  { nodeId: from, clusterName, incarnation }: StoreIdentity,
+  { dataBytes }: Capacity,
+): RaftOptions["fitsInMessage"] {
+  return ({ data }, to) =>
+    data.length <= dataBytes || entryFits(transport, data, { clusterName, incarnation, from, to });
 }

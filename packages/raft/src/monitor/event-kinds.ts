@@ -181,6 +181,13 @@ const kinds: {
     describe: (event) =>
       `peer "${event.peer}" needs a snapshot because entry ${event.nextIndex} has been compacted`,
   },
+  entryTooLarge: {
+    level: "info",
+    sampling: "minutely",
+    describe: (event) =>
+      `peer "${event.peer}" needs a snapshot because entry ${event.index} ` +
+      `(${event.sizeBytes} bytes) is too large for the transport`,
+  },
   snapshotInstalled: {
     level: "info",
     sampling: "always",

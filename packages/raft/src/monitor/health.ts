@@ -214,9 +214,12 @@ function* nodeConditions(monitor: NodeMonitor, status: NodeStatus): Generator<Co
   for (const { id: peer, matchIndex } of status.peers) {
     if (matchIndex === status.lastIndex || !monitor.hasDroppedLargeMessage(peer)) continue;
     const detail =
-      `node "${id}" can't send an entry to peer "${peer}" because it's too large; increase the ` +
-      "transport's `limits.maxMessageBytes` option so that the encoded entry fits";
-    yield { code: "QUORATE_TOO_LARGE", detail, peer };
+      `node "${id}" can't send an entry to peer "${peer}" because it's too large, and can only ` +
+      "send a snapshot instead if the entry is committed and there's a snapshot store";
+    const hint =
+      "start any voters that are down, and give every node a snapshot store; otherwise, raise " +
+      "the transport's `limits.maxMessageBytes` until the peer has caught up";
+    yield { code: "QUORATE_TOO_LARGE", detail, hint, peer };
   }
 }
 

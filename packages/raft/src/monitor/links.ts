@@ -41,6 +41,8 @@ export class Links {
   broker: BrokerStatus | undefined;
   /** For each peer, the monotonic time at which the transport last dropped an oversized message. */
   readonly tooLargeAtMs: Map<NodeId, number> = new Map();
+  /** For each peer, the monotonic time at which a snapshot last replaced an oversized entry. */
+  readonly bypassedAtMs: Map<NodeId, number> = new Map();
 
   /** Returns true if the transport recently dropped an oversized message to this peer. */
   hasDroppedLargeMessage(peer: NodeId, nowMs: number): boolean {
@@ -69,8 +71,15 @@ export class Links {
         break;
       case "messagesDropped":
         if (event.reason === "tooLarge" && event.lane === "append") {
-          this.tooLargeAtMs.set(event.peer, nowMs);
+          // Reports are delayed, so this one could be about an entry that's no longer a problem.
+          const sinceBypassMs = nowMs - (this.bypassedAtMs.get(event.peer) ?? -Infinity);
+          if (sinceBypassMs >= DROP_COUNTS_MS) this.tooLargeAtMs.set(event.peer, nowMs);
         }
+        break;
+      case "entryTooLarge":
+        // A snapshot is about to take the place of the entry that was dropped.
+        this.tooLargeAtMs.delete(event.peer);
+        this.bypassedAtMs.set(event.peer, nowMs);
         break;
       case "brokerConnected":
         this.broker = { name: event.broker, connected: true, lastError: this.broker?.lastError };

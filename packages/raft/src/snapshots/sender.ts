@@ -1,6 +1,6 @@
 // The leader's side of a snapshot transfer (thesis figure 5.3). The latest snapshot is sent to any
-// peer that needs entries that have already been compacted. See window.ts for how the next chunk is
-// chosen.
+// peer that needs entries that have been compacted or are too large to send. See window.ts for how
+// the next chunk is chosen.
 
 import {
   codeOf,
@@ -26,7 +26,7 @@ const MAX_CHUNK_BYTES = 256 * 1024;
  * How long to wait before starting another transfer after the store reports repairable corruption.
  */
 const RETRY_AFTER_CORRUPTION_MS = 5000;
-/** How often to check whether an unresponsive peer has come back. */
+/** How often to check whether an unresponsive peer has come back, or a new snapshot is ready. */
 const RECHECK_MS = 250;
 
 type Transfer = {
@@ -46,6 +46,8 @@ type Transfer = {
 export class SnapshotSender {
   readonly #loop: Loop;
   readonly #store: SnapshotStore;
+  /** Returns false while peers have to wait for a newer snapshot than the store has. */
+  readonly #isLatestUseful: () => boolean;
   /**
    * The preferred chunk size. Chunks may be smaller if codec overhead or the cluster configuration
    * leaves less room in a message.
@@ -62,8 +64,9 @@ export class SnapshotSender {
   #pausedUntilMs: number | undefined;
   #recheckAtMs = Infinity;
 
-  constructor(loop: Loop, store: SnapshotStore) {
+  constructor(loop: Loop, store: SnapshotStore, isLatestUseful: () => boolean = () => true) {
     this.#loop = loop;
+    this.#isLatestUseful = isLatestUseful;
     this.#store = store;
     // If the message size limit is very small, fall back to using half of each message for data.
     const { maxMessageBytes } = loop.transport;
@@ -113,6 +116,10 @@ export class SnapshotSender {
   begin(peer: NodeId): void {
     if (this.#transfers.has(peer) || this.#opening.has(peer)) return;
     if (this.#pausedUntilMs !== undefined) return;
+    if (!this.#isLatestUseful()) {
+      this.#recheckAtMs = Math.min(this.#recheckAtMs, this.#loop.clock.now() + RECHECK_MS);
+      return;
+    }
     this.#opening.add(peer);
     this.#open(peer).catch(this.#loop.onStorageFailed);
   }
