@@ -7,4 +7,4 @@ export { type ArchiveKeyOptions, readArchiveKey, requireArchiveKey } from "./arc
 export { checkCombinations, checkOptions } from "./check-options.ts";
 export { parseOption, withEnvironment } from "./environment.ts";
 export { launch } from "./launch.ts";
-export { startOptions } from "./options.ts";
+export { splitList, startOptions } from "./options.ts";

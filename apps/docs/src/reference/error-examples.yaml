@@ -184,6 +184,9 @@ QUORATE_TRANSFER_REJECTED: >-
   cannot transfer leadership to node "n4": it isn't a voter
 QUORATE_TRANSPORT_FAILED: >-
   the transport failed: the message queue's client was shut down
+QUORATE_TRANSPORT_MISMATCH: >-
+  node "n1" is out of step in a transport change: "n2" sends on a transport that this node doesn't
+  listen on
 QUORATE_UNAUTHENTICATED: the token is unknown or has been revoked
 QUORATE_UNREACHABLE: http://127.0.0.1:8101 didn't respond (ECONNREFUSED).
 QUORATE_VERSION_MISMATCH: >-

@@ -45,6 +45,7 @@ export function explainMissingLeader(health: ClusterHealth): Finding | string | 
     reportedCause(running, isBehindArchive) ??
     explainAbsentVoters(health, running) ??
     reportedCause(running, preventsVote) ??
+    reportedCause(running, ({ code }) => code === "QUORATE_TRANSPORT_MISMATCH") ??
     explainMixedTransports(running) ??
     explainImpairedVoters(health, running) ??
     reportedCause(running, ({ code, reason }) => code === "QUORATE_SLOW" && reason !== "link") ??

@@ -20,7 +20,10 @@ const SYMPTOMS = new Set([
 
 /** Describes which nodes use which transport, or returns undefined if they all use the same one. */
 export function mixedTransportsIn(statuses: readonly NodeStatus[]): string | undefined {
-  const named = statuses.filter(({ transport }) => transport !== undefined);
+  // A node that listens on two transports can talk to either kind, and reports mismatches itself.
+  const named = statuses.filter(
+    ({ transport }) => transport !== undefined && !transport.includes("(also listening on "),
+  );
   const byTransport = Map.groupBy(named, ({ transport }) => transport);
   if (byTransport.size < 2) return undefined;
   const groups = Array.from(byTransport, ([transport, nodes]) => {

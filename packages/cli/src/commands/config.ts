@@ -76,6 +76,8 @@ function addConfigOptions(command: Command, adapters: Adapters): Command {
     "storage-type": adapters.storages,
     "transport-type": adapters.transports,
     "codec-type": adapters.codecs,
+    "new-transport-type": adapters.transports,
+    "new-codec-type": adapters.codecs,
   };
   for (const option of configOptions()) {
     const rows = rowsByFlag[option.name()];

@@ -51,6 +51,7 @@ const conditionNames: Readonly<Record<string, string>> = {
   QUORATE_STORAGE_FULL: "disk full",
   QUORATE_STORAGE_LOST: "files lost",
   QUORATE_PLAIN_TEXT: "not encrypted",
+  QUORATE_TRANSPORT_MISMATCH: "transport mismatch",
   QUORATE_STATE_FULL: "state full",
   QUORATE_STATE_DIVERGED: "state diverged",
   "QUORATE_BROKER_FAILED/unavailable": "broker unreachable",

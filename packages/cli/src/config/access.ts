@@ -4,6 +4,7 @@ import { formatHostPort, isLoopback } from "@quorate/contracts/adapter-kit";
 import type { Access } from "@quorate/server";
 import { accessMistake, isLocalName } from "@quorate/server/internal";
 import type { Problems } from "./problems.ts";
+import { hasInsecureTcp } from "./transports.ts";
 import type { Config } from "./types.ts";
 
 const createToken = "Create a token with `quorate token create NAME --role admin --config FILE`";
@@ -13,7 +14,7 @@ const createToken = "Create a token with `quorate token create NAME --role admin
  * unprotected.
  */
 export function checkAccess(config: Config, problems: Problems): Access | undefined {
-  const { access, transport, http, client } = config;
+  const { access, http, client } = config;
   if (access === undefined) {
     requireLoopback(config, problems);
     return access;
@@ -29,8 +30,7 @@ export function checkAccess(config: Config, problems: Problems): Access | undefi
     problems.add({ ...mistake, hint: `${createToken}; see the "Control access" guide.` });
     return access;
   }
-  const trustsNetwork = transport.type === "tcp" && transport.insecure === true;
-  const { certificates = [], insecure = trustsNetwork } = access;
+  const { certificates = [], insecure = hasInsecureTcp(config) } = access;
   const hasAuthority = (http.tls?.ca ?? client.tls?.ca) !== undefined;
   if (certificates.length > 0 && !hasAuthority) {
     const hint = "Set `http.tls.ca` or `client.tls.ca`.";

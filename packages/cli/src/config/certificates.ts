@@ -7,6 +7,7 @@ import {
   type TlsFiles,
 } from "@quorate/connection/certificates";
 import { QuorateError } from "@quorate/contracts";
+import { transportsOf } from "./transports.ts";
 import type { Config } from "./types.ts";
 
 type FileOptions = ConstructorParameters<typeof CertificateFiles>[0];
@@ -16,7 +17,7 @@ type FileOptions = ConstructorParameters<typeof CertificateFiles>[0];
  * with `QUORATE_TLS_FAILED/unusable` if they can't be used.
  */
 export async function checkCertificates(config: Config): Promise<readonly string[]> {
-  const { cluster, id, transport } = config;
+  const { cluster, id } = config;
   const warnings: string[] = [];
 
   /**
@@ -42,11 +43,12 @@ export async function checkCertificates(config: Config): Promise<readonly string
     await loader.start().finally(() => loader.close());
   };
 
-  if (transport.type === "tcp" && transport.tls !== undefined) {
+  for (const { key: name, section } of transportsOf(config)) {
+    if (section.type !== "tcp" || section.tls === undefined) continue;
     const identity = id && certificateIdentity({ clusterName: cluster, nodeId: id });
     // The cast is safe because the transport has already validated its config section.
-    const { ca, cert, key } = transport.tls as TlsFiles;
-    await load({ name: "transport.tls", files: { ca, cert, key } }, identity);
+    const { ca, cert, key } = section.tls as TlsFiles;
+    await load({ name: `${name}.tls`, files: { ca, cert, key } }, identity);
   }
   for (const port of ["client", "http"] as const) {
     const files = config[port].tls;

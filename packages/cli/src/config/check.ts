@@ -20,8 +20,14 @@ import { parseSettings } from "./parse.ts";
 import { checkPeers } from "./peers.ts";
 import { Problems } from "./problems.ts";
 import type { Settings } from "./schema.ts";
-import { checkSecret } from "./secret.ts";
+import { checkSecret, withSecret } from "./secret.ts";
 import { checkSections, selectRows } from "./sections.ts";
+import {
+  checkTransportChange,
+  directTransportsOf,
+  hasInsecureTcp,
+  requireNewPorts,
+} from "./transports.ts";
 import type { CheckedConfig, Config } from "./types.ts";
 
 /**
@@ -57,9 +63,12 @@ export function checkConfig(
   const parsed = { unchecked, settings, members, adapters, customArchive };
   const placement = checkOptionsOfStart(parsed, problems);
   warnOfRisks(settings, placement, problems);
-  const listen = checkListen(settings, { ownMember, placement }, problems);
+  const listen = checkListen(settings, { ownMember, placement, adapters }, problems);
   const peers = checkPeers(settings, { listen, placement }, problems);
-  const isDirect = rows !== undefined && rows.transport.usesBroker !== true;
+  if (rows !== undefined && placement !== undefined) {
+    checkTransportChange(settings, { adapters, listen }, problems);
+  }
+  const isDirect = rows !== undefined && directTransportsOf(settings, adapters).length > 0;
   if (isDirect) requirePeerAddresses(members, problems);
   const secret = isDirect ? checkSecret(settings, adapters, problems) : undefined;
   const { data } = settings;
@@ -76,22 +85,24 @@ export function checkConfig(
     members,
     listen,
     peers,
-    transport: { ...settings.transport, ...(secret !== undefined && { secret }) },
+    ...withSecret(settings, secret, adapters),
     http: { hosts: hosts.map((host) => host.toLowerCase()), tls: httpTls, limits: httpLimits },
     client: { tls: clientTls, limits: clientLimits },
   };
+  requireNewPorts(config, adapters, problems);
   const access = checkAccess(config, problems);
   problems.throwIfAny();
   return { config: { ...config, access }, rows, customArchive, warnings: problems.warnings };
 }
 
 function warnOfRisks(
-  { members = {}, voters, witness, transport }: Settings,
+  settings: Settings,
   placement: Placement | undefined,
   problems: Problems,
 ): void {
   // A missing placement means the configuration is invalid, so warnings wouldn't be shown anyway.
   if (placement === undefined) return;
+  const { members = {}, voters, witness } = settings;
   const size = "voters" in placement ? placement.voters : (voters ?? Object.keys(members).length);
   const isPair = size === 2 && witness === true;
   if (size % 2 === 0 && !isPair) {
@@ -102,7 +113,7 @@ function warnOfRisks(
         "consider using an odd number of nodes",
     );
   }
-  if (transport.type === "tcp" && transport.insecure === true) {
+  if (hasInsecureTcp(settings)) {
     problems.warn(
       "TCP traffic between nodes is unencrypted, so any device on the network can read and " +
         "modify your data",

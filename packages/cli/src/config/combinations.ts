@@ -5,7 +5,11 @@
 // Some rules look at the raw configuration, because a default value mustn't be mistaken for a key
 // that the operator set.
 
-import { formatHostPort } from "@quorate/contracts/adapter-kit";
+import {
+  type BridgedTransport,
+  bridgeTransports,
+  formatHostPort,
+} from "@quorate/contracts/adapter-kit";
 import type { Placement } from "@quorate/raft/internal";
 import { checkCombinations, startOptions } from "quorate/internal";
 import type { Adapters } from "../adapters.ts";
@@ -14,6 +18,7 @@ import { isObject, type Unchecked, valueAt } from "./json.ts";
 import { offeredRows } from "./library-options.ts";
 import type { Problems } from "./problems.ts";
 import type { Settings } from "./schema.ts";
+import { isPlainTcp } from "./transports.ts";
 import type { Config } from "./types.ts";
 
 /** The raw configuration, together with the parts that have been parsed so far. */
@@ -84,8 +89,10 @@ export function hasRandomId(unchecked: Unchecked, adapters: Adapters): boolean {
   return usesBroker(unchecked, adapters) && !isNamed(unchecked);
 }
 
+/** Returns true if the transport that the node sends on, and so discovers with, uses a broker. */
 function usesBroker(unchecked: Unchecked, { transports }: Adapters): boolean {
-  const type = valueAt(unchecked, ["transport", "type"]);
+  const sendsOnNew = unchecked["sendOn"] === "new" && unchecked["newTransport"] !== undefined;
+  const type = valueAt(unchecked, [sendsOnNew ? "newTransport" : "transport", "type"]);
   return typeof type === "string" && transports[type]?.usesBroker === true;
 }
 
@@ -105,8 +112,7 @@ function optionsOfStart(
   { unchecked, settings, members, adapters, customArchive }: Parsed,
   problems: Problems,
 ): object {
-  const { secret = settings.secretFile, transport, listen, advertise, ...others } = settings;
-  const isPlainTcp = transport.type === "tcp" && !transport.tls && transport.insecure !== true;
+  const { secret = settings.secretFile, listen, advertise, ...others } = settings;
   const addresses = Object.entries(members).map(([id, { peer }]) => [
     id,
     { peer: peer && formatHostPort(peer) },
@@ -120,8 +126,23 @@ function optionsOfStart(
     address: advertise.peer,
     advertise: unchecked["advertise"],
     storage: unchecked["storage"],
-    transport: isPlainTcp ? undefined : { usesBroker: usesBroker(unchecked, adapters) },
+    transport: placeholderTransport(settings, adapters),
   };
+}
+
+function placeholderTransport(
+  { transport, newTransport, sendOn }: Settings,
+  { transports }: Adapters,
+): BridgedTransport | undefined {
+  const placeholderOf = (section: Settings["transport"]): BridgedTransport =>
+    isPlainTcp(section)
+      ? "tcp"
+      : { module: "", export: "", usesBroker: transports[section.type]?.usesBroker === true };
+  const old = placeholderOf(transport);
+  if (newTransport === undefined) return old === "tcp" ? undefined : old;
+  // An invalid `sendOn` has already been reported.
+  const sender = sendOn === "new" ? "new" : "old";
+  return bridgeTransports({ old, new: placeholderOf(newTransport), sendOn: sender });
 }
 
 /**

@@ -31,8 +31,8 @@ const specialParsers: Readonly<Record<string, Parser>> = {
  * config file could take effect and turn encryption off.
  */
 const KEYS_THAT_KEEP_EMPTY = ["archiveKey", "archiveKeyFile"];
-/** Ignoring a typo in one of these would start the node without its data or without backups. */
-const KEYS_THAT_LOCATE_DATA = ["data", "archive"];
+/** Ignoring a typo in one of these would start the node without its data, backups or peers. */
+const KEYS_THAT_LOCATE_DATA = ["data", "archive", "peers"];
 
 /** Maps nested config keys to the top-level names that `start` uses for the same options. */
 const namesOfStart: Readonly<Record<string, string>> = {
@@ -115,7 +115,7 @@ function withSections(file: Unchecked): Unchecked {
 /**
  * Returns a warning for each environment variable that looks like a misspelled config key. Other
  * unknown variables are ignored, because they may belong to another command or to Kubernetes.
- * Throws `QUORATE_CONFIG_INVALID` if the typo leaves `keys` without a data directory or an archive.
+ * Throws `QUORATE_CONFIG_INVALID` if the typo leaves `keys` without a data directory, archive or peers.
  */
 export function misspelledVariables(env: Environment, keys: Unchecked): readonly string[] {
   const flagNames = configKeys.flatMap(flagNamesOf);
@@ -124,7 +124,8 @@ export function misspelledVariables(env: Environment, keys: Unchecked): readonly
     if (!variable.startsWith(VARIABLE_PREFIX) || variable === variableOf("cert-file")) return [];
     const meant = nearest(variable.slice(VARIABLE_PREFIX.length).replaceAll("_", "-"), flagNames);
     if (meant === undefined || variableOf(meant) === variable) return [];
-    if (KEYS_THAT_LOCATE_DATA.includes(meant) && keys[meant] === undefined) {
+    const isSet = keys[meant] !== undefined || (meant === "peers" && keys["members"] !== undefined);
+    if (KEYS_THAT_LOCATE_DATA.includes(meant) && !isSet) {
       throw new QuorateError<string>({
         code: "QUORATE_CONFIG_INVALID",
         message: `unknown variable ${variable} looks like \`${meant}\`, which isn't set`,

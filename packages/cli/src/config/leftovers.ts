@@ -5,13 +5,14 @@
 // Each removal produces a warning, because the operator may be relying on the key for security.
 // Keys that conflict within a single source are kept, so that validation rejects them later.
 
-import type { Adapters } from "../adapters.ts";
+import { type Adapters, usesSecret } from "../adapters.ts";
 import { type Sources, variablesOf } from "./flags.ts";
 import { isObject, type Unchecked, valueAt } from "./json.ts";
 import { configKeys } from "./keys.ts";
+import type { TransportKey } from "./transports.ts";
 
 type SourceName = keyof Sources;
-type Selection = { readonly type: string; readonly by: SourceName };
+type Selection = { readonly key: TransportKey; readonly type: string; readonly by: SourceName };
 
 /** Config sources, from lowest to highest precedence. */
 const order: readonly SourceName[] = ["file", "variables", "flags"];
@@ -27,14 +28,23 @@ export function withoutLeftovers(
   adapters: Adapters,
 ): { readonly sources: Sources; readonly warnings: readonly string[] } {
   const sources = structuredClone(given);
-  const by = order.findLast((name) => typeOf(sources[name]) !== undefined) ?? "file";
-  const selection = { type: typeOf(sources[by]) ?? "tcp", by };
-  const warnings = [
+  const old = selectionOf(sources, "transport");
+  const next = selectionOf(sources, "newTransport");
+  const warnings = [old, next].flatMap((selection) => [
     ...removeOtherSections(sources, selection),
     ...removeInsecure(sources, selection, adapters),
-    ...removeSecrets(sources, selection),
-  ];
+  ]);
+  if (!needsSecret(sources, next, adapters)) warnings.push(...removeSecrets(sources, old));
   return { sources, warnings };
+}
+
+function selectionOf(sources: Sources, key: TransportKey): Selection {
+  const by = order.findLast((name) => typeOf(sources[name], key) !== undefined) ?? "file";
+  return { key, by, type: typeOf(sources[by], key) ?? (key === "transport" ? "tcp" : "") };
+}
+
+function needsSecret(sources: Sources, { key, type }: Selection, adapters: Adapters): boolean {
+  return usesSecret(type, adapters) && (type !== "tcp" || sourceOfTls(sources, key) === undefined);
 }
 
 /**
@@ -42,16 +52,17 @@ export function withoutLeftovers(
  * would mistake the nodes' TCP certificates for its own. Sections without a `type` are kept,
  * because they may be what secures the selected transport.
  */
-function* removeOtherSections(sources: Sources, { type, by }: Selection): Iterable<string> {
-  const replacesTcp = type !== "tcp" && (typeOf(sources.file) ?? "tcp") === "tcp";
+function* removeOtherSections(sources: Sources, { key, type, by }: Selection): Iterable<string> {
+  const replacesTcp =
+    key === "transport" && type !== "tcp" && (typeOf(sources.file, key) ?? "tcp") === "tcp";
   for (const name of sourcesBefore(by)) {
-    const section = sources[name]["transport"];
-    const ownType = typeOf(sources[name]);
+    const section = sources[name][key];
+    const ownType = typeOf(sources[name], key);
     if (!isObject(section) || ownType === type) continue;
-    const keys = Object.keys(section).filter((key) => key !== "type");
-    const names = keys.map((key) => `transport.${key}`).join(", ");
+    const keys = Object.keys(section).filter((each) => each !== "type");
+    const names = keys.map((each) => `${key}.${each}`).join(", ");
     if (ownType !== undefined) {
-      delete sources[name]["transport"];
+      delete sources[name][key];
       if (keys.length === 0) continue;
       yield `the "${type}" transport ignores these "${ownType}" keys set in ` +
         `the ${sourceLabels[name]}: ${names}`;
@@ -69,19 +80,19 @@ function* removeOtherSections(sources: Sources, { type, by }: Selection): Iterab
  */
 function* removeInsecure(
   sources: Sources,
-  { type }: Selection,
+  { key, type }: Selection,
   adapters: Adapters,
 ): Iterable<string> {
-  const tlsSource = sourceOfTls(sources);
+  const tlsSource = sourceOfTls(sources, key);
   const usesBroker = adapters.transports[type]?.usesBroker === true;
   if ((type !== "tcp" && !usesBroker) || tlsSource === undefined) return;
   for (const name of sourcesBefore(tlsSource)) {
-    const section = sources[name]["transport"];
+    const section = sources[name][key];
     if (!isObject(section) || section["insecure"] !== true) continue;
     const { insecure: _insecure, ...others } = section;
-    sources[name]["transport"] = others;
-    yield `\`transport.insecure\` in the ${sourceLabels[name]} has no effect because ` +
-      "`transport.tls` protects the traffic";
+    sources[name][key] = others;
+    yield `\`${key}.insecure\` in the ${sourceLabels[name]} has no effect because ` +
+      `\`${key}.tls\` protects the traffic`;
   }
 }
 
@@ -90,7 +101,7 @@ function* removeInsecure(
  * that validation rejects a secret that wouldn't protect anything.
  */
 function* removeSecrets(sources: Sources, { type }: Selection): Iterable<string> {
-  const tlsSource = sourceOfTls(sources);
+  const tlsSource = sourceOfTls(sources, "transport");
   if (type !== "tcp" || tlsSource === undefined) return;
   // Always drop secrets that come from the environment. As in `start`, they're only defaults, so
   // they shouldn't conflict with explicit certificates.
@@ -105,15 +116,15 @@ function* removeSecrets(sources: Sources, { type }: Selection): Iterable<string>
   }
 }
 
-function sourceOfTls(sources: Sources): SourceName | undefined {
-  return order.find((name) => valueAt(sources[name], ["transport", "tls"]) !== undefined);
+function sourceOfTls(sources: Sources, key: TransportKey): SourceName | undefined {
+  return order.find((name) => valueAt(sources[name], [key, "tls"]) !== undefined);
 }
 
 function sourcesBefore(name: SourceName): readonly SourceName[] {
   return order.slice(0, order.indexOf(name));
 }
 
-function typeOf(source: Unchecked): string | undefined {
-  const type = valueAt(source, ["transport", "type"]);
+function typeOf(source: Unchecked, key: TransportKey): string | undefined {
+  const type = valueAt(source, [key, "type"]);
   return typeof type === "string" ? type : undefined;
 }

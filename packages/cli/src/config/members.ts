@@ -6,6 +6,7 @@ import { checkOptionValues, formatHost, isWildcard } from "@quorate/contracts/in
 import type { Placement } from "@quorate/raft/internal";
 import { type HttpAddress, parseHttpAddress } from "@quorate/server/internal";
 import { startOptions } from "quorate/internal";
+import type { Adapters } from "../adapters.ts";
 import { defaultPeerHost, defaultPeerListen } from "./peers.ts";
 import { didYouMean, type Problem, type Problems, seeExample } from "./problems.ts";
 import type { Settings } from "./schema.ts";
@@ -94,10 +95,16 @@ export function checkListenForms({ listen }: Settings, problems: Problems): void
   }
 }
 
+type ListenContext = {
+  readonly ownMember: Member | undefined;
+  readonly placement: Placement | undefined;
+  readonly adapters: Adapters;
+};
+
 /** Returns the addresses to listen on, which default to this node's addresses in `members`. */
 export function checkListen(
   settings: Settings,
-  { ownMember, placement }: { ownMember: Member | undefined; placement: Placement | undefined },
+  { ownMember, placement, adapters }: ListenContext,
   problems: Problems,
 ): Config["listen"] {
   if (ownMember !== undefined) {
@@ -106,10 +113,11 @@ export function checkListen(
   const addressFor = (purpose: keyof Member): HostPort | undefined => {
     const text = settings.listen[purpose];
     if (text === undefined) {
-      const isDerived = purpose === "peer" && placement?.type === "peers";
-      return isDerived ? defaultPeerListen(settings, placement, problems) : ownMember?.[purpose];
+      const isDerived = purpose === "peer" && placement !== undefined && "voters" in placement;
+      if (isDerived) return defaultPeerListen(settings, { placement, adapters }, problems);
+      return ownMember?.[purpose];
     }
-    const host = purpose === "peer" ? defaultPeerHost(settings) : "127.0.0.1";
+    const host = purpose === "peer" ? defaultPeerHost(settings, adapters) : "127.0.0.1";
     return parseHostPort(/^\d+$/.test(text) ? `${formatHost(host)}:${text}` : text, 0);
   };
   return {

@@ -105,7 +105,7 @@ function wrongValue(issue: Issue, items: Path): Problem {
     const available = `Valid values: ${choices.map(quoteValue).join(", ")}.`;
     return { path, message: `${quoteValue(issue.input)} is not a valid value`, hint: available };
   }
-  if (issue.type === "strict_object") {
+  if (issue.type === "strict_object" || issue.type === "loose_object") {
     // Every required key in the schema is a string, so the expected type can be hard-coded.
     return {
       path,

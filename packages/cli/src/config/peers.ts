@@ -5,8 +5,11 @@ import { formatHostPort, type HostPort, parseHostPort } from "@quorate/contracts
 import { isWildcard } from "@quorate/contracts/internal";
 import { listenAddress, type Placement } from "@quorate/raft/internal";
 import { normalAddress } from "@quorate/server/internal";
+import { splitList } from "quorate/internal";
+import type { Adapters } from "../adapters.ts";
 import type { Problems } from "./problems.ts";
 import type { Settings } from "./schema.ts";
+import { directTransportsOf, transportsOf } from "./transports.ts";
 import type { Config, Member } from "./types.ts";
 
 /** A syntactically valid host name that stands in for `{host}` while an address is being parsed. */
@@ -30,9 +33,10 @@ export function checkPeers(
       `\`peers\` lists fewer than ${voters} nodes, which isn't enough to bootstrap a cluster`,
     );
   }
-  if (settings.transport.type === "tcp" && settings.transport.tls !== undefined) {
+  for (const { key, section } of transportsOf(settings)) {
+    if (section.type !== "tcp" || section.tls === undefined) continue;
     problems.add({
-      path: "transport.tls",
+      path: `${key}.tls`,
       message: "can't be combined with `peers`",
       hint:
         "Certificates are tied to node IDs, which are random when you use `peers`. Set " +
@@ -70,22 +74,27 @@ export function checkPeers(
  */
 export function defaultPeerListen(
   settings: Settings,
-  placement: Placement,
+  { placement, adapters }: { placement: Placement; adapters: Adapters },
   problems: Problems,
 ): HostPort | undefined {
+  if (directTransportsOf(settings, adapters).length === 0) return undefined;
+  const peers = settings.peers && splitList(settings.peers);
   const address = settings.advertise.peer;
-  const onAllInterfaces = problems.collect(() => listenAddress(placement, { address }));
+  const onAllInterfaces = problems.collect(() => listenAddress(placement, { address, peers }));
   const port = parseHostPort(onAllInterfaces ?? "")?.port;
-  return port === undefined ? undefined : { host: defaultPeerHost(settings), port };
+  return port === undefined ? undefined : { host: defaultPeerHost(settings, adapters), port };
 }
 
 /**
  * Returns the host to bind to when `listen.peer` only gives a port. Unprotected TCP is restricted
  * to loopback.
  */
-export function defaultPeerHost({ secret, secretFile, transport }: Settings): string {
+export function defaultPeerHost(settings: Settings, adapters: Adapters): string {
+  const direct = directTransportsOf(settings, adapters);
   const mayLeaveMachine =
-    (secret ?? secretFile ?? transport.tls) !== undefined || transport.insecure === true;
+    (settings.secret ?? settings.secretFile) !== undefined ||
+    (direct.length > 0 &&
+      direct.every(({ section }) => section.tls !== undefined || section.insecure === true));
   return mayLeaveMachine ? "::" : "127.0.0.1";
 }
 

@@ -8,17 +8,20 @@ import { decodeFile } from "@quorate/contracts/internal";
 import { type Adapters, usesSecret } from "../adapters.ts";
 import type { Problems } from "./problems.ts";
 import type { Settings } from "./schema.ts";
+import { directTransportsOf, isPlainTcp, type Listed } from "./transports.ts";
 
 /** Returns the secrets in the configured order, or undefined if neither key has a valid value. */
 export function checkSecret(
-  { secret, secretFile, transport }: Settings,
+  settings: Settings,
   adapters: Adapters,
   problems: Problems,
 ): readonly string[] | undefined {
-  if ((secret ?? secretFile) !== undefined && !usesSecret(transport.type, adapters)) {
+  const { secret, secretFile } = settings;
+  if ((secret ?? secretFile) !== undefined && ownersOfSecret(settings, adapters).length === 0) {
+    const type = directTransportsOf(settings, adapters)[0]?.section.type;
     problems.add({
       path: secret === undefined ? "secretFile" : "secret",
-      message: `would have no effect because the "${transport.type}" transport doesn't use a secret`,
+      message: `would have no effect because the "${type}" transport doesn't use a secret`,
       hint:
         "Remove this key, and unset QUORATE_SECRET and QUORATE_SECRET_FILE. If the transport " +
         "does use the secret to protect its traffic, set `usesSecret` on its entry in `adapters`.",
@@ -46,4 +49,27 @@ export function checkSecret(
     });
     return undefined;
   }
+}
+
+/** Returns the transport sections that use the secrets, with the secrets added. */
+export function withSecret(
+  settings: Settings,
+  secret: readonly string[] | undefined,
+  adapters: Adapters,
+): Partial<Record<Listed["key"], Listed["section"]>> {
+  if (secret === undefined) return {};
+  const owners = ownersOfSecret(settings, adapters);
+  return Object.fromEntries(owners.map(({ key, section }) => [key, { ...section, secret }]));
+}
+
+/**
+ * Returns the transports that get the secrets. TCP with `tls` or `insecure` leaves them to the other
+ * transport. If there's no other that uses them, it gets them anyway, so that it can object.
+ */
+function ownersOfSecret(settings: Settings, adapters: Adapters): readonly Listed[] {
+  const able = directTransportsOf(settings, adapters).filter(({ section }) =>
+    usesSecret(section.type, adapters),
+  );
+  const willing = able.filter(({ section }) => section.type !== "tcp" || isPlainTcp(section));
+  return willing.length > 0 ? willing : able;
 }

@@ -18,6 +18,10 @@ const suppliedOptions = [
   { section: "transport", option: "listen", key: "listen.peer" },
   { section: "transport", option: "peers", key: "peers" },
   { section: "transport", option: "secret", key: "secret" },
+  { section: "newTransport", option: "codec", key: "newCodec.type" },
+  { section: "newTransport", option: "listen", key: "newPorts" },
+  { section: "newTransport", option: "peers", key: "peers" },
+  { section: "newTransport", option: "secret", key: "secret" },
 ] as const;
 
 /**
@@ -30,7 +34,8 @@ export function selectRows(
   problems: Problems,
 ): Rows | undefined {
   function select<Row>(section: keyof Rows, rows: Readonly<Record<string, Row>>): Row | undefined {
-    const { type } = settings[section];
+    const type = settings[section]?.type;
+    if (type === undefined) return undefined;
     if (Object.hasOwn(rows, type)) return rows[type];
     const hint = `Available types: ${Object.keys(rows).map(quoteValue).join(", ")}.`;
     problems.add({ path: `${section}.type`, message: `unknown type ${quoteValue(type)}`, hint });
@@ -39,13 +44,16 @@ export function selectRows(
   const storage = select("storage", adapters.storages);
   const transport = select("transport", adapters.transports);
   const codec = select("codec", adapters.codecs);
-  return storage && transport && codec && { storage, transport, codec };
+  const newTransport = select("newTransport", adapters.transports);
+  const newCodec = select("newCodec", adapters.codecs);
+  if (problems.has("newTransport.type") || problems.has("newCodec.type")) return undefined;
+  return storage && transport && codec && { storage, transport, codec, newTransport, newCodec };
 }
 
 /** Reports keys in the adapter sections that would have no effect. */
 export function checkSections(settings: Settings, problems: Problems): void {
   for (const { section, option, key } of suppliedOptions) {
-    if (!(option in settings[section])) continue;
+    if (!(option in (settings[section] ?? {}))) continue;
     const hint = `Set \`${key}\` outside this section instead.`;
     problems.add({ path: section, message: `unknown key "${option}"`, hint });
   }

@@ -28,6 +28,8 @@ export type Rows = {
   readonly storage: Adapters["storages"][string];
   readonly transport: Adapters["transports"][string];
   readonly codec: Adapters["codecs"][string];
+  readonly newTransport?: Adapters["transports"][string] | undefined;
+  readonly newCodec?: Adapters["codecs"][string] | undefined;
 };
 
 /** Everything a node needs in order to start. */
@@ -58,6 +60,8 @@ type Derived = {
   readonly listen: Omit<Member, "http"> & { readonly http: HostPort };
   /** Includes the cluster secrets under `secret`, so it must never be printed or logged. */
   readonly transport: Settings["transport"];
+  /** The transport that the cluster is moving to. It can also include the secrets. */
+  readonly newTransport?: Settings["newTransport"];
   readonly access?: Access | undefined;
   readonly client: {
     readonly tls: Settings["client"]["tls"];

@@ -8,11 +8,12 @@ import {
   QuorateError,
   type Transport,
 } from "@quorate/contracts";
-import { check, schema } from "@quorate/contracts/adapter-kit";
+import { bridgeTransports, check, type HostPort, schema } from "@quorate/contracts/adapter-kit";
 import type { NodeStores } from "@quorate/raft";
 import { checkWitness, loadKeyring } from "@quorate/raft/internal";
 import { archiveAt, requireArchiveKey } from "quorate/internal";
 import type { StorageContext } from "../adapters.ts";
+import type { TransportKey } from "../config/transports.ts";
 import type { CheckedConfig, Rows } from "../config/types.ts";
 
 /**
@@ -20,13 +21,17 @@ import type { CheckedConfig, Rows } from "../config/types.ts";
  */
 const NO_ADDRESS = { host: "127.0.0.1", port: 0 };
 
+const transportResult = schema.port("a transport", "start", "send");
+const codecResult = schema.port("a codec", "encode", "decode");
 const results: Readonly<Record<keyof Rows, schema.Schema>> = {
   storage: schema.object({
     storage: schema.port("a log storage", "load", "write"),
     snapshots: schema.object({ store: schema.anyObject }),
   }),
-  transport: schema.port("a transport", "start", "send"),
-  codec: schema.port("a codec", "encode", "decode"),
+  transport: transportResult,
+  codec: codecResult,
+  newTransport: transportResult,
+  newCodec: codecResult,
 };
 
 /**
@@ -38,7 +43,8 @@ export async function checkAdapters(
   checked: CheckedConfig,
 ): Promise<{ readonly warnings: readonly string[]; readonly isRemote: boolean }> {
   await composeStores(checked, { directory: checked.config.data, onEvent: () => {} });
-  const { warnings = [], isRemote = false } = await composeTransport(checked);
+  const { transport } = await composeTransport(checked);
+  const { warnings = [], isRemote = false } = transport;
   await composeArchive(checked);
   await loadKeyring(requireArchiveKey(checked.config));
   return { warnings: [...checked.warnings, ...warnings], isRemote };
@@ -52,17 +58,49 @@ export function composeStores(
   return create(checked, "storage", () => checked.rows.storage({ ...context, options }));
 }
 
-export async function composeTransport(checked: CheckedConfig): Promise<Transport> {
+/** A transport, and the name that the node's status shows for it. */
+type NamedTransport = { readonly transport: Transport; readonly name: string };
+
+/** Creates the node's transport, which is a bridge if `newTransport` is set. */
+export async function composeTransport(checked: CheckedConfig): Promise<NamedTransport> {
   const { config, rows } = checked;
-  const { type: _codec, ...codecOptions } = config.codec;
-  const codec = await create(checked, "codec", () => rows.codec({ options: codecOptions }));
-  const { type: _transport, ...options } = config.transport;
-  const listen = config.listen.peer ?? NO_ADDRESS;
+  const old = await composeOne(checked, { key: "transport", row: rows.transport, ports: {} });
+  if (rows.newTransport === undefined) return old;
+  const { sendOn = "old", newPorts = {} } = config;
+  const row = rows.newTransport;
+  const next = await composeOne(checked, { key: "newTransport", row, ports: newPorts });
+  const [sender, other] = sendOn === "old" ? [old, next] : [next, old];
+  return {
+    transport: bridgeTransports({ old: old.transport, new: next.transport, sendOn, newPorts }),
+    name: `${sender.name} (also listening on ${other.name})`,
+  };
+}
+
+type TransportChoice = {
+  readonly key: TransportKey;
+  readonly row: Rows["transport"];
+  /** Replacements for the ports in the peer addresses. */
+  readonly ports: Readonly<Record<number, number>>;
+};
+
+async function composeOne(
+  checked: CheckedConfig,
+  { key, row, ports }: TransportChoice,
+): Promise<NamedTransport> {
+  const { config, rows } = checked;
+  const codecKey = key === "newTransport" && config.newCodec !== undefined ? "newCodec" : "codec";
+  const { type: _codec, ...codecOptions } = config[codecKey] ?? config.codec;
+  const createCodec = rows[codecKey] ?? rows.codec;
+  const codec = await create(checked, codecKey, () => createCodec({ options: codecOptions }));
+  const { type, ...options } = config[key] ?? config.transport;
+  const moved = ({ host, port }: HostPort): HostPort => ({ host, port: ports[port] ?? port });
+  const listen = moved(config.listen.peer ?? NO_ADDRESS);
   const others = Object.entries(config.members).flatMap(([id, { peer }]) =>
-    id === config.id || peer === undefined ? [] : [[id, peer] as const],
+    id === config.id || peer === undefined ? [] : [[id, moved(peer)] as const],
   );
   const context = { options, codec, listen, peers: Object.fromEntries(others) };
-  return create(checked, "transport", () => rows.transport.create(context));
+  const transport = await create(checked, key, () => row.create(context));
+  return { transport, name: transport.name ?? type };
 }
 
 /** Creates the configured archive, if there is one, without contacting it. */
@@ -81,7 +119,8 @@ function create<Adapter>(
   section: keyof Rows,
   callRow: () => Adapter | Promise<Adapter>,
 ): Promise<Adapter> {
-  return createAdapter({ section, type: config[section].type, file: source?.file }, callRow);
+  const type = config[section]?.type ?? "";
+  return createAdapter({ section, type, file: source?.file }, callRow);
 }
 
 /**

@@ -132,7 +132,7 @@ const ajv = new Ajv({ strict: false });
 // The JSON schema does not know the form of an address or of a time. A transport checks its own
 // keys: see adapters.test.ts.
 const exactKeys = configKeys.filter(
-  ({ name }) => !/^(peers$|bootstrapUntil$|transport\.(?!type))/.test(name),
+  ({ name }) => !/^(peers$|bootstrapUntil$|(newT|t)ransport\.(?!type))/.test(name),
 );
 
 test.each(exactKeys)("the JSON schema and the check of $name agree", ({ path, name, schema }) => {
