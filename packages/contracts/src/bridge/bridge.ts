@@ -58,9 +58,9 @@ export class Bridge implements Transport {
     this.#sender = sender;
     this.#other = other;
     this.name = `${nameOf(sender)} (also listening on ${nameOf(other)})`;
-    // Any entry that's accepted now may have to be replicated over either transport later.
-    this.maxMessageBytes = Math.min(limitOf(sender), limitOf(other));
-    this.codec = lessCompactOf(sender.codec, other.codec);
+    this.codec = measuringCodec(sender, other);
+    this.maxMessageBytes =
+      this.codec === undefined ? Math.min(limitOf(sender), limitOf(other)) : sender.maxMessageBytes;
     const { discovery } = sender;
     this.discovery = discovery && {
       usesBroker: discovery.usesBroker,
@@ -188,13 +188,16 @@ export function withNewPort(address: string, newPorts: PortMap): string {
 }
 
 /**
- * Returns a codec that encodes each message in the larger of two encodings. The node only uses it to
- * measure how much data fits in a message.
+ * Returns the codec that the node measures to find out how large a command can be. An entry that's
+ * accepted now may have to be replicated over either transport later, so this has the lower of their
+ * limits and the larger of their encodings.
  */
-function lessCompactOf(first: Codec | undefined, second: Codec | undefined): Codec | undefined {
-  if (first === undefined || second === undefined || first === second) return first ?? second;
+function measuringCodec(sender: Transport, other: Transport): Codec | undefined {
+  const [first, second = first] = [sender.codec, other.codec].filter((each) => each !== undefined);
+  if (first === undefined || second === undefined) return undefined;
   return {
     name: first.name === second.name ? first.name : `${first.name} or ${second.name}`,
+    maxBytes: Math.min(limitOf(sender), limitOf(other)),
     version: first.version,
     encode(envelope) {
       const [one, another] = [first.encode(envelope), second.encode(envelope)];

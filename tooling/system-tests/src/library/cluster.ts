@@ -7,7 +7,7 @@ import { findFreePorts } from "@quorate/testkit/ports";
 import { MemberProcess, PATIENCE_MS } from "../members/member-process.ts";
 import type { LibraryProcess, Settings, Summary } from "./member.ts";
 
-type Layout = Pick<Settings, "broker"> & {
+type Layout = Pick<Settings, "broker" | "transports"> & {
   /** An empty directory, in which each node gets a subdirectory. */
   readonly directory: string;
   /** Whether the nodes are listed in `members`, or find each other through `peers` or a broker. */
@@ -23,15 +23,15 @@ export class LibraryCluster implements AsyncDisposable {
   readonly #processes: LibraryProcess[] = [];
 
   /** Starts three nodes, and resolves when they're all ready and under load. */
-  async start({ broker, directory, membership }: Layout): Promise<void> {
+  async start({ broker, transports, directory, membership }: Layout): Promise<void> {
     const addresses = (await findFreePorts(3)).map((port) => `127.0.0.1:${port}`);
     const members = Object.fromEntries(addresses.map((address, at) => [`n${at + 1}`, address]));
     const bootstrapUntil = new Date(Date.now() + 3_600_000).toISOString();
     const starts = Object.entries(members).map(([id, listen]) => {
-      const discovery = broker === undefined ? { peers: addresses, listen } : {};
+      const discovery = transports === "tcp" ? { peers: addresses, listen } : {};
       const placement = membership === "named" ? { id, members } : discovery;
       const options = { ...placement, raft, bootstrapUntil };
-      return this.#launch(id, { directory: join(directory, id), broker, options });
+      return this.#launch(id, { directory: join(directory, id), broker, transports, options });
     });
     await Promise.all(starts);
   }
@@ -57,12 +57,23 @@ export class LibraryCluster implements AsyncDisposable {
     });
   }
 
+  /** The writes whose outcome is unknown, each as `WRITER: NUMBER`. */
+  get failedWrites(): readonly string[] {
+    return this.#processes.flatMap((each) => each.textsOf("writeFailed"));
+  }
+
+  /** Kills a node, and resolves as soon as its replacement is ready. */
+  async crash(member: LibraryProcess): Promise<void> {
+    await member.kill();
+    await this.#launch(member.id, member.settings);
+  }
+
   /** Shuts a node down gracefully, and resolves as soon as its replacement is ready. */
-  async restart(member: LibraryProcess): Promise<Summary> {
+  async restart(member: LibraryProcess, changes: Partial<Settings> = {}): Promise<Summary> {
     await member.kill("SIGTERM");
     const [summary] = member.textsOf("closed");
     if (summary === undefined) throw new Error(`"${member.id}" didn't close:\n${member.output}`);
-    await this.#launch(member.id, member.settings);
+    await this.#launch(member.id, { ...member.settings, ...changes });
     return JSON.parse(summary);
   }
 

@@ -24,7 +24,13 @@ test.for(layouts)(
     if (transport === "NATS") skipWithoutNatsServer(context);
     await using broker = transport === "NATS" ? await NatsServer.start() : undefined;
     await using cluster = new LibraryCluster();
-    await cluster.start({ broker: broker?.url, directory: temporaryDirectory(), membership });
+    const transports = transport === "NATS" ? "nats" : "tcp";
+    await cluster.start({
+      broker: broker?.url,
+      transports,
+      directory: temporaryDirectory(),
+      membership,
+    });
 
     const acknowledged: Record<string, number> = {};
     for (let restart = 0; restart < restarts; restart += 1) {

@@ -13,7 +13,7 @@ import type { Suspension } from "../suspension/suspension.ts";
 import type { Identity } from "../identity/identity.ts";
 import type { Deployment } from "../peers/deployment.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
-import type { TransportChange } from "../peers/transport-change.ts";
+import type { TransportChange } from "./transport-change.ts";
 import type { Duplicates } from "./duplicates.ts";
 import { duplicate, listsTooFew, otherCluster, wrongDisk } from "./messages.ts";
 import { type Advice, noLeader } from "./no-leader.ts";

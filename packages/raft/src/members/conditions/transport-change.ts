@@ -10,7 +10,7 @@ import { votersOf } from "@quorate/core/internal";
 import type { Condition } from "../../api.ts";
 import type { Loop } from "../../loop/loop.ts";
 import { isRecent, RETRY_MS } from "../announcements/timer.ts";
-import type { PeerRegistry } from "./peer-registry.ts";
+import type { PeerRegistry } from "../peers/peer-registry.ts";
 
 /** How long to wait for every voter to reply before assuming that the silent ones are down. */
 const ROLL_CALL_MS = 3 * RETRY_MS;

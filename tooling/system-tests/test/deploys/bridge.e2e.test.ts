@@ -1,0 +1,70 @@
+// `start` and `openDatabase` move a cluster between their default transport and NATS.
+
+import { join } from "node:path";
+import { jsonCodec } from "@quorate/codec-json";
+import { openDatabase } from "@quorate/sqlite";
+import { findFreePorts } from "@quorate/testkit/ports";
+import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
+import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import { nats } from "@quorate/transport-nats";
+import { NatsServer } from "@quorate/transport-nats/test-server";
+import { bridgeTransports, locks, start } from "quorate";
+import { afterEach, expect, onTestFinished, test, vi } from "vitest";
+
+const secret = Buffer.alloc(32, "a test's secret").toString("base64");
+
+afterEach(() => void vi.unstubAllEnvs());
+
+test("a database whose transports run in a worker thread moves to NATS with another codec", {
+  timeout: 300_000,
+}, async (context) => {
+  skipWithoutNatsServer(context);
+  await using broker = await NatsServer.start();
+  const directory = temporaryDirectory();
+  const peers = (await findFreePorts(3)).map((port) => `127.0.0.1:${port}`);
+  const next = () => nats({ servers: broker.url, codec: jsonCodec() });
+  const open = (at: number, step: number) => {
+    const bridge = (sendOn: "old" | "new") => bridgeTransports({ old: "tcp", new: next(), sendOn });
+    const transport = [undefined, bridge("old"), bridge("new"), next()][step];
+    vi.stubEnv("QUORATE_SECRET", step < 3 ? secret : undefined);
+    const data = join(directory, `${at}`);
+    return openDatabase({ data, peers, listen: peers[at], transport, onEvent() {} });
+  };
+  const databases = await Promise.all([0, 1, 2].map((at) => open(at, 0)));
+  onTestFinished(async () => {
+    await Promise.all(databases.map((db) => db.close({ timeoutMs: 0 })));
+  });
+  await databases[0]!.sql`create table steps (step integer)`;
+
+  for (const step of [1, 2, 3]) {
+    for (const at of [0, 1, 2]) {
+      await databases[at]!.close();
+      databases[at] = await open(at, step);
+      await databases[at].node.ready();
+      await databases[at].sql`insert into steps values (${step})`;
+    }
+  }
+  expect(await databases[0]!.sql`select count(*) as n from steps`).toEqual([{ n: 9 }]);
+});
+
+test.for(["old", "new"] as const)(
+  "TCP still needs a secret for other hosts while the node sends on the %s transport",
+  async (sendOn) => {
+    const transport = bridgeTransports({
+      old: "tcp",
+      new: nats({ servers: "127.0.0.1:1" }),
+      sendOn,
+    });
+    const options = { state: { locks: locks.state }, peers: "app.invalid:7101", transport };
+    await expect(start(options)).rejects.toThrow("the `secret` option is required");
+  },
+);
+
+test("a secret is refused if neither transport would use it", async () => {
+  vi.stubEnv("QUORATE_SECRET", secret);
+  const [old, next] = [nats({ servers: "127.0.0.1:1" }), nats({ servers: "127.0.0.1:2" })];
+  const transport = bridgeTransports({ old, new: next, sendOn: "old" });
+  await expect(start({ state: { locks: locks.state }, transport })).rejects.toThrow(
+    "QUORATE_SECRET",
+  );
+});
