@@ -47,8 +47,8 @@ async function startCluster(first: Step) {
   await fleet.ready([await start(1, first), await start(2, first), await start(3, first)]);
   const lead = async (number: number) => {
     const leader = [...nodes.values()].find(({ raft }) => raft.currentStatus().role === "leader");
-    if (leader?.number !== number)
-      await fleet.settle(leader!.raft.transferLeadership(`n${number}`));
+    if (leader === undefined || leader.number === number) return;
+    await fleet.settle(leader.raft.transferLeadership(`n${number}`));
   };
   return { fleet, nodes, start, ready, lead };
 }
@@ -80,7 +80,7 @@ test.for<[Step, Step]>([
   const early = await start(1, next);
   await expect(ready(early)).rejects.toMatchObject(outOfStep);
   expect(reported(early).join()).toContain("QUORATE_TRANSPORT_MISMATCH");
-  await fleet.ready([nodes.get(2)!, nodes.get(3)!]);
+  await fleet.ready([...nodes.values()].slice(1));
   await ready(await start(1, first));
 });
 
@@ -90,7 +90,7 @@ test.for<[Step, Step, Step]>([
 ])(
   "a node that has a leader isn't ready if a follower is still at the step %s",
   async ([first, second, third]) => {
-    const { nodes, start, ready, lead } = await startCluster(first);
+    const { fleet, nodes, start, ready, lead } = await startCluster(first);
     await ready(await start(1, second));
     await ready(await start(2, second));
     await lead(2);
@@ -100,7 +100,7 @@ test.for<[Step, Step, Step]>([
       leaderId: "n2",
       transportProblem: expect.stringContaining('"n3"'),
     });
-    await ready(nodes.get(3)!);
+    await fleet.ready([...nodes.values()].slice(1));
     await ready(await start(3, second));
     await ready(early);
   },
@@ -127,7 +127,7 @@ test("a node isn't ready until it has reached its broker, and then stays ready",
 
 test("a node becomes ready while another member is down", async () => {
   const { fleet, nodes, start, ready } = await startCluster("listen on both");
-  await fleet.crash([nodes.get(3)!]);
+  await fleet.crash([...nodes.values()].slice(2));
   await expect(ready(await start(1, "send on new"))).resolves.toBeUndefined();
 });
 

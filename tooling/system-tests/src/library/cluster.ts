@@ -19,12 +19,15 @@ const program = new URL("member.ts", import.meta.url);
 const raft = { electionTimeoutMs: [3000, 4000] } as const;
 
 export class LibraryCluster implements AsyncDisposable {
+  /** The TCP ports that the nodes started with. */
+  ports: readonly number[] = [];
   /** Every process that has been started, including the ones that have since exited. */
   readonly #processes: LibraryProcess[] = [];
 
   /** Starts three nodes, and resolves when they're all ready and under load. */
   async start({ broker, transports, directory, membership }: Layout): Promise<void> {
-    const addresses = (await findFreePorts(3)).map((port) => `127.0.0.1:${port}`);
+    this.ports = await findFreePorts(3);
+    const addresses = this.ports.map((port) => `127.0.0.1:${port}`);
     const members = Object.fromEntries(addresses.map((address, at) => [`n${at + 1}`, address]));
     const bootstrapUntil = new Date(Date.now() + 3_600_000).toISOString();
     const starts = Object.entries(members).map(([id, listen]) => {
@@ -46,6 +49,12 @@ export class LibraryCluster implements AsyncDisposable {
     const failedCalls = this.#processes.flatMap((each) => each.textsOf("callFailed"));
     const crashes = this.#processes.flatMap((each) => each.failure ?? []);
     return [...failedCalls, ...crashes];
+  }
+
+  get(id: string): LibraryProcess {
+    const member = this.running.find((each) => each.id === id);
+    if (member === undefined) throw new Error(`"${id}" isn't running`);
+    return member;
   }
 
   /** Returns the leader, or else the follower that has been up the longest. */

@@ -34,17 +34,17 @@ test("a database whose transports run in a worker thread moves to NATS with anot
   onTestFinished(async () => {
     await Promise.all(databases.map((db) => db.close({ timeoutMs: 0 })));
   });
-  await databases[0]!.sql`create table steps (step integer)`;
+  await databases[0]?.sql`create table steps (step integer)`;
 
   for (const step of [1, 2, 3]) {
     for (const at of [0, 1, 2]) {
-      await databases[at]!.close();
+      await databases[at]?.close();
       databases[at] = await open(at, step);
       await databases[at].node.ready();
       await databases[at].sql`insert into steps values (${step})`;
     }
   }
-  expect(await databases[0]!.sql`select count(*) as n from steps`).toEqual([{ n: 9 }]);
+  expect(await databases[0]?.sql`select count(*) as n from steps`).toEqual([{ n: 9 }]);
 });
 
 test.for(["old", "new"] as const)(

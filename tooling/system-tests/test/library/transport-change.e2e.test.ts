@@ -69,9 +69,9 @@ test.for(someMemberships)(
     const acknowledged: Record<string, number> = {};
     for (const transports of toNatsAndBack) {
       for (const id of ["n1", "n2", "n3"]) {
-        const [member] = cluster.running.filter((each) => each.id === id);
-        const summary = await cluster.restart(member!, { transports });
-        acknowledged[member!.settings.writer] = summary.acknowledgedWrites;
+        const member = cluster.get(id);
+        const summary = await cluster.restart(member, { transports });
+        acknowledged[member.settings.writer] = summary.acknowledgedWrites;
         if (id !== "n1" || Object(transports).sendOn !== "new") continue;
         const leader = await cluster.find("leader");
         acknowledged[leader.settings.writer] = await leader.call("acknowledgedWrites");
@@ -95,13 +95,10 @@ test.for(someMemberships)(
     await using cluster = new LibraryCluster();
     const directory = temporaryDirectory();
     await cluster.start({ broker: undefined, transports: "tcp", directory, membership });
-    const { options } = cluster.running[0]!.settings;
-    const oldPorts = JSON.stringify(options.members ?? options.peers).match(/\d+(?=")/g) ?? [];
     const free = await findFreePorts(3);
-    const ports = oldPorts.filter((port) => port.length > 1);
-    const newPorts = Object.fromEntries(ports.map((port, at) => [port, free[at]!]));
-    const moved = (given: object) =>
-      JSON.parse(JSON.stringify(given).replaceAll(/(?<=1:)\d+(?=")/g, (old) => `${newPorts[old]}`));
+    const newPorts = Object.fromEntries(free.map((port, at) => [cluster.ports[at], port]));
+    const moved = (options: object) =>
+      JSON.parse(JSON.stringify(options).replaceAll(/(?<=\.1:)\d+/g, (port) => newPorts[port]));
 
     const acknowledged: Record<string, number> = {};
     for (const sendOn of ["old", "new", undefined] as const) {
