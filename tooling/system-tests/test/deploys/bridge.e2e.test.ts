@@ -34,17 +34,19 @@ test("a database whose transports run in a worker thread moves to NATS with anot
   onTestFinished(async () => {
     await Promise.all(databases.map((db) => db.close({ timeoutMs: 0 })));
   });
-  await databases[0]?.sql`create table steps (step integer)`;
-
+  const counts: unknown[] = [];
   for (const step of [1, 2, 3]) {
     for (const at of [0, 1, 2]) {
       await databases[at]?.close();
-      databases[at] = await open(at, step);
-      await databases[at].node.ready();
-      await databases[at].sql`insert into steps values (${step})`;
+      const db = await open(at, step);
+      databases[at] = db;
+      await db.node.ready();
+      await db.sql`create table if not exists steps (step integer)`;
+      await db.sql`insert into steps values (${step})`;
+      counts.push(...(await db.sql`select count(*) as n from steps`));
     }
   }
-  expect(await databases[0]?.sql`select count(*) as n from steps`).toEqual([{ n: 9 }]);
+  expect(counts).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9].map((n) => ({ n })));
 });
 
 test.for(["old", "new"] as const)(
