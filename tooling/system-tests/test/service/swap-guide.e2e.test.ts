@@ -1,4 +1,4 @@
-// The swap of the transport with the flags of docs/operate/settings.md, with a secret.
+// Follows the flags in docs/operate/settings.md, after first skipping straight to the last step.
 
 import { randomBytes } from "node:crypto";
 import { NatsServer } from "@quorate/transport-nats/test-server";
@@ -7,7 +7,9 @@ import { Site, until } from "../../src/service/site.ts";
 
 const ids = ["n1", "n2", "n3"];
 
-test("a cluster with a secret moves to NATS and back", { timeout: 240_000 }, async () => {
+test("a node on the wrong transport is diagnosed, and flags then move the cluster", {
+  timeout: 240_000,
+}, async () => {
   const secret = randomBytes(32).toString("base64");
   vi.stubEnv("QUORATE_SECRET", secret);
   onTestFinished(() => void vi.unstubAllEnvs());
@@ -41,9 +43,13 @@ test("a cluster with a secret moves to NATS and back", { timeout: 240_000 }, asy
   expect(status + doctor).not.toMatch(/same codec|voters that are down/);
   expect(status + doctor + site.logs["n1"]).not.toMatch(/\brecover\b/);
 
-  for (const id of ["n2", "n3"]) await restart(id, nats);
+  const both = nats.replaceAll("--transport", "--new-transport");
+  for (const flags of [both, `${both} --send-on new`, nats]) {
+    vi.stubEnv("QUORATE_SECRET", flags === nats ? undefined : secret);
+    for (const id of ids) {
+      await restart(id, flags);
+      await site.quorate("members wait");
+    }
+  }
   expect(await site.quorate("counter add hits")).toBe("2\n");
-  vi.stubEnv("QUORATE_SECRET", secret);
-  for (const id of ids) await restart(id);
-  expect(await site.quorate("counter add hits")).toBe("3\n");
 });

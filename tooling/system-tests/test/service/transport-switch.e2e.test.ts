@@ -1,69 +1,60 @@
-// A cluster moves from one transport to another and back, node by node, under load, and loses
-// nothing.
-import { initTls } from "@quorate/cli/tls/internal";
-import { Ledger, others, proveReplicas, startCluster, Workload } from "@quorate/demo/fixtures";
-import { until } from "@quorate/demo/wait";
-import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+// A cluster changes its transport under load, with a readiness check after every restart.
+// transport-switch.deep.test.ts covers more combinations, and measures the pauses.
+
 import { NatsServer } from "@quorate/transport-nats/test-server";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, test } from "vitest";
+import { soon } from "../../src/service/instances.ts";
+import { Rollout, stepsOf } from "../../src/service/rollout.ts";
 
-const withinMs = 30_000;
+const timeout = 600_000;
+const tcp = { type: "tcp" };
 
-/** Returns the key `transport` of a node's configuration. */
-type TransportOf = (id: string) => object;
-
-const plain: TransportOf = () => ({ type: "tcp" });
-
-async function makeTls(nodes: readonly string[]): Promise<TransportOf> {
-  const directory = temporaryDirectory();
-  const made = await initTls({ directory, cluster: "demo", nodes, validDays: 1, renew: false });
-  return (id) => {
-    const { cert, key } = made.nodes.find((node) => node.id === id) ?? {};
-    return { type: "tcp", tls: { ca: made.ca, cert, key } };
-  };
-}
-
-async function startBroker(): Promise<TransportOf> {
-  const broker = await NatsServer.start();
-  onTestFinished(() => broker.close());
-  return () => ({ type: "nats", servers: [broker.url] });
-}
-
-test.each([
-  ["TLS", makeTls, '"msg":"certificateLoaded"'],
-  ["NATS", startBroker, '"transport":"nats"'],
-] as const)(
-  "a switch from plain TCP to %s and back, one node after the other, costs no acknowledged write",
-  async (_name, open, sign) => {
-    const { cluster, observer } = await startCluster();
-    const ids = cluster.members.map(({ id }) => id);
-    const other = await open(ids);
-    const ledger = new Ledger();
-    const workload = new Workload({
-      endpoints: cluster.urls,
-      ledger,
-      workers: 4,
-      writesPerSecond: 200,
-    });
-    const moreWrites = (count: number) => {
-      const target = ledger.acknowledged + count;
-      return until({ what: `${count} more writes`, withinMs }, () =>
-        ledger.acknowledged >= target ? true : undefined,
-      );
-    };
-    await moreWrites(50);
-    for (const transportOf of [other, plain]) {
-      const { id: first } = await observer.leader();
-      for (const id of [...others(cluster, first), first]) {
-        await cluster.kill(id, "SIGTERM");
-        cluster.configure(id, { transport: transportOf(id) });
-        const node = await cluster.start(id);
-        expect(node.output.includes(sign)).toBe(transportOf === other);
-        await moreWrites(50);
-      }
-      await observer.applied(ledger.lastIndex, ids);
-    }
-    await workload.stop(withinMs);
-    expect((await proveReplicas(cluster, ledger)).problems).toEqual([]);
+test.for(["members", "peers"] as const)(
+  "with %s, no call fails while a cluster moves from TCP to NATS and back",
+  { timeout },
+  async (naming) => {
+    await using broker = await NatsServer.start();
+    const nats = { type: "nats", servers: [broker.url] };
+    const rollout = await Rollout.start(naming);
+    for (const step of stepsOf(tcp, nats)) await rollout.roll(step);
+    expect(await rollout.transports()).toEqual(["nats", "nats", "nats"]);
+    for (const step of stepsOf(nats, tcp)) await rollout.roll(step);
+    expect(await rollout.transports()).toEqual(Array(3).fill(expect.stringMatching(/^tcp\S*$/)));
+    await rollout.verify();
+    expect(rollout.failures).toEqual([]);
   },
 );
+
+test("mistakes stop the rollout, and a killed leader loses nothing", { timeout }, async () => {
+  await using broker = await NatsServer.start();
+  const [listenOnBoth, sendOnNew] = stepsOf(tcp, { type: "nats", servers: [broker.url] });
+  const rollout = await Rollout.start("members");
+  const expectReason = (reason: RegExp) =>
+    soon(async () => {
+      expect(await rollout.readiness("n1")).toMatch(reason);
+      const { exitCode, output } = await rollout.quorate("members wait --timeout-ms 1000");
+      expect(output).toMatch(reason);
+      expect(exitCode).not.toBe(0);
+    });
+
+  await rollout.restart("n1", sendOnNew);
+  await expectReason(/out of step in a transport change/);
+  await soon(async () => {
+    const { output } = await rollout.quorate("doctor");
+    expect(output).toMatch(/^Cause .*out of step in a transport change/);
+    expect(output).not.toMatch(/\brecover\b/);
+  });
+
+  await broker.kill();
+  await rollout.restart("n1", listenOnBoth);
+  await expectReason(/isn't listening on both transports/);
+  await broker.restart();
+  await rollout.ready("n1");
+  expect(rollout.failures).toEqual([]);
+
+  await rollout.roll(listenOnBoth, ["n2", "n3"]);
+  await rollout.roll(sendOnNew, ["n1"]);
+  await rollout.killLeader();
+  await rollout.roll(sendOnNew, ["n2", "n3"]);
+  await rollout.verify();
+});
