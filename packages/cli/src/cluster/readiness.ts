@@ -25,19 +25,39 @@ export async function readinessObstacles(
   members: readonly ListedMember[],
   writes: Writes,
 ): Promise<readonly string[]> {
-  const reports = await collectReports(cli, cli.endpoints(), { confirm: true });
-  // A node from another cluster can have the same ID as a member.
-  const own = reports.filter((report) => foreignClusterOf(report, cli.clusterId) === undefined);
+  const own = await ownReports(cli);
   const leader = own.find(({ status }) => status?.role === "leader" && status.confirmsLeader);
   const describe = async (member: ListedMember): Promise<readonly string[]> => {
     const report = own.find(({ id }) => id === member.id);
     const reasons = await reasonsOf(cli, member, { report, leader: leader?.status, writes });
-    if (reasons.length === 0) return [];
-    const list = reasons.map((reason) => reason.replace(/\.$/, "")).join("; ");
-    return [`node "${member.id}" isn't ready: ${list}`];
+    return describeReasons(member.id, reasons);
   };
   const obstacles = await Promise.all(members.map(describe));
   return obstacles.flat();
+}
+
+/** Describes each of the members whose status says why it isn't ready. */
+export async function reportedObstacles(
+  cli: Cli,
+  members: readonly ListedMember[],
+): Promise<readonly string[]> {
+  if (members.length === 0) return [];
+  const own = await ownReports(cli);
+  return members.flatMap(({ id }) =>
+    describeReasons(id, own.find((report) => report.id === id)?.status?.notReadyReasons ?? []),
+  );
+}
+
+async function ownReports(cli: Cli): Promise<readonly NodeReport[]> {
+  const reports = await collectReports(cli, cli.endpoints(), { confirm: true });
+  // A node from another cluster can have the same ID as a member.
+  return reports.filter((report) => foreignClusterOf(report, cli.clusterId) === undefined);
+}
+
+function describeReasons(id: string, reasons: readonly string[]): readonly string[] {
+  if (reasons.length === 0) return [];
+  const list = reasons.map((reason) => reason.replace(/\.$/, "")).join("; ");
+  return [`node "${id}" isn't ready: ${list}`];
 }
 
 async function reasonsOf(
