@@ -125,6 +125,12 @@ test("a node isn't ready until it has reached its broker, and then stays ready",
   await ready(node);
 });
 
+test("a peer whose new transport is misconfigured stops the second step", async () => {
+  const { start, ready } = await startCluster("listen on both");
+  await ready(await start(3, "listen on both", () => memoryNetwork().listen(addressOf(3))));
+  await expect(ready(await start(1, "send on new"))).rejects.toThrow(/"n3".*same secret, broker/);
+});
+
 test("a node becomes ready while another member is down", async () => {
   const { fleet, nodes, start, ready } = await startCluster("listen on both");
   await fleet.crash([...nodes.values()].slice(2));

@@ -75,7 +75,9 @@ async function followStatus({ statuses, id, ending, minIndex }: Wait, caller: Wa
 export function notInPlace({ id, transportProblem }: NodeStatus): QuorateError {
   if (transportProblem !== undefined) {
     const message = `node "${id}" isn't ready: ${transportProblem}`;
-    const hint = "don't restart any other node until this one is ready";
+    const hint =
+      "fix this before you continue the change. If writes have already stopped, restart every " +
+      "node with just the transport that works, without waiting for it to be ready";
     return new QuorateError({ code: "QUORATE_MEMBER_BEHIND", message, hint });
   }
   return new QuorateError({

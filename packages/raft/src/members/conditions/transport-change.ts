@@ -17,7 +17,8 @@ const ROLL_CALL_MS = 3 * RETRY_MS;
 
 const HINT =
   "restart this node with its previous transport settings, and finish each step on every node " +
-  "before you start the next: listen on both, send on the new transport, then drop the old one";
+  "before you start the next: listen on both, send on the new transport, then drop the old one. " +
+  "If you already have, check that these nodes have the same secret, broker and subject prefix";
 
 /** When we first and last saw that a peer that isn't replying sends on another transport. */
 type Sighting = { readonly firstMs: number; readonly lastMs: number };
@@ -87,7 +88,7 @@ export class TransportChange {
     const { id } = raft.options;
     const problem =
       transport.isBridge === true
-        ? "only listens on the transport that this node doesn't send on"
+        ? "is running, but doesn't receive anything on the transport that this node sends on"
         : "sends on a transport that this node doesn't listen on";
     const subject = peers.length === 1 ? list(peers) : `each of ${list(peers)}`;
     const detail = `node "${id}" is out of step in a transport change: ${subject} ${problem}`;
