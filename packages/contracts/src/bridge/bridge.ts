@@ -107,27 +107,28 @@ export class Bridge implements Transport {
 
   setPeers(peers: PeerDirectory): void {
     // A node that has started sending through a broker stops advertising a `host:port` address.
-    const hasBrokerAddress = (peer: string) => peers.get(peer)?.includes("@") === true;
     const needsBroker = usesBroker(this.#other) && !usesBroker(this.#sender);
-    this.#behindBroker = new Set(needsBroker ? [...peers.keys()].filter(hasBrokerAddress) : []);
-    const hasBroker = usesBroker(this.#other) || usesBroker(this.#sender);
+    const withoutAddress = [...peers].filter(([, address]) => needsBroker && isOfBroker(address));
+    const before = this.#behindBroker;
+    this.#behindBroker = new Set(withoutAddress.map(([peer]) => peer));
     for (const transport of [this.#sender, this.#other]) {
       const directory = new Map<string, string | undefined>();
       for (const [peer, address] of peers) {
-        if (hasBroker && !usesBroker(transport) && hasBrokerAddress(peer)) continue;
+        if (this.#hasLeft(transport, address)) continue;
         directory.set(peer, address && this.#addressOn(transport, address));
       }
       transport.setPeers(directory);
     }
+    // Clear any failure that the node remembers from the peer's previous address.
+    for (const peer of this.#behindBroker) {
+      if (!before.has(peer)) this.#emit({ type: "peerConnected", peer });
+    }
   }
 
   send(message: Message): void {
-    const transport = this.#transportTo(message.to);
-    transport.send(message);
-    if (message.type !== "announcement") return;
+    this.#transportTo(message.to).send(message);
     // Only a peer that has dropped our transport too early will act on this. See `isBridge`.
-    const unused = transport === this.#sender ? this.#other : this.#sender;
-    unused.send({ ...message, data: new Uint8Array(0) });
+    if (message.type === "announcement") this.#other.send({ ...message, data: new Uint8Array(0) });
   }
 
   close(): Promise<void> {
@@ -175,6 +176,15 @@ export class Bridge implements Transport {
     return this.#behindBroker.has(peer) ? this.#other : this.#sender;
   }
 
+  /** Returns true if a peer's address shows that `transport` has no way to reach it. */
+  #hasLeft(transport: Transport, address: string | undefined): boolean {
+    const { old, newPorts } = this.#parts;
+    if (address === undefined || usesBroker(transport)) return false;
+    if (isOfBroker(address)) return usesBroker(this.#sender) || usesBroker(this.#other);
+    const { port = 0 } = parseHostPort(address) ?? {};
+    return transport === old && !(port in newPorts) && Object.values(newPorts).includes(port);
+  }
+
   #addressOn(transport: Transport, address: string): string {
     return transport === this.#parts.new ? withNewPort(address, this.#parts.newPorts) : address;
   }
@@ -215,6 +225,10 @@ function measuringCodec(sender: Transport, other: Transport): Codec | undefined 
 
 function limitOf({ maxMessageBytes, codec }: Transport): number {
   return Math.min(maxMessageBytes, codec?.maxBytes ?? maxMessageBytes);
+}
+
+function isOfBroker(address: string | undefined): boolean {
+  return address?.includes("@") === true;
 }
 
 function usesBroker({ discovery }: Transport): boolean {

@@ -8,7 +8,7 @@ import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { nats } from "@quorate/transport-nats";
 import { NatsServer } from "@quorate/transport-nats/test-server";
-import { bridgeTransports, locks, start } from "quorate";
+import { bridgeTransports, healthOf, locks, start } from "quorate";
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 
 const secret = Buffer.alloc(32, "a test's secret").toString("base64");
@@ -69,4 +69,35 @@ test("a secret is refused if neither transport would use it", async () => {
   await expect(start({ state: { locks: locks.state }, transport })).rejects.toThrow(
     "QUORATE_SECRET",
   );
+});
+
+test("a node with `peers` isn't ready if it skips sending on NATS", {
+  timeout: 120_000,
+}, async (context) => {
+  skipWithoutNatsServer(context);
+  await using broker = await NatsServer.start();
+  const directory = temporaryDirectory();
+  const peers = (await findFreePorts(3)).map((port) => `127.0.0.1:${port}`);
+  const open = async (at: number, sendOn?: "old" | "new") => {
+    const next = nats({ servers: broker.url });
+    const transport = sendOn ? bridgeTransports({ old: "tcp", new: next, sendOn }) : next;
+    const place = { data: join(directory, `${at}`), peers, listen: peers[at] };
+    const node = await start({ state: { locks: locks.state }, ...place, transport, onEvent() {} });
+    onTestFinished(() => node.close({ timeoutMs: 0 }));
+    return node;
+  };
+  const nodes = await Promise.all([open(0, "old"), open(1, "old"), open(2, "old")]);
+  await Promise.all(nodes.map((node) => node.ready()));
+  await nodes[0].close();
+
+  const early = await open(0);
+  const codesOf = (node: typeof early) => healthOf(node).conditions.map(({ code }) => code);
+  await expect
+    .poll(() => codesOf(early), { timeout: 60_000 })
+    .toContain("QUORATE_TRANSPORT_MISMATCH");
+  expect(early.raft.currentStatus().transportProblem).toContain("out of step");
+  await expect.poll(() => nodes.slice(1).flatMap(codesOf), { timeout: 60_000 }).toEqual([]);
+
+  await early.close();
+  await (await open(0, "new")).ready();
 });

@@ -20,7 +20,7 @@ const HINT =
   "before you start the next: listen on both, send on the new transport, then drop the old one. " +
   "If you already have, check that these nodes have the same secret, broker and subject prefix";
 
-/** When we first and last saw that a peer that isn't replying sends on another transport. */
+/** When we first and last saw that a peer sends on another transport. */
 type Sighting = { readonly firstMs: number; readonly lastMs: number };
 
 export class TransportChange {
@@ -51,8 +51,10 @@ export class TransportChange {
   reconcile(nowMs: number): boolean {
     const { raft, transport } = this.#loop;
     for (const [peer, { lastMs }] of this.#sightings) {
-      const isOver = this.#peers.isReplying(peer, nowMs) || !isRecent(lastMs, nowMs);
-      if (isOver) this.#sightings.delete(peer);
+      // It's normal for a bridge's peers to send on its other transport, as long as they hear it.
+      const isHeard = transport.isBridge === true && this.#peers.isReplying(peer, nowMs);
+      if (isHeard || !isRecent(lastMs, nowMs)) this.#sightings.delete(peer);
+      else this.#peers.get(peer)?.announcementTimer.poll(nowMs);
     }
     const lasting = [...this.#sightings]
       .filter(([, { firstMs, lastMs }]) => lastMs - firstMs >= RETRY_MS)
