@@ -28,6 +28,20 @@ describe("eviction", () => {
     expect(indexesInMemory(log)).toEqual(expected);
   });
 
+  test("copies each entry a few times at most while a long backlog is applied", () => {
+    const count = 10_000;
+    const log = new RaftLog(emptyState.log);
+    log.append(Array.from({ length: count }, (_, at) => entryOf(at + 1, 1)));
+    let copied = 0;
+    for (let applied = 10; applied <= count; applied += 10) {
+      const before = log.cached;
+      log.evict(applied, 0);
+      if (log.cached !== before) copied += log.cached.length;
+    }
+    expect(log.cached).toEqual([]);
+    expect(copied).toBeLessThan(8 * count);
+  });
+
   test("doesn't count truncated entries", () => {
     const log = logOfSix();
     log.truncateFrom(5);
