@@ -1,10 +1,11 @@
 // Counts a store's syncs among the system calls of a real process.
 
-import { mkdirSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { serialize } from "node:v8";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { describe, expect, test } from "vitest";
-import { sqliteLogStorage } from "../src/index.ts";
+import { sqliteLogStorage, sqliteSnapshotStore } from "../src/index.ts";
 import { copyOf } from "./copies.ts";
 import { command } from "./logs.ts";
 import { directoryName, traceScript } from "./system-calls.ts";
@@ -27,6 +28,27 @@ describe.runIf(process.platform === "linux")("flushes", () => {
     expect(alone).toBe(20 + 1);
     expect(others).toMatchObject({ "term and vote": 1, compaction: 1, reads: 0 });
     expect(together).toBe(1);
+  });
+
+  test("a snapshot's blocks share them", async () => {
+    const directory = temporaryDirectory();
+    const file = join(temporaryDirectory(), "snapshots");
+    const configuration = { voters: ["n1"], learners: [] };
+    const position = { clusterId: "c1", index: 1, term: 1, configuration };
+    // This fills 40 blocks, and part of another.
+    const content = Uint8Array.from({ length: 40 * 65_536 + 7 }, (_, at) => at % 251);
+    writeFileSync(file, serialize([{ position, content }]));
+    const calls = await traceScript("snapshots-script.ts", directory, file);
+    const lineAt = (line: string) =>
+      calls.findIndex((call) => call.type === "said" && call.line === line);
+    const writing = calls.slice(lineAt("call 1"), lineAt("done 1"));
+    const syncs = writing.filter((call) => call.type === "sync").length;
+    expect(syncs).toBeGreaterThan(0);
+    expect(syncs).toBeLessThan(10);
+    // Loading verifies the number and checksum of every block.
+    const store = sqliteSnapshotStore({ directory });
+    expect(await store.load()).toMatchObject({ sizeBytes: content.length });
+    await store.close();
   });
 
   test("the unsynced writes of a crashed process are synced before the next load reports them", async () => {
