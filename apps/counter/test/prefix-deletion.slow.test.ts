@@ -135,14 +135,14 @@ test("a full page of the longest keys fits into 300 kB of effects", async () => 
 });
 
 test("large registers are deleted in smaller pages, even when the state is full", async () => {
-  const stateLimits = { maxStateBytes: 1_300_000 };
+  const stateLimits = { maxStateBytes: 9_300_000 };
   const { node, remove, quorate, keysOf } = await start(others, { stateLimits });
   const set = (key: string) => node.call.registers.set({ key, value: "x".repeat(600_000) });
-  await Promise.all([set("a/1"), set("a/2")]);
+  for (let number = 10; number < 25; number += 1) await set(`a/${number}`);
   await expect(set("a/3")).rejects.toMatchObject({ code: "QUORATE_STATE_FULL" });
-  expect((await remove("registers?prefix=a/")).json).toMatchObject({ deleted: 1, next: "a/1" });
+  expect((await remove("registers?prefix=a/")).json).toMatchObject({ deleted: 13, next: "a/22" });
   await set("a/3");
-  expect(await quorate("register delete-prefix a/")).toMatchObject({ stdout: "2\n" });
+  expect(await quorate("register delete-prefix a/")).toMatchObject({ stdout: "3\n" });
   expect(await keysOf("registers")).toEqual(others);
 });
 

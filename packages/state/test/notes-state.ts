@@ -23,6 +23,7 @@ export const notes = defineState({
   queries: {
     all: (tables) => Object.fromEntries(tables.notes.entries()),
     page: (tables, request?: PageRequest) => tables.notes.page(request),
+    keys: (tables, request?: PageRequest) => tables.notes.keys(request),
     remainingMs: (tables, key: string) => tables.notes.remainingMs(key),
   },
 });

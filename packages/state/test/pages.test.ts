@@ -1,6 +1,7 @@
 // Pages of a table: their order and their bounds, with committed and with pending writes.
 import { expect, test, vi } from "vitest";
 import type { Page, PageRequest } from "../src/index.ts";
+import { Decoder } from "../src/data/decoder.ts";
 import { SortedKeys } from "../src/engine/sorted-keys.ts";
 import { Member } from "./member.ts";
 import { type Edit, manyKeys, notes } from "./notes-state.ts";
@@ -36,6 +37,16 @@ test.each([
 ])("the page %j has the keys %j and continues after %s", (request, keys, next) => {
   const member = memberAfter({ set: ["c", "b/2", "", "b", "a", "b/1"], value: "x" });
   expect(pageOf(member, request)).toEqual({ entries: keys.map((key) => [key, "x"]), next });
+  expect(member.read("notes.keys", request)).toEqual({ keys, next });
+});
+
+test("a page of keys doesn't decode any values", () => {
+  const member = memberAfter({ set: ["a", "b", "c"], value: "stored" });
+  using decode = vi.spyOn(Decoder.prototype, "data");
+  member.read("notes.keys", {});
+  expect(decode).not.toHaveReturnedWith("stored");
+  member.read("notes.page", {});
+  expect(decode).toHaveReturnedWith("stored");
 });
 
 test("pages list every key once and in order, while many writes are pending", () => {

@@ -85,11 +85,14 @@ export const registers = defineState({
       return write(all, change, revision);
     }),
     delete: checked(deleteInput, ({ registers: all }, { key, expected = "any" }) => {
-      const register = all.get(key);
       // Check for a missing register first, because RFC 9110 section 13.2.1 says to ignore
       // preconditions if the request would fail without them.
-      if (register === undefined) return rejection("QUORATE_NOT_FOUND");
-      if (!isExpected(register.revision, expected)) return unexpected(register);
+      if (!all.has(key)) return rejection("QUORATE_NOT_FOUND");
+      // The value may be large, so only read it if there's a condition to check.
+      if (expected !== "any") {
+        const register = all.get(key);
+        if (!isExpected(register?.revision, expected)) return unexpected(register);
+      }
       all.delete(key);
       return undefined;
     }),
