@@ -61,6 +61,11 @@ const MAX_SPARE_BYTES = 1024 * 1024 + CHUNK_BYTES;
 const MIN_FILL = 0.9;
 /** Limits how long one request can spend skipping over items for other tables. */
 const MAX_SCAN_BYTES = 512 * 1024;
+/**
+ * Every change takes time to process, however small it is. Without this overhead, a page of tiny
+ * changes would block the event loop for much longer than a page of large ones.
+ */
+const CHANGE_OVERHEAD_BYTES = 256;
 
 export class ChangeFeed {
   /** The revision of the most recent call that wrote anything, or 0 if there hasn't been one. */
@@ -224,9 +229,9 @@ export class ChangeFeed {
   }
 }
 
-/** Estimates how many bytes a change takes up in a page. */
+/** Returns how many bytes a change counts for in a page. */
 export function sizeOfChange({ key, value }: StoredChange): number {
-  return 32 + key.length + (value?.length ?? 0);
+  return CHANGE_OVERHEAD_BYTES + key.length + (value?.length ?? 0);
 }
 
 function readerOf({ bytes, start, end }: Chunk): Decoder {

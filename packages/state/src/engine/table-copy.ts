@@ -13,6 +13,8 @@ export type CopyPosition = { readonly nextKey: string; readonly revision: number
 export type CopyRequest = {
   /** The table's stored name. */
   readonly table: string;
+  /** Only copy keys that start with this prefix. */
+  readonly prefix?: string | undefined;
   /** The previous part's `next` value. Omit it for the first part. */
   readonly position?: CopyPosition | undefined;
   /**
@@ -39,10 +41,12 @@ export type CopyPart = {
  * previous part has already been trimmed from the feed.
  */
 export function copyPart({ store, feed }: CommittedTables, request: CopyRequest): CopyPart {
-  const { table, maxBytes, position = { nextKey: "", revision: feed.lastRevision } } = request;
+  const { table, prefix = "", maxBytes } = request;
+  const { position = { nextKey: prefix, revision: feed.lastRevision } } = request;
   const { nextKey } = position;
   const { items, revision } = feed.changesAfter({ table, revision: position.revision, maxBytes });
-  const writes = items.flatMap((item) => item.writes.filter(({ key }) => key < nextKey));
+  const isCopied = ({ key }: StoredChange) => key < nextKey && key.startsWith(prefix);
+  const writes = items.flatMap((item) => item.writes.filter(isCopied));
   // The store only has the latest version of each record, so we can only add records if the reader
   // is at exactly the same revision. The reader may be behind, or even ahead if it got its previous
   // part from another node.
@@ -50,6 +54,7 @@ export function copyPart({ store, feed }: CommittedTables, request: CopyRequest)
 
   let recordBytes = 0;
   for (const { key, value } of store.table(table).from(nextKey)) {
+    if (!key.startsWith(prefix)) break;
     if (recordBytes > 0 && recordBytes >= maxBytes) {
       return { writes, revision, next: { nextKey: key, revision } };
     }

@@ -6,15 +6,19 @@ import type { Clock } from "@quorate/contracts";
 
 /** A task that the queue runs one step at a time. */
 export type Job = {
-  /**
-   * Runs one step and returns its cost in milliseconds. If there's more work to do, the job must
-   * requeue itself.
-   */
-  step(): number;
+  /** Runs one step. If there's more work to do, the job must requeue itself. */
+  step(): StepCost;
 };
+
+export type StepCost = { readonly costMs: number; readonly deliveredBytes: number };
 
 /** Once a queue has used this much time in one event loop turn, it doesn't start any more steps. */
 const turnBudgetMs = 4;
+/**
+ * A turn also ends once it has delivered this much. A change feed's page is cheap to deliver, but a
+ * reader in this process decodes it in the same turn, after its cost has been measured.
+ */
+const MAX_TURN_BYTES = 400_000;
 /** The fraction of total time that a queue is allowed to use on average. */
 const timeShare = 0.25;
 /**
@@ -61,10 +65,13 @@ export class WorkQueue {
   #turn(): void {
     this.#cancelPause = undefined;
     this.#refill();
+    let turnBytes = 0;
     for (const job of this.#jobs) {
-      if (this.#budgetMs <= 0) break;
+      if (this.#budgetMs <= 0 || turnBytes >= MAX_TURN_BYTES) break;
       this.#jobs.delete(job);
-      this.#budgetMs -= job.step();
+      const { costMs, deliveredBytes } = job.step();
+      this.#budgetMs -= costMs;
+      turnBytes += deliveredBytes;
     }
     this.#budgetMs = Math.max(this.#budgetMs, turnBudgetMs - MAX_PAUSE_MS * timeShare);
     this.#refill();

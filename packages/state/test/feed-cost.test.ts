@@ -1,0 +1,120 @@
+// Counts the pages, bytes and event loop turns that change feeds use.
+
+import { VirtualClock } from "@quorate/memory";
+import { describe, expect, test } from "vitest";
+import type { Change, ChangesOptions, Data } from "../src/index.ts";
+import { ChangePages } from "../src/changes/change-pages.ts";
+import { followChanges, type StartWatch } from "../src/changes/follow.ts";
+import { changesPath, type PageRequest } from "../src/changes/page.ts";
+import { Watches } from "../src/watches/watches.ts";
+import { Member } from "./member.ts";
+import { notes } from "./notes-state.ts";
+
+const keysUnder = (prefix: string, count: number): string[] =>
+  Array.from({ length: count }, (_, at) => `${prefix}${10_000 + at}`);
+
+/** Serves the feed of a member's table, and records the size of every page. */
+function servedTable({ ignoresPrefix = false } = {}) {
+  const member = new Member({ notes });
+  const pages = new ChangePages(member.engine);
+  const pageSizes: number[] = [];
+  const watch: StartWatch = async function* ({ input }) {
+    const request = ignoresPrefix ? { ...(input as PageRequest), prefix: undefined } : input;
+    const chunk = pages.read(request, { clusterId: "c1" });
+    if (chunk === undefined) return;
+    pageSizes.push(chunk.bytes.length);
+    yield chunk;
+  };
+  return {
+    pageSizes,
+    set: (set: readonly string[], value: Data = 0) => member.call("notes.edit", { set, value }),
+    /** The feed ends once it has caught up. */
+    follow: (options: ChangesOptions = {}) => followChanges(watch, "notes.notes", options),
+  };
+}
+
+const keysIn = (items: readonly Change<Data>[]): string[] =>
+  items.flatMap(({ writes }) => writes.map(({ key }) => key));
+
+describe.each([false, true])("a feed with a prefix (node ignores it: %s)", (ignoresPrefix) => {
+  test("copies a few keys from a large table in one page", async () => {
+    const { set, follow, pageSizes } = servedTable({ ignoresPrefix });
+    set([...keysUnder("a/", 5000), "m", "m/", "m/1", "m0", ...keysUnder("z/", 5000)]);
+    expect(await Array.fromAsync(follow({ prefix: "m/" }))).toEqual([
+      { cursor: expect.any(String), writes: ["m/", "m/1"].map((key) => ({ key, value: 0 })) },
+    ]);
+    expect(pageSizes).toHaveLength(1);
+  });
+
+  test("includes matching writes that are made during the copy", async () => {
+    const { set, follow } = servedTable({ ignoresPrefix });
+    const matching = keysUnder("m/", 5000);
+    set([...matching, ...keysUnder("z/", 5000)]);
+    const feed = follow({ prefix: "m/" });
+    expect((await feed.next()).value).toMatchObject({ cursor: undefined });
+    set(["a", "m/0", "z"]);
+    const rest = await Array.fromAsync(feed);
+    expect(keysIn(rest).filter((key) => !matching.includes(key))).toEqual(["m/0"]);
+    expect(keysIn(rest).at(-1)).toBe(matching.at(-1));
+    expect(rest.map(({ cursor }) => cursor)).toEqual([undefined, expect.any(String)]);
+  });
+
+  test("advances its cursor past writes to other keys", async () => {
+    const { set, follow } = servedTable({ ignoresPrefix });
+    const [copy] = await Array.fromAsync(follow({ prefix: "m/" }));
+    set(["a"]);
+    set(["m/1", "z"]);
+    expect(await Array.fromAsync(follow({ prefix: "m/", after: copy?.cursor }))).toEqual([
+      { cursor: expect.any(String), writes: [] },
+      { cursor: expect.any(String), writes: [{ key: "m/1", value: 0 }] },
+    ]);
+  });
+});
+
+test("a node doesn't send the values of keys outside the prefix", async () => {
+  const { set, follow, pageSizes } = servedTable();
+  set(["a", "z"], "x".repeat(10_000));
+  const [copy] = await Array.fromAsync(follow({ prefix: "m/" }));
+  set(["a", "z"], "y".repeat(10_000));
+  await Array.fromAsync(follow({ prefix: "m/", after: copy?.cursor }));
+  expect(pageSizes.map((size) => size < 100)).toEqual([true, true]);
+});
+
+test.each([7, "\ud800"])("the prefix %j is rejected", (prefix) => {
+  expect(() => servedTable().follow({ prefix } as never)).toThrow(/prefix.*well-formed string/);
+});
+
+test("a reader that's 4 MB behind catches up in a few pages", async () => {
+  const { set, follow, pageSizes } = servedTable();
+  const [copy] = await Array.fromAsync(follow());
+  for (const key of keysUnder("k/", 1000)) set([key], "x".repeat(4000));
+  expect(await Array.fromAsync(follow({ after: copy?.cursor }))).toHaveLength(1000);
+  expect(pageSizes.length).toBeLessThanOrEqual(10);
+});
+
+test("a page of tiny records holds at most about 2,000 of them", async () => {
+  const { set, follow } = servedTable();
+  set(keysUnder("", 10_000));
+  const parts = await Array.fromAsync(follow());
+  expect(Math.max(...parts.map(({ writes }) => writes.length))).toBeLessThanOrEqual(2048);
+});
+
+test("100 readers get their large pages quickly, but only one in each turn", async () => {
+  const clock = new VirtualClock();
+  const bytes = new Uint8Array(512 * 1024);
+  const watches = new Watches({
+    clock,
+    query: () => ({ bytes }),
+    lastApplied: () => 1,
+    canRead: () => true,
+  });
+  const deliveryTimes: number[] = [];
+  const watcher = { onResult: () => void deliveryTimes.push(clock.now()), onError: () => {} };
+  for (let count = 0; count < 100; count += 1) {
+    watches.add({ path: changesPath, input: {} }, { ...watcher });
+  }
+  await clock.run(300);
+  expect(deliveryTimes).toHaveLength(100);
+  // After its first step, the watch moves to another queue, which takes its turn at the same time.
+  expect(new Set(deliveryTimes.slice(1)).size).toBe(99);
+});
