@@ -33,6 +33,12 @@ function servedTable({ ignoresPrefix = false } = {}) {
   };
 }
 
+async function collect(feed: AsyncIterable<Change<Data>>): Promise<Change<Data>[]> {
+  const items: Change<Data>[] = [];
+  for await (const item of feed) items.push(item);
+  return items;
+}
+
 const keysIn = (items: readonly Change<Data>[]): string[] =>
   items.flatMap(({ writes }) => writes.map(({ key }) => key));
 
@@ -40,7 +46,7 @@ describe.each([false, true])("a feed with a prefix (node ignores it: %s)", (igno
   test("copies a few keys from a large table in one page", async () => {
     const { set, follow, pageSizes } = servedTable({ ignoresPrefix });
     set([...keysUnder("a/", 5000), "m", "m/", "m/1", "m0", ...keysUnder("z/", 5000)]);
-    expect(await Array.fromAsync(follow({ prefix: "m/" }))).toEqual([
+    expect(await collect(follow({ prefix: "m/" }))).toEqual([
       { cursor: expect.any(String), writes: ["m/", "m/1"].map((key) => ({ key, value: 0 })) },
     ]);
     expect(pageSizes).toHaveLength(1);
@@ -53,18 +59,18 @@ describe.each([false, true])("a feed with a prefix (node ignores it: %s)", (igno
     const feed = follow({ prefix: "m/" });
     expect((await feed.next()).value).toMatchObject({ cursor: undefined });
     set(["a", "m/0", "z"]);
-    const rest = await Array.fromAsync(feed);
+    const rest = await collect(feed);
     expect(keysIn(rest).filter((key) => !matching.includes(key))).toEqual(["m/0"]);
     expect(keysIn(rest).at(-1)).toBe(matching.at(-1));
-    expect(rest.map(({ cursor }) => cursor)).toEqual([undefined, expect.any(String)]);
+    expect(rest.filter(({ cursor }) => cursor !== undefined)).toEqual([rest.at(-1)]);
   });
 
   test("advances its cursor past writes to other keys", async () => {
     const { set, follow } = servedTable({ ignoresPrefix });
-    const [copy] = await Array.fromAsync(follow({ prefix: "m/" }));
+    const [copy] = await collect(follow({ prefix: "m/" }));
     set(["a"]);
     set(["m/1", "z"]);
-    expect(await Array.fromAsync(follow({ prefix: "m/", after: copy?.cursor }))).toEqual([
+    expect(await collect(follow({ prefix: "m/", after: copy?.cursor }))).toEqual([
       { cursor: expect.any(String), writes: [] },
       { cursor: expect.any(String), writes: [{ key: "m/1", value: 0 }] },
     ]);
@@ -74,9 +80,9 @@ describe.each([false, true])("a feed with a prefix (node ignores it: %s)", (igno
 test("a node doesn't send the values of keys outside the prefix", async () => {
   const { set, follow, pageSizes } = servedTable();
   set(["a", "z"], "x".repeat(10_000));
-  const [copy] = await Array.fromAsync(follow({ prefix: "m/" }));
+  const [copy] = await collect(follow({ prefix: "m/" }));
   set(["a", "z"], "y".repeat(10_000));
-  await Array.fromAsync(follow({ prefix: "m/", after: copy?.cursor }));
+  await collect(follow({ prefix: "m/", after: copy?.cursor }));
   expect(pageSizes.map((size) => size < 100)).toEqual([true, true]);
 });
 
@@ -86,17 +92,17 @@ test.each([7, "\ud800"])("the prefix %j is rejected", (prefix) => {
 
 test("a reader that's 4 MB behind catches up in a few pages", async () => {
   const { set, follow, pageSizes } = servedTable();
-  const [copy] = await Array.fromAsync(follow());
+  const [copy] = await collect(follow());
   for (const key of keysUnder("k/", 1000)) set([key], "x".repeat(4000));
-  expect(await Array.fromAsync(follow({ after: copy?.cursor }))).toHaveLength(1000);
+  expect(await collect(follow({ after: copy?.cursor }))).toHaveLength(1000);
   expect(pageSizes.length).toBeLessThanOrEqual(10);
 });
 
-test("a page of tiny records holds at most about 2,000 of them", async () => {
+test("a copy of tiny records has parts of at most about 1,000 of them", async () => {
   const { set, follow } = servedTable();
-  set(keysUnder("", 10_000));
-  const parts = await Array.fromAsync(follow());
-  expect(Math.max(...parts.map(({ writes }) => writes.length))).toBeLessThanOrEqual(2048);
+  set(keysUnder("", 5000));
+  const parts = await collect(follow());
+  expect(Math.max(...parts.map(({ writes }) => writes.length))).toBeLessThanOrEqual(1024);
 });
 
 test("100 readers get their large pages quickly, but only one in each turn", async () => {

@@ -17,11 +17,10 @@ export type CopyRequest = {
   readonly prefix?: string | undefined;
   /** The previous part's `next` value. Omit it for the first part. */
   readonly position?: CopyPosition | undefined;
-  /**
-   * The approximate size limit for a part's new records, and separately for its updates to keys
-   * that were already copied.
-   */
+  /** The approximate size limit for a part's new records. */
   readonly maxBytes: number;
+  /** The same for its updates to keys that were already copied. Defaults to `maxBytes`. */
+  readonly maxUpdateBytes?: number;
 };
 
 export type CopyPart = {
@@ -41,10 +40,11 @@ export type CopyPart = {
  * previous part has already been trimmed from the feed.
  */
 export function copyPart({ store, feed }: CommittedTables, request: CopyRequest): CopyPart {
-  const { table, prefix = "", maxBytes } = request;
+  const { table, prefix = "", maxBytes, maxUpdateBytes = maxBytes } = request;
   const { position = { nextKey: prefix, revision: feed.lastRevision } } = request;
   const { nextKey } = position;
-  const { items, revision } = feed.changesAfter({ table, revision: position.revision, maxBytes });
+  const updates = { table, revision: position.revision, maxBytes: maxUpdateBytes };
+  const { items, revision } = feed.changesAfter(updates);
   const isCopied = ({ key }: StoredChange) => key < nextKey && key.startsWith(prefix);
   const writes = items.flatMap((item) => item.writes.filter(isCopied));
   // The store only has the latest version of each record, so we can only add records if the reader

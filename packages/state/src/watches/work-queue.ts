@@ -18,7 +18,7 @@ const turnBudgetMs = 4;
  * A turn also ends once it has delivered this much. A change feed's page is cheap to deliver, but a
  * reader in this process decodes it in the same turn, after its cost has been measured.
  */
-const MAX_TURN_BYTES = 400_000;
+const MAX_TURN_BYTES = 250_000;
 /** The fraction of total time that a queue is allowed to use on average. */
 const timeShare = 0.25;
 /**
