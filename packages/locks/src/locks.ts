@@ -414,6 +414,9 @@ export class Locks {
     const { acquire } = this.#parts.caller.call.locks;
     const input = { ...lease.claim, waits };
     const retryForMs = waits ? Number.POSITIVE_INFINITY : TRY_RETRY_MS;
+    if (waits) {
+      lease.waitBehindOverflow();
+    }
     const granting = lease.obtain((options) => acquire(input, options), retryForMs);
     const { token } = await granting.finally(unlink).catch(rethrowAtCaller);
     if (token === undefined) return undefined;

@@ -1,7 +1,7 @@
 // The rules of the state without a cluster: tokens, bounds, and use from other definitions.
 
 import { defineState, localState, table } from "@quorate/state";
-import { expect, expectTypeOf, test } from "vitest";
+import { expect, expectTypeOf, test, vi } from "vitest";
 import { locks } from "../src/index.ts";
 import { definition } from "../src/state/definition.ts";
 
@@ -221,4 +221,24 @@ test("no command or query accepts a field that it doesn't declare", async () => 
   ]);
   const rejected = { reason: { message: expect.stringContaining('field name "decoy"') } };
   expect(attempts).toMatchObject(attempts.map(() => rejected));
+});
+
+test("releasing a lock reads only the front of its queue", async () => {
+  const counting = defineState({
+    ...definition,
+    adminCommands: [],
+    commands: {
+      release(tables, id: string, context) {
+        const page = vi.spyOn(tables.lockClaims, "page");
+        definition.commands.release(tables, { name: "x", id }, context);
+        return page.mock.results.flatMap(({ value }) => value.entries).length;
+      },
+    },
+  });
+  const { call, read } = localState({ locks: definition, counting }, { now: () => 0 });
+  for (const id of numbers(256)) {
+    await call.locks.acquire({ ...claim, id: String(id), ttlMs: 10_000 });
+  }
+  expect(await call.counting.release("1")).toBe(4);
+  expect((await read.locks.get("x"))?.waiting).toHaveLength(254);
 });

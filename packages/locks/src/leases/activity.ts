@@ -5,6 +5,7 @@
 
 import { type Clock, isQuorateError, QuorateError } from "@quorate/contracts";
 import type { InternalCaller } from "../caller.ts";
+import { Overflow } from "./overflow.ts";
 
 /** The subset of `Lease` that `Activity` needs. */
 type TrackedLease = {
@@ -54,6 +55,8 @@ export function activityOf(caller: InternalCaller, clock: Clock): Activity {
 
 /** Tracks the active leases and runs that belong to a node, client or `Locks` instance. */
 export class Activity {
+  /** Shared by all the activities of a node or client. */
+  readonly overflow: Overflow;
   readonly #clock: Clock;
   /**
    * If this activity belongs to a `Locks` instance, the parent is the node's or client's activity.
@@ -69,6 +72,7 @@ export class Activity {
   constructor(clock: Clock, parent?: Activity) {
     this.#clock = clock;
     this.#parent = parent;
+    this.overflow = parent?.overflow ?? new Overflow();
   }
 
   /** Aborts when this activity stops starting new runs. */

@@ -9,7 +9,7 @@ import { afterPossibleEffect, inEmptyContext, isTemporary } from "@quorate/contr
 import type { CallOptions, InternalCaller } from "../caller.ts";
 import { waitingTtlMs } from "../state/claims.ts";
 import type { ClaimInput } from "../state/inputs.ts";
-import type { Grant, WatchedClaim } from "../state/queue.ts";
+import type { FullQueue, Grant, WatchedClaim } from "../state/queue.ts";
 import type { Activity } from "./activity.ts";
 
 /** Sends a single call to the cluster. */
@@ -58,7 +58,7 @@ export class Lease {
    */
   #leftMs: (() => number) | undefined;
   #cancelExpiry = (): void => {};
-  /** Wakes the lease early if it's sleeping in `#pause`. */
+  /** Wakes the lease early if it's sleeping. */
   #wake = (): void => {};
   /**
    * True if the next call should be sent without pausing first, usually because the watch has
@@ -76,6 +76,8 @@ export class Lease {
    * state.
    */
   #callsInDoubt = 0;
+  /** True if the lease ended while it had no place in the queue, so there's nothing to release. */
+  #endedWithoutClaim = false;
   /** The `waitMs` option, and the corresponding deadline on the monotonic clock. */
   #waitLimit: { readonly waitMs: number; readonly untilMs: number } | undefined;
   #released: Promise<void> | undefined;
@@ -119,7 +121,10 @@ export class Lease {
   end(code: string, reason: string, cause: unknown = this.#lastError): void {
     if (this.#hasEnded) return;
     this.#hasEnded = true;
-    this.#parts.activity.deleteLease(this);
+    const { activity } = this.#parts;
+    this.#endedWithoutClaim = activity.overflow.has(this) && this.#callsInDoubt === 0;
+    activity.overflow.delete(this);
+    activity.deleteLease(this);
     this.#cancelExpiry();
     this.#stopWatching();
     this.#wake();
@@ -141,7 +146,7 @@ export class Lease {
     this.end("QUORATE_LOCK_LOST", "released");
     const { caller, activity } = this.#parts;
     const { name, id } = this.claim;
-    if (this.#released === undefined && !caller.signal.aborted) {
+    if (this.#released === undefined && !caller.signal.aborted && !this.#endedWithoutClaim) {
       this.#released = caller.call.locks.release({ name, id }).catch(() => {});
       activity.addRelease(this.#released);
     }
@@ -157,6 +162,14 @@ export class Lease {
     const giveUpMs = clock.now() + Math.max(waitMs, MIN_RESPONSE_MS);
     // Once the lock is granted, this timer is replaced by the expiry timer.
     this.#cancelExpiry = clock.schedule(giveUpMs, () => this.#giveUp());
+  }
+
+  /** Stops this lease from overtaking earlier ones that have found the lock's queue full. */
+  waitBehindOverflow(): void {
+    const { overflow } = this.#parts.activity;
+    if (!this.#hasEnded && overflow.hasWaiters(this.claim.name)) {
+      overflow.add(this);
+    }
   }
 
   /**
@@ -188,11 +201,16 @@ export class Lease {
    * received the call after that, so the claim can't expire before the countdown reaches zero.
    */
   async send<T>(request: Send<T>, retryForMs = Number.POSITIVE_INFINITY) {
-    const { clock, maxClockDrift } = this.#parts;
+    const { activity, clock, maxClockDrift } = this.#parts;
     const { signal, claim } = this;
     const giveUpMs = clock.now() + retryForMs;
     let pauseMs = MIN_PAUSE_MS;
     for (;;) {
+      while (activity.overflow.isBehindAnother(this)) {
+        await new Promise<void>((resolve) => {
+          this.#wake = resolve;
+        });
+      }
       signal.throwIfAborted();
       this.#isCallDue = false;
       const leftMs = countdown(clock, claim.ttlMs * (1 - maxClockDrift));
@@ -201,6 +219,7 @@ export class Lease {
         const result = await request({ signal });
         this.#callsInDoubt = 0;
         this.#lastError = undefined;
+        activity.overflow.delete(this);
         signal.throwIfAborted();
         return { result, leftMs };
       } catch (error) {
@@ -211,8 +230,24 @@ export class Lease {
         }
         this.#lastError = error;
       }
-      await this.#pause(pauseMs);
+      await this.#pauseAfterError(pauseMs);
       pauseMs = Math.min(2 * pauseMs, claim.ttlMs / 20, MAX_PAUSE_MS);
+    }
+  }
+
+  /** Sleeps for `ms`, or if the lock's queue is full, until it's likely to have room. */
+  async #pauseAfterError(ms: number): Promise<void> {
+    const { overflow } = this.#parts.activity;
+    const { maxClaims, watchKey } = fullQueueOf(this.#lastError);
+    if (maxClaims !== undefined && !this.#hasEnded) {
+      overflow.add(this);
+    }
+    if (overflow.isBehindAnother(this)) {
+      this.#stopWatching();
+    } else if (watchKey === undefined) {
+      await this.#pause(ms);
+    } else {
+      await this.#waitForTurn(Number.POSITIVE_INFINITY, watchKey);
     }
   }
 
@@ -368,6 +403,12 @@ export class Lease {
     await promise;
     cancelTimer();
   }
+}
+
+/** Returns the details of a full queue's rejection. They're missing from any other error. */
+function fullQueueOf(error: unknown): Partial<FullQueue> {
+  if (!isQuorateError(error) || error.code !== "QUORATE_BUSY") return {};
+  return Object(error.details["rejection"]);
 }
 
 /**

@@ -33,6 +33,8 @@ type Readable = ReadableTables<typeof claimTables>;
 type Writable = WritableTables<typeof claimTables>;
 
 const POSITION_DIGITS = 16;
+const FIRST_PAGE_CLAIMS = 4;
+const PAGE_CLAIMS = 32;
 const MAX_WAITING_TTL_MS = 10_000;
 /**
  * Added to every TTL. `elapsedMs` is rounded down, so a claim could otherwise expire up to 1 ms
@@ -56,14 +58,20 @@ export function firstClaim({ lockClaims }: Readable, name: string): StoredClaim 
 
 /**
  * Returns a lock's claims in arrival order, including expired ones that the leader hasn't deleted
- * yet.
+ * yet. If one of them has the ID `lastId`, the claims behind it are left out.
  */
-export function queueOf({ lockClaims }: Readable, name: string): StoredClaim[] {
+export function queueOf({ lockClaims }: Readable, name: string, lastId?: string): StoredClaim[] {
+  const prefix = prefixOf(name);
   const queue: StoredClaim[] = [];
   let after: string | undefined;
   do {
-    const page = lockClaims.page({ prefix: prefixOf(name), after });
-    queue.push(...page.entries.map(([key, claim]) => ({ key, claim })));
+    // Start with a small page, because most searches are for the holder.
+    const limit = after === undefined ? FIRST_PAGE_CLAIMS : PAGE_CLAIMS;
+    const page = lockClaims.page({ prefix, after, limit });
+    for (const [key, claim] of page.entries) {
+      queue.push({ key, claim });
+      if (claim.id === lastId) return queue;
+    }
     after = page.next;
   } while (after !== undefined);
   return queue;

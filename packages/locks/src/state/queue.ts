@@ -41,6 +41,17 @@ export type Grant = {
  */
 export type WatchedClaim = { readonly key: string; readonly token?: number | undefined };
 
+/** The details attached to the `QUORATE_BUSY` rejection for a queue that has no room. */
+export type FullQueue = {
+  readonly maxClaims: number;
+  /**
+   * The key of the claim in the middle of the queue, which the caller watches instead of polling.
+   * By the time that claim has had its turn, there's room for many callers, and the claims behind
+   * it keep the lock in use while they join.
+   */
+  readonly watchKey: string | undefined;
+};
+
 export type AcquireInput = ClaimInput & { readonly waits: boolean };
 export type HeldLock = { readonly name: string; readonly token: number };
 export type RevokeInput = { readonly name: string; readonly immediately?: boolean };
@@ -71,7 +82,7 @@ export function acquire(tables: Writable, input: AcquireInput, context: Context)
     return { token, watchKey: key };
   }
   if (!input.waits) return {};
-  const queue = queueOf(tables, input.name);
+  const queue = queueOf(tables, input.name, input.id);
   const waiter = queue.find(({ claim }) => claim.id === input.id) ?? newClaim(input, queue);
   if (!waiter.claim.isRevoked) {
     storeWaiting(tables, waiter);
@@ -101,7 +112,7 @@ export function check(tables: Writable, lock: HeldLock): void {
 
 /** Removes a claim, whether it holds the lock or is still waiting for it. */
 export function release(tables: Writable, { name, id }: ClaimName): void {
-  const stored = queueOf(tables, name).find(({ claim }) => claim.id === id);
+  const stored = queueOf(tables, name, id).find(({ claim }) => claim.id === id);
   if (stored === undefined) return;
   tables.lockClaims.delete(stored.key);
 }
@@ -158,7 +169,10 @@ function holderWith(tables: Writable, { name, token }: HeldLock): StoredClaim | 
 }
 
 function newClaim(input: ClaimInput, queue: readonly StoredClaim[]): StoredClaim {
-  if (queue.length >= MAX_CLAIMS) throw rejection("QUORATE_BUSY", { maxClaims: MAX_CLAIMS });
+  if (queue.length >= MAX_CLAIMS) {
+    const details: FullQueue = { maxClaims: MAX_CLAIMS, watchKey: queue[MAX_CLAIMS / 2]?.key };
+    throw rejection("QUORATE_BUSY", details);
+  }
   const { name, id, owner, ttlMs } = input;
   return { key: nextKey(name, queue), claim: { id, owner, ttlMs, isRevoked: false } };
 }
