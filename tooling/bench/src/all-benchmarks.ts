@@ -35,6 +35,7 @@ export async function loadBenchmarks({
       ...file.portBenchmarks(),
     ]),
     import("./benchmarks/library.ts").then((file) => file.libraryBenchmarks()),
+    import("./benchmarks/catch-up.ts").then((file) => file.catchUpBenchmarks()),
     import("./benchmarks/key-value.ts").then((file) => [file.keyValueBenchmark()]),
     import("./benchmarks/large-state.ts").then((file) => [file.largeStateBenchmark(keys)]),
     import("./benchmarks/sqlite.ts").then((file) => file.sqliteBenchmarks()),
@@ -50,7 +51,10 @@ export async function loadBenchmarks({
     import("./benchmarks/witness.ts").then((file) => file.witnessBenchmarks()),
     import("./benchmarks/takeover.ts").then((file) => file.takeoverBenchmarks()),
     import("./benchmarks/service.ts").then((file) => file.serviceBenchmarks()),
+    import("./benchmarks/feeds.ts").then((file) => file.feedBenchmarks()),
+    import("./benchmarks/prefix-deletes.ts").then((file) => file.prefixDeleteBenchmarks()),
     import("./benchmarks/locks.ts").then((file) => file.lockBenchmarks),
+    import("./benchmarks/lock-waiters.ts").then((file) => file.lockWaiterBenchmarks()),
     import("./benchmarks/deploys.ts").then((file) => [file.deployBenchmark]),
     import("./benchmarks/soak.ts").then((file) => [file.soakBenchmark()]),
   ]);

@@ -22,7 +22,7 @@ const readmeRows = [
   "Linearizable queries, 1 in flight",
   "Durable writes, 256 in flight on 4 connections",
   "Writes vs. Redis, 4 connections",
-  "Web workload, 48 clients",
+  "Web workload, 48 clients, lease",
   "Inserts, 1 client on the leader",
   "Interactive TPC-B, 12 clients",
 ];

@@ -188,17 +188,19 @@ const keyRows: readonly Row[] = [
 ];
 
 const sqlRows: readonly Row[] = [
-  besidePostgres("Page loads (30 reads each), 1 client per node", "page-3"),
-  besidePostgres("p50 page load time, quiet follower", "page-quiet"),
-  besidePostgres("Web workload, 48 clients", "web-48"),
+  ...defaultAndLease(besidePostgres("Page loads (30 reads each), 1 client per node", "page-3")),
+  ...defaultAndLease(besidePostgres("p50 page load time, quiet follower", "page-quiet")),
+  ...defaultAndLease(besidePostgres("Web workload, 48 clients", "web-48")),
   besidePostgres("Web workload with stale reads, 48 clients", "web-stale"),
-  besidePostgres("Web workload, 3 clients", "web-3"),
-  besidePostgres("Reads, 1 client on the leader", "read-leader"),
-  besidePostgres("Reads, 1 client on a follower", "read-follower"),
+  ...defaultAndLease(besidePostgres("Web workload, 3 clients", "web-3")),
+  ...defaultAndLease(besidePostgres("Reads, 1 client on the leader", "read-leader")),
+  ...defaultAndLease(besidePostgres("Reads, 1 client on a follower", "read-follower")),
   besidePostgres("Inserts, 48 clients", "insert-48"),
   besidePostgres("Inserts, 1 client on the leader", "insert-leader"),
   besidePostgres("Inserts, 1 client on a follower", "insert-follower"),
-  besidePostgres("Inserts, 1 client with concurrent readers", "insert-beside-readers"),
+  ...defaultAndLease(
+    besidePostgres("Inserts, 1 client with concurrent readers", "insert-beside-readers"),
+  ),
   besidePostgres("Batched TPC-B, 12 clients", "tpcb-batch"),
   besidePostgres("Interactive TPC-B, 12 clients", "tpcb-12"),
   besidePostgres("Interactive TPC-B, 1 client on a follower", "tpcb-follower"),
@@ -209,36 +211,42 @@ const sqlRows: readonly Row[] = [
     against: ["PostgreSQL", "insert-leader-postgres-p50"],
   },
   besidePostgres("p50 insert latency, light load", "paced"),
-  {
+  ...defaultAndLease({
     title: "Web workload vs. plain SQLite, 48 clients",
     of: "web-48",
     against: ["plain SQLite", "web-48-plain"],
-  },
+  }),
   {
     title: "Inserts vs. plain SQLite, 1 client",
     of: "insert-leader",
     against: ["plain SQLite", "insert-leader-plain"],
   },
-  {
+  ...defaultAndLease({
     title: "Read-only page loads vs. plain SQLite, single node",
     of: "alone",
     against: ["plain SQLite", "alone-plain"],
-  },
-  { title: "Slowest write with a frozen follower (worst run)", of: "paused", by: max },
+  }),
+  { title: "Slowest write with a frozen follower (worst run), lease", of: "paused-lease", by: max },
 ];
 
 const driverRows: readonly Row[] = [
-  driverBesidePostgres("Driver: page loads (30 reads each), 1 client per node", "page-3"),
-  driverBesidePostgres("Driver: p50 page load time, quiet follower", "page-quiet"),
-  driverBesidePostgres(
-    "Driver: inserts, 1 client with concurrent readers",
-    "insert-beside-readers",
+  ...defaultAndLease(
+    driverBesidePostgres("Driver: page loads (30 reads each), 1 client per node", "page-3"),
   ),
-  {
+  ...defaultAndLease(
+    driverBesidePostgres("Driver: p50 page load time, quiet follower", "page-quiet"),
+  ),
+  ...defaultAndLease(
+    driverBesidePostgres(
+      "Driver: inserts, 1 client with concurrent readers",
+      "insert-beside-readers",
+    ),
+  ),
+  ...defaultAndLease({
     title: "Driver: read-only page loads, single node",
     of: "alone-driver",
     against: ["plain SQLite", "alone-plain"],
-  },
+  }),
   {
     title: "Driver: 10,000-row import on the leader",
     of: "import-leader",
@@ -256,8 +264,8 @@ export const sections = [
   { heading: "Raft library", prefix: "library", rows: libraryRows },
   { heading: "Proposals with other adapters", prefix: "library", rows: adapterRows },
   { heading: "Key-value storage", prefix: "service", rows: keyRows },
-  { heading: "SQL with `lease` reads", prefix: "sqlite", rows: sqlRows },
-  { heading: "better-sqlite3 driver with `lease` reads", prefix: "sqlite", rows: driverRows },
+  { heading: "SQL", prefix: "sqlite", rows: sqlRows },
+  { heading: "better-sqlite3 driver", prefix: "sqlite", rows: driverRows },
 ] as const;
 
 /** Returns true if a baseline is a competing system, rather than another Quorate configuration. */
@@ -310,6 +318,11 @@ function besideHashicorp(title: string, of: string): Row {
 function defaultAndTuned(title: string, of: string): readonly Row[] {
   const row = besideHashicorp(title, of);
   return [row, { ...row, title: `${title}, tuned heap`, of: `${of}-tuned` }];
+}
+
+/** Compares both the default consistency and `lease` with the same baseline samples. */
+function defaultAndLease(row: Row): readonly Row[] {
+  return [row, { ...row, title: `${row.title}, lease`, of: `${row.of}-lease` }];
 }
 
 function besidePostgres(title: string, of: string): Row {

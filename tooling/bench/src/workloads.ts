@@ -2,7 +2,7 @@
 import { setTimeout as delay } from "node:timers/promises";
 import { acrossSnapshot, PATIENCE } from "./across-snapshot.ts";
 import { closedLoop, type Load, openLoop, sampleOf, type Sequence } from "./load.ts";
-import { type Sample, SAMPLE_LENGTH, type Sampler } from "./measure.ts";
+import { MIN_PUBLISHED_MS, type Sample, SAMPLE_LENGTH, type Sampler } from "./measure.ts";
 import type { NativeClient, Plan } from "./native-load.ts";
 import { highestPeakMiB, ownCpuMs } from "./processes.ts";
 import type { Deployment, Member, Store } from "./systems/system.ts";
@@ -27,6 +27,11 @@ export function warmUpWrites(sampleMs: number): Sequence {
  */
 export function coldWrites(sampleMs: number): Sequence {
   return { count: Math.min(500, Math.ceil(2.5 * sampleMs)) };
+}
+
+/** Returns `count`, or a proportionally smaller number in a trial run. */
+export function scaledCount(count: number, sampleMs: number): number {
+  return Math.min(count, Math.ceil((count * sampleMs) / MIN_PUBLISHED_MS));
 }
 
 /** Returns how many rows each import inserts. The count is only reduced in trial runs. */

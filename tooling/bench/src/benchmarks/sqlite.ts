@@ -1,14 +1,17 @@
 // Compares replicated SQLite with plain SQLite and with PostgreSQL using synchronous standbys. All
 // the systems stay running and take turns under load. Their data is audited at the end, and no
 // results are reported if the audit fails.
+//
+// Reads use the default consistency, except in the rows whose names end with `-lease`.
 import { latencyOf } from "../load.ts";
 import { type Benchmark, type Sample, SAMPLE_LENGTH } from "../measure.ts";
 import type { Engine } from "../sql/application.ts";
 import { type Calls, Installation } from "../sql/installation.ts";
+import type { ReadOptions } from "../sql/shop.ts";
 import { coldWrites, warmUpWrites } from "../workloads.ts";
 
 type Row = Pick<Benchmark, "group" | "name" | "unit">;
-type Open = (engine: Engine["name"]) => Benchmark["open"];
+type Open = (engine: Engine["name"], reads?: ReadOptions) => Benchmark["open"];
 type Measure = (installation: Installation, sampleMs: number) => Promise<number | Sample>;
 
 interface Workload extends Calls {
@@ -23,6 +26,10 @@ interface Setup {
   /** Whether to warm up each system with sequential writes before its first sample. */
   readonly warmsWrites?: boolean;
 }
+
+const lease: ReadOptions = { consistency: "lease" };
+/** The operations whose reads depend on the consistency level. */
+const consistentReads: ReadonlySet<Calls["operation"]> = new Set(["page", "read", "web"]);
 
 const loads: Readonly<Record<string, Workload>> = {
   "page-3": { operation: "page", callers: 3, at: "all", also: "driver" },
@@ -72,10 +79,13 @@ function onWarmSystems(): readonly Benchmark[] {
     const row = { group: "sqlite", name: `sqlite-${load}`, unit };
     const open = whenWarm((system, sampleMs) => system.measure(calls, sampleMs));
     const plain = { ...row, name: `${row.name}-plain`, comparedTo: row.name, open: open("plain") };
+    const { operation } = calls.beside ?? calls;
+    const leased = leaseBeside("postgres", row, open);
     return [
       ...(calls.also === "plain" ? [plain] : []),
       ...beside("postgres", row, open),
-      ...(calls.also === "driver" ? [driverBeside("postgres", row, open)] : []),
+      ...(consistentReads.has(operation) ? [leased] : []),
+      ...(calls.also === "driver" ? driverBeside("postgres", row, open) : []),
     ];
   });
   const quietRow = { group: "sqlite", name: "sqlite-page-quiet", unit: "ms" };
@@ -86,7 +96,8 @@ function onWarmSystems(): readonly Benchmark[] {
   return [
     ...rates,
     ...beside("postgres", quietRow, quiet),
-    driverBeside("postgres", quietRow, quiet),
+    leaseBeside("postgres", quietRow, quiet),
+    ...driverBeside("postgres", quietRow, quiet),
     ...beside("postgres", { group: "sqlite", name: "sqlite-paced", unit: "ms" }, paced),
   ];
 }
@@ -95,7 +106,11 @@ function onOneNode(): readonly Benchmark[] {
   const row = { group: "sqlite-alone", name: "sqlite-alone", unit: "pages/s" };
   const alone = sharingSystems({ nodes: 1 });
   const open = alone((system, sampleMs) => system.measure(views, sampleMs));
-  return [...beside("plain", row, open), driverBeside("plain", row, open)];
+  return [
+    ...beside("plain", row, open),
+    leaseBeside("plain", row, open),
+    ...driverBeside("plain", row, open),
+  ];
 }
 
 /**
@@ -122,7 +137,12 @@ function pausedFollower(): Benchmark {
   const open = sharingSystems({})((system, sampleMs) =>
     system.longestWithPausedFollower(writesBesideViews, SAMPLE_LENGTH * sampleMs),
   );
-  return { group: "sqlite-paused", name: "sqlite-paused", unit: "ms", open: open("quorate") };
+  return {
+    group: "sqlite-paused",
+    name: "sqlite-paused-lease",
+    unit: "ms",
+    open: open("quorate", lease),
+  };
 }
 
 function onColdSystems(): readonly Benchmark[] {
@@ -137,17 +157,21 @@ function onColdSystems(): readonly Benchmark[] {
 
 /** Starts each system on its first sample, and reuses it for the rest of the group's samples. */
 function sharingSystems({ warmsWrites = false, ...setup }: Setup): (measure: Measure) => Open {
-  const running = new Map<Engine["name"], Installation>();
-  return (measure) => (name) => (resources) => async (sampleMs) => {
-    let system = running.get(name);
-    if (system === undefined) {
-      system = await Installation.start({ name, ...setup }, resources);
-      running.set(name, system);
-      resources.defer(() => void running.delete(name));
-      if (warmsWrites) await system.insertOneByOne(warmUpWrites(sampleMs));
-    }
-    return measure(system, sampleMs);
-  };
+  const running = new Map<string, Installation>();
+  return (measure) =>
+    (name, reads = {}) =>
+    (resources) =>
+    async (sampleMs) => {
+      const key = `${name} ${reads.consistency}`;
+      let system = running.get(key);
+      if (system === undefined) {
+        system = await Installation.start({ name, reads, ...setup }, resources);
+        running.set(key, system);
+        resources.defer(() => void running.delete(key));
+        if (warmsWrites) await system.insertOneByOne(warmUpWrites(sampleMs));
+      }
+      return measure(system, sampleMs);
+    };
 }
 
 function beside(other: "postgres" | "plain", row: Row, open: Open): readonly Benchmark[] {
@@ -159,7 +183,15 @@ function beside(other: "postgres" | "plain", row: Row, open: Open): readonly Ben
   ];
 }
 
-function driverBeside(other: "postgres" | "plain", row: Row, open: Open): Benchmark {
+function leaseBeside(other: "postgres" | "plain", row: Row, open: Open): Benchmark {
   const comparedTo = `${row.name}-${other}`;
-  return { ...row, name: `${row.name}-driver`, comparedTo, open: open("driver") };
+  return { ...row, name: `${row.name}-lease`, comparedTo, open: open("quorate", lease) };
+}
+
+function driverBeside(other: "postgres" | "plain", row: Row, open: Open): readonly Benchmark[] {
+  const comparedTo = `${row.name}-${other}`;
+  return [
+    { ...row, name: `${row.name}-driver`, comparedTo, open: open("driver") },
+    { ...row, name: `${row.name}-driver-lease`, comparedTo, open: open("driver", lease) },
+  ];
 }

@@ -6,7 +6,7 @@ import type { Deployment } from "../systems/system.ts";
 import { coldWrites, warmUpWrites } from "../workloads.ts";
 import type { Plan } from "./member.ts";
 
-const defaultPlan: Plan = {
+export const defaultPlan: Plan = {
   operation: "write",
   inFlight: 1,
   commandBytes: 128,

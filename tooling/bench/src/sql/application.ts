@@ -4,10 +4,16 @@
 import { setTimeout as delay, setImmediate as nextTurn } from "node:timers/promises";
 import { serveActions } from "../control-port.ts";
 import { closedLoop, oneByOne, type Sequence } from "../load.ts";
-import { type OperationName, Shop, type SqlClient, type Written } from "./shop.ts";
+import {
+  type OperationName,
+  type ReadOptions,
+  Shop,
+  type SqlClient,
+  type Written,
+} from "./shop.ts";
 
 export type Engine =
-  | { readonly name: "quorate" | "driver" | "plain" }
+  | { readonly name: "quorate" | "driver" | "plain"; readonly reads: ReadOptions }
   | { readonly name: "postgres"; readonly url: string };
 
 interface Settings {
@@ -76,9 +82,12 @@ const actions = {
 async function openClient({ engine, id, members, adminPort }: Settings): Promise<SqlClient> {
   switch (engine.name) {
     case "quorate":
-      return (await import("./quorate-client.ts")).openQuorate(id, members);
+      return (await import("./quorate-client.ts")).openQuorate(id, members, engine.reads);
     case "driver":
-      return (await import("./driver-client.ts")).openDriver({ id, members, adminPort });
+      return (await import("./driver-client.ts")).openDriver(
+        { id, members, adminPort },
+        engine.reads,
+      );
     case "postgres":
       return (await import("./postgres-client.ts")).openPostgres(engine.url);
     case "plain":

@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import type { Statement as Prepared } from "@quorate/better-sqlite3";
 import { requestSnapshot } from "../systems/snapshots.ts";
-import type { Row, SqlClient, Statement } from "./shop.ts";
+import type { ReadOptions, Row, SqlClient, Statement } from "./shop.ts";
 
 export interface DriverNode {
   readonly id: string;
@@ -13,10 +13,12 @@ export interface DriverNode {
   readonly adminPort: number;
 }
 
-export async function openDriver({ id, members, adminPort }: DriverNode): Promise<SqlClient> {
+export async function openDriver(
+  { id, members, adminPort }: DriverNode,
+  reads: ReadOptions,
+): Promise<SqlClient> {
   const optionsFile = resolve(`${id}.mjs`);
-  // The published rows are labelled as `lease` reads.
-  const options = { id, members, admin: adminPort, consistency: "lease", timeoutMs: 240_000 };
+  const options = { id, members, admin: adminPort, ...reads, timeoutMs: 240_000 };
   writeFileSync(optionsFile, `export default ${JSON.stringify(options)};`);
   // Set these before the import, because the driver reads its environment variables at load time.
   process.env["QUORATE_OPTIONS_FILE"] = optionsFile;

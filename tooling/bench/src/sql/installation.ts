@@ -11,7 +11,7 @@ import { membersOf } from "../systems/sqlite.ts";
 import { Deployment, type Member, type Roles, type System } from "../systems/system.ts";
 import { importedRows, pacedWrites } from "../workloads.ts";
 import type { Actions, Engine } from "./application.ts";
-import type { OperationName } from "./shop.ts";
+import type { OperationName, ReadOptions } from "./shop.ts";
 
 export interface Calls {
   readonly operation: OperationName;
@@ -28,6 +28,7 @@ interface Setup {
   readonly name: Engine["name"];
   /** The number of application processes. Defaults to 3, but plain SQLite always uses one. */
   readonly nodes?: number;
+  readonly reads?: ReadOptions;
 }
 
 const ask: Ask<Actions> = askForAction;
@@ -37,7 +38,7 @@ const snapshotsOf: Partial<Record<Engine["name"], Pick<System, "snapshots">>> = 
   quorate: { snapshots: { directoryOf: ({ id }) => id, request } },
   driver: { snapshots: { directoryOf: ({ id }) => `${id}.db.quorate`, request } },
 };
-const reads: ReadonlySet<OperationName> = new Set(["read", "view"]);
+const readOnly: ReadonlySet<OperationName> = new Set(["read", "view"]);
 
 export class Installation {
   readonly #applications: Deployment;
@@ -53,10 +54,11 @@ export class Installation {
    * audited and its processes are stopped.
    */
   static async start(
-    { name, nodes = 3 }: Setup,
+    { name, nodes = 3, reads = {} }: Setup,
     resources: AsyncDisposableStack,
   ): Promise<Installation> {
-    const engine = name === "postgres" ? { name, ...(await startPostgres(resources)) } : { name };
+    const engine =
+      name === "postgres" ? { name, ...(await startPostgres(resources)) } : { name, reads };
     const members = membersOf("sql/application", { engine });
     const system = { ...members, ...snapshotsOf[name] };
     const applications = resources.use(
@@ -97,7 +99,7 @@ export class Installation {
   async run(calls: Calls, sampleMs: number): Promise<Load> {
     const roles = await this.#applications.roles();
     const run = () => this.#run(calls, roles, SAMPLE_LENGTH * sampleMs);
-    return reads.has(calls.operation) ? run() : this.#acrossSnapshot(run, sampleMs);
+    return readOnly.has(calls.operation) ? run() : this.#acrossSnapshot(run, sampleMs);
   }
 
   /**

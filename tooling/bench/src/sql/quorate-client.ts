@@ -1,15 +1,14 @@
 // A SQL client that embeds a replicated database node in the application's process, using file
 // storage and TCP.
 import { openDatabase, type Transaction } from "@quorate/sqlite";
-import type { SqlClient, Statement } from "./shop.ts";
+import type { ReadOptions, SqlClient, Statement } from "./shop.ts";
 
 export async function openQuorate(
   id: string,
   members: Readonly<Record<string, string>>,
+  reads: ReadOptions,
 ): Promise<SqlClient> {
-  // The published rows are labelled as `lease` reads.
-  const consistency = "lease";
-  const db = await openDatabase({ id, members, data: id, consistency, timeoutMs: 240_000 });
+  const db = await openDatabase({ id, members, data: id, ...reads, timeoutMs: 240_000 });
   await db.ready();
 
   function transaction(statements: readonly Statement[]): Promise<void> {

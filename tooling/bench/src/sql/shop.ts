@@ -1,6 +1,9 @@
 // Defines the schema and operations for the SQL benchmarks. Every system runs the same statements.
 import assert from "node:assert";
 
+/** Options for a replicated database. Leave out `consistency` to measure the default. */
+export type ReadOptions = { readonly consistency?: "lease" };
+
 export type Row = Readonly<Record<string, unknown>>;
 /** A SQL statement, with one entry in `values` for each `?` placeholder. */
 export type Statement = { readonly sql: string; readonly values?: readonly (string | number)[] };
