@@ -156,7 +156,7 @@ export class CertificateFiles {
     // the same one.
     const caText = ca === undefined ? undefined : await read(ca, describe(`${name}.ca`, ca));
     const certText = await read(cert, describe(`${name}.cert`, cert));
-    const own = { cert: certText, key: await read(key, `${name}.key`) };
+    const own = { cert: certText, key: await read(key, describe(`${name}.key`, key)) };
     return caText === undefined ? own : { ca: caText, ...own };
   }
 
@@ -208,9 +208,9 @@ export class CertificateFiles {
   }
 }
 
-/** Only includes the path if it looks like a certificate's, because it could be a misplaced key. */
+/** Only includes the path if it looks like a PEM file's, because it could be a misplaced key. */
 function describe(option: string, path: string): string {
-  return /^.{1,1024}\.(?:pem|crt|cer)$/.test(path) ? `${option} (${path})` : option;
+  return /^.{1,1024}\.(?:pem|crt|cer|key)$/.test(path) ? `${option} (${path})` : option;
 }
 
 async function read(path: string, source: string): Promise<string> {
