@@ -16,8 +16,9 @@ const shownTitles = {
   "p50 write latency, cold start": "写入延迟 p50，未预热",
   "Peak memory per node, 256 in flight": "节点内存峰值，256 并发",
   "Writes vs. Redis, 4 connections": "写入对比 Redis，4 个连接",
-  "Web workload, 48 clients": "Web 混合负载，48 个调用方",
-  "Page loads (30 reads each), 1 client per node": "每页 30 次读取，每个节点 1 个调用方",
+  "Web workload, 48 clients, lease": "Web 混合负载，48 个调用方，租约读",
+  "Page loads (30 reads each), 1 client per node, lease":
+    "每页 30 次读取，每个节点 1 个调用方，租约读",
   "Interactive TPC-B, 12 clients": "TPC-B 交互式事务，12 个调用方",
 };
 
