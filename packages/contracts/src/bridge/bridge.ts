@@ -14,6 +14,7 @@ import type {
   TransportEvent,
   TransportReceiver,
 } from "../transport.ts";
+import { isBridgeNotice, noticeFor } from "./notice.ts";
 
 /** Maps the old transport's ports to the new one's. */
 export type PortMap = Readonly<Record<number, number>>;
@@ -127,8 +128,7 @@ export class Bridge implements Transport {
 
   send(message: Message): void {
     this.#transportTo(message.to).send(message);
-    // Only a peer that has dropped our transport too early will act on this. See `isBridge`.
-    if (message.type === "announcement") this.#other.send({ ...message, data: new Uint8Array(0) });
+    if (message.type === "announcement") this.#other.send(noticeFor(message));
   }
 
   close(): Promise<void> {
@@ -145,7 +145,7 @@ export class Bridge implements Transport {
 
   #onMessage(transport: Transport, message: Message, incarnation: string): void {
     if (this.#heldEvents !== undefined || this.#closing !== undefined) return;
-    if (message.type === "announcement" && message.data.length === 0) return;
+    if (isBridgeNotice(message)) return;
     this.#receiver?.onMessage(message, incarnation);
     if (message.type === "announcement" && transport !== this.#transportTo(message.from)) {
       this.#emit({ type: "peerOnOtherTransport", peer: message.from });
