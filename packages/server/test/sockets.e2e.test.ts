@@ -51,7 +51,7 @@ test("a client calls and watches over TCP, many calls at once", async () => {
 });
 
 test("a client calls and watches through an HTTP server, with nothing but fetch", async () => {
-  await using service = await serveNode(await singleMember());
+  await using service = await serveNode(await singleMember(), { access: "open" });
   const server = httpServer(service.handle);
   await new Promise<void>((resolve) => void server.listen(0, "127.0.0.1", resolve));
   const { port } = server.address() as AddressInfo; // a TCP server's address is never a string
@@ -68,6 +68,7 @@ test("a client calls and watches through an HTTP server, with nothing but fetch"
 test("in another HTTP server, the pages of the listed hosts can call, and the node needs no port for that", async () => {
   await using service = await serveNode(await singleMember(), {
     http: { hosts: ["shop.example"] },
+    access: "open",
   });
   const callFrom = async (origin: string, endpoint: string) => {
     const fetch = async (url: string, init: RequestInit) => {
