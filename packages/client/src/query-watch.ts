@@ -4,6 +4,7 @@
 import { isQuorateError, QuorateError } from "@quorate/contracts";
 import { cancellable, rethrowAtCaller } from "@quorate/contracts/internal";
 import { type Call, type Data, isSameData } from "@quorate/state";
+import { copyData } from "@quorate/state/internal";
 import { unwrap, decodeResult, encodeCall } from "@quorate/state/protocol";
 import type { ClientCalls } from "./calls.ts";
 import { isBadEndpoint } from "./endpoints.ts";
@@ -83,7 +84,7 @@ export class QueryWatch implements Receiver {
         if (this.#ending !== undefined) return;
         // Yield a copy, because the consumer might mutate it and we need the original to compare
         // with the next result.
-        yield structuredClone(this.#latest?.value);
+        yield copyData(this.#latest?.value);
       }
     } finally {
       this.#stop();

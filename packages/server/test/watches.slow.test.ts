@@ -31,6 +31,16 @@ describe.each(wires)("over %s", (wire) => {
     expect(await later).toBe(2);
   });
 
+  test("changing a result affects neither its own watch nor an equal one", async () => {
+    cluster = await Cluster.start();
+    const client = cluster.connect(wire);
+    const [one, other] = [client.watch.counters.all(), client.watch.counters.all()];
+    Object.assign((await cluster.settle(one.next())).value ?? {}, { hits: 1 });
+    expect((await cluster.settle(other.next())).value).toEqual({});
+    await cluster.settle(client.call.counters.add(hit));
+    expect((await cluster.settle(one.next())).value).toEqual({ hits: 1 });
+  });
+
   test("a watch moves on from a node that was suspended, and from one without contact to a leader", async () => {
     cluster = await Cluster.start();
     const [first = "", second = ""] = cluster.followers;

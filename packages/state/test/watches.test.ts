@@ -1,6 +1,7 @@
 // Watches on queries: when they run again, when not, and how much they may do in one turn.
 import { VirtualClock } from "@quorate/memory";
 import { expect, test } from "vitest";
+import { encodeValue } from "../src/data/encoder.ts";
 import type { ReadObserver } from "../src/watches/read-observer.ts";
 import { maxReadsPerTable, ReadSet } from "../src/watches/read-set.ts";
 import { Watches } from "../src/watches/watches.ts";
@@ -203,6 +204,34 @@ test("a watcher that changes its result or throws does not affect an equal watch
     seen: [{}, { value: 1 }],
     errors: [new Error("in onResult")],
   });
+});
+
+test("encoded watchers of one call share its bytes, whatever other watchers do", () => {
+  const { clock, set, watches } = watchedTable();
+  set("a", 1);
+  set("b", 2);
+  const seen: unknown[] = [];
+  const onError = (): void => {};
+  const encoded = { isEncoded: true, onResult: (bytes: unknown) => void seen.push(bytes), onError };
+  const changing = { onResult: (box: unknown) => void Object.assign(box as object, { value: 9 }) };
+  watches.add({ path: "boxed", input: "a" }, encoded);
+  watches.add({ path: "boxed", input: "a" }, { ...changing, onError });
+  watches.add({ path: "boxed", input: "a" }, encoded);
+  clock.runSync(100);
+  watches.add({ path: "boxed", input: "b" }, encoded);
+  clock.runSync(100);
+  expect(seen).toEqual([1, 1, 2].map((value) => encodeValue({ value })));
+  expect(seen[1]).toBe(seen[0]);
+});
+
+test("a result of 20 KB reaches 200 encoded watchers in a few turns", () => {
+  const { clock, set, watches } = watchedTable();
+  set("k".repeat(20_000), 1);
+  let count = 0;
+  const watcher = { isEncoded: true, onResult: () => void (count += 1), onError: () => {} };
+  times(200, () => watches.add({ path: "list", input: "k" }, watcher));
+  clock.runSync(20);
+  expect(count).toBe(200);
 });
 
 test("a watch that joins during deliveries gets no result from before it joined", () => {

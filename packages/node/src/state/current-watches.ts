@@ -142,7 +142,8 @@ export class CurrentWatches {
     const onResult = (result: unknown, index: number): void =>
       watch.watcher.onResult(result, Math.max(index, confirmedIndex));
     try {
-      watch.stop = this.#parts.machine.watch(watch.call, { onResult, onError });
+      const { isEncoded } = watch.watcher;
+      watch.stop = this.#parts.machine.watch(watch.call, { isEncoded, onResult, onError });
     } catch (error) {
       onError(error);
     }

@@ -1,5 +1,7 @@
 // Converts state data to JSON, and detects JSON values that can't be stored in the state.
 
+import { setProperty } from "@quorate/state/internal";
+
 /** Any value that can be represented in JSON. */
 export type JsonValue =
   | null
@@ -29,15 +31,19 @@ export function plainJson(data: unknown): JsonValue | undefined {
       if (data === null) return null;
       if (data instanceof Uint8Array) return Buffer.from(data).toString("base64");
       if (Array.isArray(data)) return data.map((element) => plainJson(element) ?? null);
-      return Object.fromEntries(Object.entries(data).flatMap(plainMember));
+      return plainMembers(data);
     default:
       return undefined;
   }
 }
 
-function plainMember([name, value]: [string, unknown]): [string, JsonValue][] {
-  const json = plainJson(value);
-  return json === undefined ? [] : [[name, json]];
+function plainMembers(object: object): JsonValue {
+  const members: Record<string, JsonValue> = {};
+  for (const [name, value] of Object.entries(object)) {
+    const json = plainJson(value);
+    if (json !== undefined) setProperty(members, name, json);
+  }
+  return members;
 }
 
 /**

@@ -17,6 +17,8 @@ export type WatchParts = {
 
 /** The client side of a watch. */
 export type WatchCallbacks = {
+  /** If true, each result is encoded, and its bytes are shared with other clients. */
+  readonly isEncoded?: boolean;
   /** Returns false until the client has read the previous results. */
   readonly isReady: () => boolean;
   readonly onResult: (result: unknown, index: number) => void;
@@ -72,7 +74,11 @@ export class OpenWatches {
       if (this.#isClosed) throw serverClosing();
       const call = query instanceof Uint8Array ? decodeCall(query) : query;
       release = countInput(this.#node, call);
-      stop = this.#watches.add(call, { onResult, onError }, options);
+      stop = this.#watches.add(
+        call,
+        { isEncoded: callbacks.isEncoded, onResult, onError },
+        options,
+      );
     } catch (error) {
       stop = this.#clock.schedule(this.#clock.now(), () => onError(error));
     }

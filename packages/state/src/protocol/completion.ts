@@ -112,6 +112,12 @@ export function writeCompletion(writer: Encoder, completion: Completion): void {
   writer.values(code, details, message);
 }
 
+/** Writes a successful completion whose value has already been encoded. */
+export function writeEncodedCompletion(writer: Encoder, value: Uint8Array): void {
+  writer.byte(kinds.ok);
+  writer.raw(value);
+}
+
 export function readCompletion(reader: Decoder): Completion {
   const kind = reader.byte();
   if (kind === kinds.ok) return { type: "ok", value: reader.value() };

@@ -9,7 +9,13 @@ import { fieldsOf, shortDetailsOf, shortenText } from "@quorate/contracts/intern
 import { copyData } from "../data/plain-data.ts";
 import { Decoder } from "../data/decoder.ts";
 import { bytesOf } from "../data/encoder.ts";
-import { type Completion, errorOf, readCompletion, writeCompletion } from "./completion.ts";
+import {
+  type Completion,
+  errorOf,
+  readCompletion,
+  writeCompletion,
+  writeEncodedCompletion,
+} from "./completion.ts";
 
 /** A call's completion, together with the log position at which it was committed. */
 export type CallResult = Completion &
@@ -57,6 +63,15 @@ export function encodeResult(result: CallResult): Uint8Array {
     writer.value(result.index);
     writer.value(result.term);
     writeCompletion(writer, result);
+  });
+}
+
+/** Like `encodeResult`, but for a query's return value that has already been encoded. */
+export function wrapEncodedValue(value: Uint8Array, { index, term }: EntryId): Uint8Array {
+  return bytesOf((writer) => {
+    writer.byte(FIRST_TIME);
+    writer.values(index, term);
+    writeEncodedCompletion(writer, value);
   });
 }
 

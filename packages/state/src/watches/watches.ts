@@ -58,6 +58,7 @@ export class Watches {
       if (watch.isEmpty) this.#byCall.delete(name);
     };
     const subscription: Subscription = {
+      isEncoded: watcher.isEncoded,
       onResult: (result, index) => watcher.onResult(result, index),
       onError: (error) => watcher.onError(error),
       end,

@@ -10,13 +10,13 @@ export type Job = {
   step(): StepCost;
 };
 
-export type StepCost = { readonly costMs: number; readonly deliveredBytes: number };
+export type StepCost = { readonly costMs: number; readonly bytesToDecode: number };
 
 /** Once a queue has used this much time in one event loop turn, it doesn't start any more steps. */
 const turnBudgetMs = 4;
 /**
- * A turn also ends once it has delivered this much. A change feed's page is cheap to deliver, but a
- * reader in this process decodes it in the same turn, after its cost has been measured.
+ * A turn also ends once this process has this much to decode. A change feed's page is cheap to
+ * deliver, but a local reader decodes it in the same turn, after its cost has been measured.
  */
 const MAX_TURN_BYTES = 250_000;
 /** The fraction of total time that a queue is allowed to use on average. */
@@ -69,9 +69,9 @@ export class WorkQueue {
     for (const job of this.#jobs) {
       if (this.#budgetMs <= 0 || turnBytes >= MAX_TURN_BYTES) break;
       this.#jobs.delete(job);
-      const { costMs, deliveredBytes } = job.step();
+      const { costMs, bytesToDecode } = job.step();
       this.#budgetMs -= costMs;
-      turnBytes += deliveredBytes;
+      turnBytes += bytesToDecode;
     }
     this.#budgetMs = Math.max(this.#budgetMs, turnBudgetMs - MAX_PAUSE_MS * timeShare);
     this.#refill();

@@ -15,6 +15,8 @@ export type ServerSentEvent = {
 
 type EventWriter = Omit<StreamWriter, "send"> & {
   readonly send: (events: readonly ServerSentEvent[]) => void;
+  /** Sends the output of `formatEvents`. */
+  readonly sendText: (text: string) => void;
 };
 
 const encoder = new TextEncoder();
@@ -40,13 +42,13 @@ export class ServerSentEvents {
 
   /** Like `liveStream`, but the source writes events instead of bytes. */
   open(start: (writer: EventWriter) => Watch): ReadableStream<Uint8Array> {
-    return liveStream(this.#clock, keepAlive, (writer) =>
-      start({ ...writer, send: (events) => writer.send(this.#encode(events)) }),
-    );
+    return liveStream(this.#clock, keepAlive, (writer) => {
+      const sendText = (text: string): void => writer.send(this.#encode(text));
+      return start({ ...writer, sendText, send: (events) => sendText(formatEvents(events)) });
+    });
   }
 
-  #encode(events: readonly ServerSentEvent[]): Uint8Array {
-    const text = formatEvents(events);
+  #encode(text: string): Uint8Array {
     if (this.#latest?.text !== text) this.#latest = { text, bytes: encoder.encode(text) };
     return this.#latest.bytes;
   }
