@@ -8,7 +8,8 @@ import {
   QuorateError,
   type Transport,
 } from "@quorate/contracts";
-import { bridgeTransports, check, type HostPort, schema } from "@quorate/contracts/adapter-kit";
+import { bridgeTransports, check, schema } from "@quorate/contracts/adapter-kit";
+import { bridgeNameOf, onNewPort } from "@quorate/contracts/internal";
 import type { NodeStores } from "@quorate/raft";
 import { checkWitness, loadKeyring } from "@quorate/raft/internal";
 import { archiveAt, requireArchiveKey } from "quorate/internal";
@@ -69,10 +70,9 @@ export async function composeTransport(checked: CheckedConfig): Promise<NamedTra
   const { sendOn = "old", newPorts = {} } = config;
   const row = rows.newTransport;
   const next = await composeOne(checked, { key: "newTransport", row, ports: newPorts });
-  const [sender, other] = sendOn === "old" ? [old, next] : [next, old];
   return {
     transport: bridgeTransports({ old: old.transport, new: next.transport, sendOn, newPorts }),
-    name: `${sender.name} (also listening on ${other.name})`,
+    name: bridgeNameOf({ old, new: next, sendOn }),
   };
 }
 
@@ -93,10 +93,9 @@ async function composeOne(
   const createCodec = rows[codecKey] ?? rows.codec;
   const codec = await create(checked, codecKey, () => createCodec({ options: codecOptions }));
   const { type, ...options } = config[key] ?? config.transport;
-  const moved = ({ host, port }: HostPort): HostPort => ({ host, port: ports[port] ?? port });
-  const listen = moved(config.listen.peer ?? NO_ADDRESS);
+  const listen = onNewPort(config.listen.peer ?? NO_ADDRESS, ports);
   const others = Object.entries(config.members).flatMap(([id, { peer }]) =>
-    id === config.id || peer === undefined ? [] : [[id, moved(peer)] as const],
+    id === config.id || peer === undefined ? [] : [[id, onNewPort(peer, ports)] as const],
   );
   const context = { options, codec, listen, peers: Object.fromEntries(others) };
   const transport = await create(checked, key, () => row.create(context));

@@ -63,3 +63,8 @@ export function isRemoteAddress(address: string | undefined): boolean {
 export function isWildcard(host: string): boolean {
   return host === "0.0.0.0" || host === "::" || host === "*";
 }
+
+/** Returns true if `address` is one that a node has on a message broker, which contains an `@`. */
+export function isBrokerAddress(address: string | undefined): boolean {
+  return address?.includes("@") === true;
+}

@@ -3,9 +3,15 @@
 // Apart from what it listens on, a bridge behaves like the transport that it sends on, including how
 // it discovers nodes. That's why it can join a cluster in which the others only have that one.
 
-import { formatHostPort, parseHostPort } from "../adapter-kit/host-port.ts";
+import {
+  formatHostPort,
+  type HostPort,
+  isBrokerAddress,
+  parseHostPort,
+} from "../adapter-kit/host-port.ts";
 import { alreadyStarted } from "../adapter-kit/transport-reports.ts";
 import type { Codec } from "../codec.ts";
+import { limitOf } from "../internal/message-limit.ts";
 import type { Message } from "../message.ts";
 import type {
   Discovery,
@@ -19,12 +25,9 @@ import { isBridgeNotice, noticeFor } from "./notice.ts";
 /** Maps the old transport's ports to the new one's. */
 export type PortMap = Readonly<Record<number, number>>;
 
-type Parts = {
-  readonly old: Transport;
-  readonly new: Transport;
-  readonly sendOn: "old" | "new";
-  readonly newPorts: PortMap;
-};
+type Sides<Side> = { readonly old: Side; readonly new: Side; readonly sendOn: "old" | "new" };
+
+type Parts = Sides<Transport> & { readonly newPorts: PortMap };
 
 /** Events about sending to a peer, which only matter for the transport that we send to it on. */
 const SENDING_EVENTS: readonly TransportEvent["type"][] = [
@@ -53,12 +56,11 @@ export class Bridge implements Transport {
   #closing: Promise<void> | undefined;
 
   constructor(parts: Parts) {
-    const [sender, other] =
-      parts.sendOn === "old" ? [parts.old, parts.new] : [parts.new, parts.old];
+    const [sender, other] = senderFirst(parts);
     this.#parts = parts;
     this.#sender = sender;
     this.#other = other;
-    this.name = `${nameOf(sender)} (also listening on ${nameOf(other)})`;
+    this.name = bridgeNameOf(parts);
     this.codec = measuringCodec(sender, other);
     this.maxMessageBytes =
       this.codec === undefined ? Math.min(limitOf(sender), limitOf(other)) : sender.maxMessageBytes;
@@ -109,7 +111,9 @@ export class Bridge implements Transport {
   setPeers(peers: PeerDirectory): void {
     // A node that has started sending through a broker stops advertising a `host:port` address.
     const needsBroker = usesBroker(this.#other) && !usesBroker(this.#sender);
-    const withoutAddress = [...peers].filter(([, address]) => needsBroker && isOfBroker(address));
+    const withoutAddress = [...peers].filter(
+      ([, address]) => needsBroker && isBrokerAddress(address),
+    );
     const before = this.#behindBroker;
     this.#behindBroker = new Set(withoutAddress.map(([peer]) => peer));
     for (const transport of [this.#sender, this.#other]) {
@@ -180,7 +184,7 @@ export class Bridge implements Transport {
   #hasLeft(transport: Transport, address: string | undefined): boolean {
     const { old, newPorts } = this.#parts;
     if (address === undefined || usesBroker(transport)) return false;
-    if (isOfBroker(address)) return usesBroker(this.#sender) || usesBroker(this.#other);
+    if (isBrokerAddress(address)) return usesBroker(this.#sender) || usesBroker(this.#other);
     const { port = 0 } = parseHostPort(address) ?? {};
     return transport === old && !(port in newPorts) && Object.values(newPorts).includes(port);
   }
@@ -193,8 +197,23 @@ export class Bridge implements Transport {
 /** Returns the new transport's equivalent of an address, or the address itself if it has none. */
 export function withNewPort(address: string, newPorts: PortMap): string {
   const parsed = parseHostPort(address);
-  const port = parsed && newPorts[parsed.port];
-  return parsed === undefined || port === undefined ? address : formatHostPort({ ...parsed, port });
+  if (parsed === undefined || !(parsed.port in newPorts)) return address;
+  return formatHostPort(onNewPort(parsed, newPorts));
+}
+
+/** Like `withNewPort`, but for a parsed address. */
+export function onNewPort({ host, port }: HostPort, newPorts: PortMap): HostPort {
+  return { host, port: newPorts[port] ?? port };
+}
+
+/** Returns the name that a node's status shows for a bridge between two transports. */
+export function bridgeNameOf(sides: Sides<Pick<Transport, "name">>): string {
+  const [sender, other] = senderFirst(sides).map(({ name = "a custom transport" }) => name);
+  return `${sender} (also listening on ${other})`;
+}
+
+function senderFirst<Side>(sides: Sides<Side>): readonly [Side, Side] {
+  return sides.sendOn === "old" ? [sides.old, sides.new] : [sides.new, sides.old];
 }
 
 /**
@@ -223,18 +242,6 @@ function measuringCodec(sender: Transport, other: Transport): Codec | undefined 
   };
 }
 
-function limitOf({ maxMessageBytes, codec }: Transport): number {
-  return Math.min(maxMessageBytes, codec?.maxBytes ?? maxMessageBytes);
-}
-
-function isOfBroker(address: string | undefined): boolean {
-  return address?.includes("@") === true;
-}
-
 function usesBroker({ discovery }: Transport): boolean {
   return discovery?.usesBroker === true;
-}
-
-function nameOf({ name = "a custom transport" }: Transport): string {
-  return name;
 }

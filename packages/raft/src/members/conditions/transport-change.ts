@@ -11,6 +11,7 @@ import type { Condition } from "../../api.ts";
 import type { Loop } from "../../loop/loop.ts";
 import { isRecent, RETRY_MS } from "../announcements/timer.ts";
 import type { PeerRegistry } from "../peers/peer-registry.ts";
+import { list } from "./messages.ts";
 
 /** How long to wait for every voter to reply before assuming that the silent ones are down. */
 const ROLL_CALL_MS = 3 * RETRY_MS;
@@ -92,16 +93,9 @@ export class TransportChange {
       transport.isBridge === true
         ? "is running, but doesn't receive anything on the transport that this node sends on"
         : "sends on a transport that this node doesn't listen on";
-    const subject = peers.length === 1 ? list(peers) : `each of ${list(peers)}`;
+    const subject = peers.length === 1 ? `"${list(peers)}"` : `each of ${list(peers)}`;
     const detail = `node "${id}" is out of step in a transport change: ${subject} ${problem}`;
     const hint = this.#hasPassed ? undefined : HINT;
     return { code: "QUORATE_TRANSPORT_MISMATCH", detail, hint };
   }
-}
-
-function list(ids: readonly NodeId[]): string {
-  return ids
-    .toSorted()
-    .map((id) => `"${id}"`)
-    .join(", ");
 }

@@ -4,6 +4,8 @@
 // the others while the peer isn't replying. This also stops a second process with the same node ID
 // from taking the place of a member that's still running.
 
+import { isBrokerAddress } from "@quorate/contracts/internal";
+
 /**
  * Where an address can come from, in the order they're tried:
  *
@@ -75,7 +77,7 @@ export class Route {
     this.learn("announced", address);
     this.#tried.delete(address);
     this.#timeoutMs = FIRST_TIMEOUT_MS;
-    if (this.#hasFailed || this.#address?.includes("@") === true) this.#use(address, nowMs);
+    if (this.#hasFailed || isBrokerAddress(this.#address)) this.#use(address, nowMs);
   }
 
   /** Records that the transport can't reach the current address. */

@@ -86,7 +86,7 @@ function isFromPage({ headers }: Request): boolean {
 
 function isOwnName(service: Service, name: string, { hosts }: HostRules): boolean {
   // IP addresses and localhost aren't vulnerable to DNS rebinding.
-  if (name === "localhost" || name.endsWith(".localhost")) return true;
+  if (isLocalName(name)) return true;
   if (isIP(name.replaceAll(/[[\]]/g, "")) !== 0) return true;
   return hosts.includes(name) || memberUrls(service).some((member) => member?.hostname === name);
 }
