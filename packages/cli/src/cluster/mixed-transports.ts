@@ -22,7 +22,7 @@ const SYMPTOMS = new Set([
 export function mixedTransportsIn(statuses: readonly NodeStatus[]): string | undefined {
   // A node that listens on two transports can talk to either kind, and reports mismatches itself.
   const named = statuses.filter(
-    ({ transport }) => transport !== undefined && !transport.includes("(also listening on "),
+    ({ transport, hasBridge }) => transport !== undefined && hasBridge !== true,
   );
   const byTransport = Map.groupBy(named, ({ transport }) => transport);
   if (byTransport.size < 2) return undefined;

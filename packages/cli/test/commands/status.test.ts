@@ -2,6 +2,7 @@
 
 import { FakeService, oneNode } from "@quorate/server/fixtures";
 import { expect, test } from "vitest";
+import { mixedTransportsIn } from "../../src/cluster/mixed-transports.ts";
 import { run } from "../support/run.ts";
 
 test("the table shows the status of reachable nodes, and marks unreachable nodes", async () => {
@@ -48,6 +49,18 @@ test("the table and the JSON show the transport of a node", async () => {
   expect((await run(["status"], nodes)).stdout).toContain("1.2.3    ws\n");
   const { stdout } = await run(["status", "-o", "json"], nodes);
   expect(JSON.parse(stdout).nodes[0].status.transport).toBe("ws");
+});
+
+test("a node that reports a bridge doesn't count as using a different transport", async () => {
+  const { service, nodes } = oneNode();
+  service.monitor.transportName = "ws";
+  const read = async () =>
+    JSON.parse((await run(["status", "-o", "json"], nodes)).stdout).nodes[0].status;
+  const plain = await read();
+  service.monitor.hasBridge = true;
+  const other = { ...plain, id: "n2", transport: "tcp" };
+  expect(mixedTransportsIn([plain, other])).toContain("ws on n1; tcp on n2");
+  expect(mixedTransportsIn([await read(), other])).toBeUndefined();
 });
 
 test("a contact longer ago than a second is shown in seconds", async () => {

@@ -86,6 +86,12 @@ export class NodeMonitor {
    */
   transportName: string | undefined;
   /**
+   * True if the node listens on two transports.
+   *
+   * @internal
+   */
+  hasBridge: boolean | undefined;
+  /**
    * The node's `logger` option, or the default logger. The node's server and jobs log here too.
    *
    * @internal

@@ -70,6 +70,8 @@ export type NodeStatus = Omit<StatusReport & Health, "leader" | "members"> & {
   readonly members: readonly MemberStatus[];
   /** The transport's name, such as `tcp`. Omitted if the transport doesn't have one. */
   readonly transport?: string | undefined;
+  /** True while the node listens on two transports, and otherwise omitted. */
+  readonly hasBridge?: boolean | undefined;
   readonly broker?: BrokerStatus | undefined;
   /** The certificates for the `peer`, `http` and `client` ports. Omitted if TLS isn't enabled. */
   readonly certificates?: Readonly<Record<string, LoadedCertificate>> | undefined;
@@ -204,6 +206,7 @@ export const statusSchema: v.GenericSchema = v.object({
   conditions: v.array(conditionSchema),
   diagnosisLines: v.optional(v.array(diagnosisLine)),
   transport: v.optional(text),
+  hasBridge: v.optional(v.boolean()),
   broker: v.optional(v.object({ name: text, connected: v.boolean(), lastError })),
   certificates: v.optional(v.record(text, certificate)),
   lastElection: v.optional(election),
@@ -273,6 +276,7 @@ export function statusOf(service: Service): NodeStatus {
     archive: status.archive && progressOf(status.archive),
     witness: status.witness,
     transport: monitor.transportName,
+    hasBridge: monitor.hasBridge,
     broker: monitor.links.broker,
     certificates:
       monitor.certificates.size === 0 ? undefined : Object.fromEntries(monitor.certificates),
