@@ -230,7 +230,9 @@ test("a result of 20 KB reaches 200 encoded watchers in a few turns", () => {
   let count = 0;
   const watcher = { isEncoded: true, onResult: () => void (count += 1), onError: () => {} };
   times(200, () => watches.add({ path: "list", input: "k" }, watcher));
-  clock.runSync(20);
+  clock.runSync(0);
+  expect(count).toBeLessThan(200);
+  clock.runSync(3);
   expect(count).toBe(200);
 });
 

@@ -15,6 +15,11 @@ export type StepCost = { readonly costMs: number; readonly bytesToDecode: number
 /** Once a queue has used this much time in one event loop turn, it doesn't start any more steps. */
 const turnBudgetMs = 4;
 /**
+ * How much time an idle queue can save up. It spends this in consecutive turns, so that an
+ * occasional write reaches hundreds of watchers without long pauses.
+ */
+const MAX_SAVED_MS = 4 * turnBudgetMs;
+/**
  * A turn also ends once this process has this much to decode. A change feed's page is cheap to
  * deliver, but a local reader decodes it in the same turn, after its cost has been measured.
  */
@@ -26,13 +31,15 @@ const timeShare = 0.25;
  * process was suspended partway through.
  */
 const MAX_PAUSE_MS = 2000;
+/** Lets the rest of the node run between two turns, even if the queue has time saved up. */
+const MIN_PAUSE_MS = 1;
 
 /** Runs job steps in FIFO order, using a token bucket to limit the time spent on them. */
 export class WorkQueue {
   readonly #clock: Clock;
   readonly #jobs = new Set<Job>();
   /** Can go negative if a step costs more than the remaining budget. */
-  #budgetMs = turnBudgetMs;
+  #budgetMs = MAX_SAVED_MS;
   #refilledAtMs = Number.NEGATIVE_INFINITY;
   /** True while a turn is scheduled or running. */
   #hasTurn = false;
@@ -65,9 +72,10 @@ export class WorkQueue {
   #turn(): void {
     this.#cancelPause = undefined;
     this.#refill();
+    const stopAtMs = Math.max(0, this.#budgetMs - turnBudgetMs);
     let turnBytes = 0;
     for (const job of this.#jobs) {
-      if (this.#budgetMs <= 0 || turnBytes >= MAX_TURN_BYTES) break;
+      if (this.#budgetMs <= stopAtMs || turnBytes >= MAX_TURN_BYTES) break;
       this.#jobs.delete(job);
       const { costMs, bytesToDecode } = job.step();
       this.#budgetMs -= costMs;
@@ -82,12 +90,12 @@ export class WorkQueue {
   #refill(): void {
     const nowMs = this.#clock.now();
     const earnedMs = (nowMs - this.#refilledAtMs) * timeShare;
-    this.#budgetMs = Math.min(turnBudgetMs, this.#budgetMs + earnedMs);
+    this.#budgetMs = Math.min(MAX_SAVED_MS, this.#budgetMs + earnedMs);
     this.#refilledAtMs = nowMs;
   }
 
   #pauseUntilRefilled(): void {
-    const pauseMs = (turnBudgetMs - this.#budgetMs) / timeShare;
+    const pauseMs = Math.max(MIN_PAUSE_MS, (turnBudgetMs - this.#budgetMs) / timeShare);
     this.#cancelPause = this.#clock.schedule(this.#refilledAtMs + pauseMs, () => this.#turn());
   }
 }
