@@ -152,3 +152,35 @@ test("large frames arrive intact from any mixture of large and small chunks", ()
   ends.forEach((end, at) => reader.push(stream.subarray(ends[at - 1], end)));
   expect(differences).toEqual([0, 0]);
 });
+
+describe("a reader that consumes its chunks", () => {
+  function consume(chunks: readonly Uint8Array[]): readonly Uint8Array[] {
+    const payloads: Uint8Array[] = [];
+    const reader = new FrameReader(limits, (_type, payload) => payloads.push(payload));
+    for (const chunk of chunks) reader.consume(chunk);
+    return payloads;
+  }
+
+  test("frees the chunks that it has copied", () => {
+    const bytes = encodeFrame("message", new Uint8Array(90_000));
+    const chunks = [0, 40_000, 80_000].map((at) => new Uint8Array(bytes.subarray(at, at + 40_000)));
+    expect(consume(chunks).map(({ length }) => length)).toEqual([90_000]);
+    expect(chunks.map(({ length }) => length)).toEqual([0, 0, 0]);
+  });
+
+  test("never frees a payload, however the stream is split", () => {
+    const sizes = fc.array(fc.constantFrom(1, 19, 3000, 33_000, 70_000), { minLength: 1 });
+    const property = fc.property(sizes, sizes, (payloadSizes, chunkSizes) => {
+      const payloads = payloadSizes.map((size, position) => Buffer.alloc(size, position + 1));
+      let rest = Buffer.concat(payloads.map((payload) => encodeFrame("message", payload)));
+      const chunks = [...chunkSizes, Infinity].map((size) => {
+        const chunk = new Uint8Array(rest.subarray(0, size));
+        rest = rest.subarray(chunk.length);
+        return chunk;
+      });
+      const isIntact = consume(chunks).map((got, position) => payloads[position]?.equals(got));
+      expect(isIntact).toEqual(payloads.map(() => true));
+    });
+    fc.assert(property);
+  });
+});

@@ -339,3 +339,6 @@ function checkAddress(name: string, address: TcpAddress | undefined, firstPort: 
 function invalid(message: string): QuorateError {
   return invalidOption(message, hint);
 }
+
+/** Smaller frames are cheaper to leave to the garbage collector than to track and free. */
+export const minFreedBytes: number = 16 * 1024;

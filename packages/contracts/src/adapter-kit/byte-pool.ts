@@ -2,7 +2,8 @@
 // buffer costs ten times as much as filling it.
 
 const BUFFER_BYTES = 8192;
-const MAX_SHARED_BYTES = BUFFER_BYTES / 4;
+/** Larger arrays get a buffer of their own. */
+export const MAX_SHARED_BYTES: number = BUFFER_BYTES / 4;
 
 /**
  * Allocates byte arrays from shared buffers. A single live array keeps its entire buffer from being

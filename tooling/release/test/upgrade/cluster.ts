@@ -71,6 +71,11 @@ export class Cluster {
     await this.quorate(["members", "wait"]);
   }
 
+  /** Sends SIGKILL to every node at once. */
+  async kill(): Promise<void> {
+    await Promise.all([...this.#running.values()].map((node) => node.kill()));
+  }
+
   /**
    * Replaces one node at a time, leaving the leader until last. The first node has to catch up from
    * a snapshot, which can only come from the other release. The rest can use the log.

@@ -61,6 +61,13 @@ export class NodeProcess {
     if (this.#exit !== 0) throw new Error(`${this.name} didn't shut down cleanly (${this.#exit})`);
   }
 
+  async kill(): Promise<void> {
+    this.checkRunning();
+    const exited = once(this.#child, "exit");
+    this.#child.kill("SIGKILL");
+    await exited;
+  }
+
   /** Returns the latest distinct warnings and errors, along with any output that isn't a log. */
   describeProblems(): string {
     const lines = this.#log.split("\n").filter((line) => !/"level":"(debug|info)"|^$/.test(line));

@@ -13,9 +13,8 @@ import { NodeProcess } from "./node-process.ts";
 import { installPreviousRelease, presentRelease, type Release } from "./releases.ts";
 import { waitFor } from "./wait-for.ts";
 
-test("the service is upgraded and rolled back under load without failing a call", async () => {
+async function prepare() {
   const previous = await installPreviousRelease();
-  const present = presentRelease();
   const directory = temporaryDirectory();
   const members = await threeMembers();
   const config = writeConfig(directory, members);
@@ -24,6 +23,11 @@ test("the service is upgraded and rolled back under load without failing a call"
     cli: previous.counter,
     command: ({ id }, { counter }) => [...counter, "start", "--config", config, "--id", id],
   });
+  return { previous, present: presentRelease(), directory, members, config, cluster };
+}
+
+test("the service is upgraded and rolled back under load without failing a call", async () => {
+  const { previous, present, directory, members, config, cluster } = await prepare();
 
   await cluster.explainFailure(async () => {
     await cluster.start(previous);
@@ -39,6 +43,41 @@ test("the service is upgraded and rolled back under load without failing a call"
     const acknowledged = await load.stop();
     for (const reader of [client, ...members.map(localReader)]) {
       expect(await readCounters(reader)).toEqual(acknowledged);
+    }
+  });
+});
+
+test("the service is rolled back after every node is killed during a bulk load", async () => {
+  const { previous, present, members, cluster } = await prepare();
+  const urlOf = (key: number) => `http://${members[key % 3]?.http}/v1/registers/bulk-${key}`;
+  const valueOf = (key: number) => `${key} `.padEnd(400_000, String(key));
+
+  await cluster.explainFailure(async () => {
+    await cluster.start(present);
+    const acknowledged: number[] = [];
+    let nextKey = 0;
+    const write = async (): Promise<never> => {
+      for (;;) {
+        const key = nextKey++;
+        const body = JSON.stringify({ value: valueOf(key) });
+        const headers = { "Content-Type": "application/json" };
+        const response = await fetch(urlOf(key), { method: "PUT", headers, body });
+        await response.text();
+        if (response.ok) acknowledged.push(key);
+      }
+    };
+    const writers = Promise.allSettled(Array.from({ length: 16 }, write));
+    // This is enough to fill several log segments.
+    await waitFor("100 large writes", () => {
+      if (acknowledged.length < 100) throw new Error(`only ${acknowledged.length} succeeded`);
+    });
+    await cluster.kill();
+    await writers;
+
+    await cluster.start(previous);
+    for (const key of acknowledged) {
+      const { value } = JSON.parse(await (await fetch(urlOf(key))).text());
+      expect(value === valueOf(key), `the value of key ${key}`).toBe(true);
     }
   });
 });
