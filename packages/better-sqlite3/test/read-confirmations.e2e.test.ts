@@ -49,6 +49,26 @@ async function readInCallbacks({ db }: Scope, throws: boolean): Promise<void> {
   await new Promise((resolve) => setImmediate(resolve));
 }
 
+/**
+ * Reads, tells the writer to go ahead, and then reads again without returning to the event loop.
+ * It either polls the table, or waits for the file that the writer creates after its write.
+ */
+function readAroundWrite({ db }: Scope, round: number, polls: boolean): unknown {
+  const { existsSync, writeFileSync } = process.getBuiltinModule("node:fs");
+  const select = db.prepare("select a from t").pluck();
+  select.get();
+  writeFileSync(`read-${round}`, "");
+  while (polls ? select.get() !== round : !existsSync(`written-${round}`));
+  return select.get();
+}
+
+function writeAfterRead({ db }: Scope, round: number): void {
+  const { existsSync, writeFileSync } = process.getBuiltinModule("node:fs");
+  while (!existsSync(`read-${round}`));
+  db.prepare("update t set a = ?").run(round);
+  writeFileSync(`written-${round}`, "");
+}
+
 test("a page needs one confirmation on any node, unless `linearizable` is explicit", async () => {
   const project = new Project(OPTIONS);
   const [one, two, three] = await threeNodes();
@@ -98,6 +118,24 @@ test("each callback confirms one read, even in a guest or after an exception", a
       expect(count).toBeGreaterThanOrEqual(10);
       // This leaves room for retries after an election, but not for two per callback.
       expect(count).toBeLessThan(20);
+    }
+  }
+});
+
+test("a callback sees another node's write if it polls for it or hears about it", async () => {
+  const project = new Project(OPTIONS);
+  const [one, two, three] = await threeNodes();
+  const open = (each: NodeJS.ProcessEnv) => project.start(each).open();
+  const [first, second, writer] = await Promise.all([open(one), open(two), open(three)]);
+  await writer.exec("create table t as select 0 as a");
+  let round = 0;
+
+  for (const reader of [first, second]) {
+    for (const polls of [false, true]) {
+      round += 1;
+      const reading = reader.run(readAroundWrite, round, polls);
+      const [seen] = await Promise.all([reading, writer.run(writeAfterRead, round)]);
+      expect(seen).toBe(round);
     }
   }
 });
