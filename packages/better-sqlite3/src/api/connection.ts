@@ -4,6 +4,7 @@
 import type { Value } from "@quorate/sqlite/internal";
 import { busy, errorOf } from "../errors.ts";
 import { rememberIfExists } from "../file/marker.ts";
+import { LazyRows } from "../lazy-rows.ts";
 import type { NodeHandle } from "../link/node-handle.ts";
 import { RemoteSession } from "../link/remote-session.ts";
 import type { LocalCaller } from "../local-reads.ts";
@@ -63,6 +64,20 @@ export class Connection {
     return executed ?? this.call("execute", execution);
   }
 
+  /** Like `execute`, but a local read only loads its rows as they're needed. */
+  iterate(execution: Execution): LazyRows {
+    const caller = execution.isReadonly ? this.#localCaller() : undefined;
+    const cursor = caller && this.#node.localReads?.openCursor(execution, caller);
+    const onLoaded = () => (this.#node.lazyRows = undefined);
+    const rows = new LazyRows({
+      cursor,
+      runOnNode: () => this.call("execute", execution),
+      onLoaded,
+    });
+    if (cursor !== undefined) this.#node.lazyRows = rows;
+    return rows;
+  }
+
   executeScript(script: string): void {
     this.checkMayWrite();
     this.log(script, []);
@@ -75,6 +90,7 @@ export class Connection {
     ...args: Parameters<Methods[Method]>
   ): Awaited<ReturnType<Methods[Method]>> {
     this.checkOpen();
+    this.#node.lazyRows?.loadRest();
     const { value, failure } = this.#session.call({ method, args }, (callback) =>
       this.#functions.respond(callback),
     );
@@ -94,6 +110,7 @@ export class Connection {
 
   /** Runs the backup over a separate link so that it doesn't block statements. */
   async backup(path: string, sqlOnly: boolean): Promise<void> {
+    this.#node.lazyRows?.loadRest();
     const { failure } = await this.#node.newLink().callOnce({ type: "backup", path, sqlOnly });
     if (failure !== undefined) throw errorOf(failure);
   }
@@ -129,6 +146,7 @@ export class Connection {
 
   #localCaller(): LocalCaller | undefined {
     this.checkOpen();
+    this.#node.lazyRows?.loadRest();
     const { saved, readPolicy } = this.#session;
     if (saved === undefined || readPolicy === undefined) return undefined;
     const { consistency } = readPolicy;

@@ -3,7 +3,7 @@
 
 import type { Value } from "@quorate/sqlite/internal";
 import { checkType } from "../errors.ts";
-import type { Executed, Prepared } from "../protocol.ts";
+import type { Executed, Execution, Prepared } from "../protocol.ts";
 import type { Connection } from "./connection.ts";
 import { bindValues } from "./parameters.ts";
 import { type RowMode, rowOf } from "./rows.ts";
@@ -71,29 +71,30 @@ export class Statement<Values = unknown[], Row = unknown, Owner = unknown> {
   }
 
   /**
-   * Iterates over the result rows. They aren't streamed: the first call to `next` loads them all
-   * into memory.
+   * Iterates over the result rows. Outside a transaction, they're usually loaded on demand, so it's
+   * cheap to stop early. The remaining rows are loaded into memory after a second, or as soon as
+   * you run another statement.
    */
   iterate(...args: ListOf<Values>): IterableIterator<Row> {
     this.#checkReturnsRows();
     const values = this.#valuesOf(args);
-    let rows: Iterator<Row> | undefined;
+    const rows = this.#iterate(values);
     let isOpen = true;
     const end = (): IteratorResult<Row> => {
       if (isOpen) this.#setBusy(false);
       isOpen = false;
+      rows.return();
       return { value: undefined, done: true };
     };
     const next = (): IteratorResult<Row> => {
       if (!isOpen) return end();
       try {
-        rows ??= this.#read(values, Infinity).values();
+        const step = rows.next();
+        return step.done === true ? end() : step;
       } catch (error) {
         end();
         throw error;
       }
-      const step = rows.next();
-      return step.done === true ? end() : step;
     };
     const iterator = { statement: this, next, return: end, [Symbol.iterator]: () => iterator };
     this.#setBusy(true);
@@ -150,18 +151,39 @@ export class Statement<Values = unknown[], Row = unknown, Owner = unknown> {
   }
 
   #read(values: readonly Value[], maxRows: number): Row[] {
+    const convert = this.#converter();
+    const { columns, rows } = this.#execute(values, maxRows);
+    return rows.map((row) => convert(row, columns));
+  }
+
+  *#iterate(values: readonly Value[]): Generator<Row, void> {
+    const convert = this.#converter();
+    const rows = this.#connection.iterate(this.#loggedExecution(values, Infinity));
+    try {
+      for (let row = rows.next(); row !== undefined; row = rows.next()) {
+        yield convert(row, rows.columns);
+      }
+    } finally {
+      rows.close();
+    }
+  }
+
+  #converter(): (row: readonly Value[], columns: readonly string[]) => Row {
     const mode = this.#mode;
     const tables = mode === "expand" ? this.columns().map(({ table }) => table) : [];
-    const { columns, rows } = this.#execute(values, maxRows);
-    const format = { mode, columns, tables, hasSafeIntegers: this.#hasSafeIntegers };
+    const hasSafeIntegers = this.#hasSafeIntegers;
     // The row type is whatever the caller declared, and isn't checked at run time.
-    return rows.map((row) => rowOf(row, format) as Row);
+    return (row, columns) => rowOf(row, { mode, columns, tables, hasSafeIntegers }) as Row;
   }
 
   #execute(values: readonly Value[], maxRows: number): Executed {
+    return this.#connection.execute(this.#loggedExecution(values, maxRows));
+  }
+
+  #loggedExecution(values: readonly Value[], maxRows: number): Execution {
     const { source: sql, readonly: isReadonly } = this;
     this.#connection.log(sql, values);
-    return this.#connection.execute({ sql, values, isReadonly, maxRows });
+    return { sql, values, isReadonly, maxRows };
   }
 
   #valuesOf(args: readonly unknown[]): readonly Value[] {

@@ -126,6 +126,14 @@ export class SharedView {
     Atomics.or(this.words, READ_COUNTER, 1);
   }
 
+  /**
+   * Makes the node treat the view as in use until the next `endRead`, so that it postpones
+   * checkpoints. Unlike `beginRead`, this doesn't count as running a statement.
+   */
+  hold(): void {
+    Atomics.store(this.words, READ, VALID_READ);
+  }
+
   endRead(): void {
     // Round up to an even number, even if a stack overflow prevented `beginRead` from running.
     Atomics.store(this.words, READ_COUNTER, (Atomics.load(this.words, READ_COUNTER) | 1) + 1);
