@@ -16,10 +16,16 @@ export function* tokensOf(
   { keepsMarks = false }: { readonly keepsMarks?: boolean } = {},
 ): Generator<{ text: string; index: number }> {
   for (const { 0: match, index: start } of sql.matchAll(TOKEN)) {
-    const token = keepsMarks ? match : match.replace(/^\uFEFF+/, "");
+    const hasMark = !keepsMarks && match.startsWith("\uFEFF");
+    const token = hasMark ? match.replace(/^\uFEFF+/, "") : match;
     const index = start + match.length - token.length;
     if (token === "" || token.startsWith("--") || token.startsWith("/*")) continue;
-    // Only lowercase ASCII letters, because other characters could change the token's length.
-    yield { text: token.replaceAll(/[A-Z]+/g, (letters) => letters.toLowerCase()), index };
+    yield { text: inLowerCase(token), index };
   }
+}
+
+/** Only lowercases ASCII letters, because other characters could change the token's length. */
+function inLowerCase(token: string): string {
+  if (!/[\u0080-\uffff]/.test(token)) return token.toLowerCase();
+  return token.replaceAll(/[A-Z]+/g, (letters) => letters.toLowerCase());
 }
