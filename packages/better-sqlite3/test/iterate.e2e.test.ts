@@ -101,7 +101,7 @@ test("after losing its loan, an iterator fails if the rows it returned are diffe
 
 test("a slow iterator stops depending on its loan", () => {
   const { rows, loseLoan } = start(fresh(), "select random() from t");
-  vi.mocked(performance.now).mockReturnValue(performance.now() + 1000);
+  vi.spyOn(performance, "now").mockReturnValue(performance.now() + 1000);
   rows.next();
 
   loseLoan();
