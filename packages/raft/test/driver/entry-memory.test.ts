@@ -1,7 +1,7 @@
 // A node frees its large entries, but only if nothing else could still be using them.
 
 import { keepingNoBytes } from "@quorate/contracts/adapter-kit";
-import { expect, onTestFinished, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import type { TestOptions } from "../support/cluster.ts";
 import { FreeingCluster, largeCommand, NameList } from "../support/freeing-cluster.ts";
 
@@ -62,6 +62,23 @@ test("no entries are freed once a running adapter has been patched", async () =>
   for (const storage of storages) storage.write = storage.write.bind(storage);
   await proposeAll();
   expect(cluster.freedCount).toBe(0);
+});
+
+test("an adapter that was only patched for a while can keep what it saw", async () => {
+  const storages: ReturnType<FreeingCluster["storage"]>[] = [];
+  const { cluster, leader, proposeAll } = await started((own, id) => {
+    const storage = keepingNoBytes(own.storage(id));
+    storages.push(storage);
+    return { storage };
+  });
+  const spies = storages.map((storage) => vi.spyOn(storage, "write"));
+  // This command is small enough to stay in the log's cache until the later ones evict it.
+  await cluster.clock.settle(leader.propose(largeCommand("seen", 20_000)));
+  await cluster.clock.run(500);
+  const seen = spies.flatMap(({ mock }) => mock.calls.flatMap(([write]) => write.entries));
+  for (const spy of spies) spy.mockRestore();
+  await proposeAll();
+  expect(seen.map(({ data }) => data.length)).toEqual([20_000, 20_000, 20_000]);
 });
 
 test("a node stops rather than write a command whose buffer is gone", async () => {
