@@ -71,7 +71,7 @@ export class Connection {
     const onLoaded = () => (this.#node.lazyRows = undefined);
     const rows = new LazyRows({
       cursor,
-      runOnNode: () => this.call("execute", execution),
+      loadAll: () => (cursor ? this.call("execute", execution) : this.execute(execution)),
       onLoaded,
     });
     if (cursor !== undefined) this.#node.lazyRows = rows;

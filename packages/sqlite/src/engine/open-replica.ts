@@ -78,6 +78,8 @@ export class OpenReplica {
     this.isTainted ||= this.hasUnsealedCalls || this.pages.writes.isSpreading;
     this.runner.reset("the leader found a corrupted page");
     this.reader.close();
+    // Don't let a cursor load its remaining rows from a corrupted file.
+    this.files.index.sharedView?.revokeNow();
     this.views.closeAll();
   }
 }

@@ -10,13 +10,19 @@
 // The node never waits for a read to finish. Instead, it *revokes* the view before changing any
 // data that the view depends on, and the reader thread discards the result of any read that
 // overlapped a revocation.
+//
+// A *cursor* is the exception, because its first rows have already been used and can't be
+// discarded. The node *recalls* it, and briefly waits for the reader thread to load the rest:
+//
+//   NO_CURSOR ──▶ OPEN ──schema change──▶ OUTDATED ──revoke──▶ RECALLED ──▶ RETURNED ──▶ NO_CURSOR
 
 const PHASE = 0;
 const READ = 1;
 /** The word that records when the last read ended, as the low 32 bits of `uptimeMs`. */
 const LAST_READ_MS = 2;
 const READ_COUNTER = 3;
-const WORD_COUNT = 4;
+const CURSOR = 4;
+const WORD_COUNT = 5;
 
 const IDLE = 0;
 const OFFERED = 1;
@@ -25,6 +31,12 @@ const BEGINNING = 2;
 const NO_READ = 0;
 const VALID_READ = 1;
 const REVOKED_READ = 2;
+
+const NO_CURSOR = 0;
+const OPEN = 1;
+const OUTDATED = 2;
+const RECALLED = 3;
+const RETURNED = 4;
 
 /**
  * How long to wait for an offer to be accepted. The reader thread is already blocked waiting for
@@ -36,6 +48,11 @@ const OFFERED_LIMIT_MS = 5;
  * connection. If it takes longer, assume that it's been suspended, for example by a debugger.
  */
 const BEGINNING_LIMIT_MS = 1000;
+/**
+ * How long to wait for a recalled cursor. The node's thread is blocked meanwhile, and the reader
+ * thread might itself be waiting for the node, for example through a child process.
+ */
+const RECALL_LIMIT_MS = 3000;
 
 export class SharedView {
   readonly words: Int32Array;
@@ -51,11 +68,12 @@ export class SharedView {
   }
 
   /**
-   * True while a valid read is in progress. Revoked reads don't count, because they may never
-   * finish and must not cause the WAL to grow indefinitely.
+   * True while a valid read or cursor is in progress. Revoked ones don't count, because they may
+   * never finish and must not cause the WAL to grow indefinitely.
    */
   get isReading(): boolean {
-    return Atomics.load(this.words, READ) === VALID_READ;
+    const cursor = Atomics.load(this.words, CURSOR);
+    return cursor === OPEN || cursor === OUTDATED || Atomics.load(this.words, READ) === VALID_READ;
   }
 
   /** The time since the last read ended, or 0 if a read is in progress. */
@@ -94,13 +112,30 @@ export class SharedView {
     // Revoke the view, because the reader thread could still begin its transaction later and see an
     // uncommitted header.
     Atomics.store(this.words, PHASE, IDLE);
-    this.revoke();
+    this.revokeNow();
   }
 
+  /** Revokes the view, unless a cursor is open. In that case, the view ends with the cursor. */
+  outdate(): void {
+    const cursor = Atomics.compareExchange(this.words, CURSOR, OPEN, OUTDATED);
+    if (cursor !== OPEN && cursor !== OUTDATED) this.revoke();
+  }
+
+  /** Gives an open cursor time to load its remaining rows, and then revokes the view. */
   revoke(): void {
+    this.settleOffer();
+    // Store this even if there's no cursor, so that none can open until the view is revoked.
+    if (Atomics.exchange(this.words, CURSOR, RECALLED) !== NO_CURSOR) {
+      Atomics.wait(this.words, CURSOR, RECALLED, RECALL_LIMIT_MS);
+    }
+    this.revokeNow();
+  }
+
+  revokeNow(): void {
     this.settleOffer();
     Atomics.compareExchange(this.words, READ, VALID_READ, REVOKED_READ);
     Atomics.add(this.#revocations, 0, 1);
+    Atomics.store(this.words, CURSOR, NO_CURSOR);
     Atomics.notify(this.#revocations, 0);
   }
 
@@ -126,12 +161,23 @@ export class SharedView {
     Atomics.or(this.words, READ_COUNTER, 1);
   }
 
-  /**
-   * Makes the node treat the view as in use until the next `endRead`, so that it postpones
-   * checkpoints. Unlike `beginRead`, this doesn't count as running a statement.
-   */
-  hold(): void {
-    Atomics.store(this.words, READ, VALID_READ);
+  /** Returns false if the view is being revoked. */
+  beginCursor(): boolean {
+    return Atomics.compareExchange(this.words, CURSOR, NO_CURSOR, OPEN) === NO_CURSOR;
+  }
+
+  /** True while the node is waiting for `endCursor`. */
+  get isRecalled(): boolean {
+    return Atomics.load(this.words, CURSOR) === RECALLED;
+  }
+
+  /** Returns true if the view can still be used. */
+  endCursor(): boolean {
+    if (Atomics.compareExchange(this.words, CURSOR, OPEN, NO_CURSOR) === OPEN) return true;
+    Atomics.compareExchange(this.words, CURSOR, OUTDATED, NO_CURSOR);
+    Atomics.compareExchange(this.words, CURSOR, RECALLED, RETURNED);
+    Atomics.notify(this.words, CURSOR);
+    return false;
   }
 
   endRead(): void {
