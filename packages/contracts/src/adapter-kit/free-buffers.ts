@@ -6,6 +6,9 @@
 //
 // We detach buffers instead of pooling them, so that copying from one by mistake throws an error
 // rather than picking up some other message's bytes.
+//
+// Only our own adapters take part. A freed array looks empty, so an adapter that promised to keep no
+// bytes but did could store empty commands without any error, and the node can't check that promise.
 
 import { MAX_SHARED_BYTES } from "./byte-pool.ts";
 import { pacer } from "./collection-pacer.ts";
@@ -25,7 +28,7 @@ const offered = new WeakSet<Uint8Array>();
  * Frees an array that nothing will use again, after which it looks empty. Does nothing if the array
  * is 2 KiB or smaller, or is only part of its buffer.
  *
- * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if `bytes` isn't a `Uint8Array`.
+ * @internal
  */
 export function freeArray(bytes: Uint8Array): void {
   checkArgument(byteArray, "bytes", bytes);
@@ -39,7 +42,7 @@ export function freeArray(bytes: Uint8Array): void {
  * Allows the node to free the entire buffer behind an entry's `data`, once it has applied that
  * entry and evicted it from memory. Only the same message's earlier entries may share the buffer.
  *
- * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if `data` isn't a `Uint8Array`.
+ * @internal
  */
 export function offerBuffer(data: Uint8Array): void {
   checkArgument(byteArray, "data", data);
@@ -58,7 +61,7 @@ export function claimBuffer(data: Uint8Array): boolean {
  * The declaration doesn't extend to a copy, wrapper or proxy, and it lapses if one of the adapter's
  * methods is replaced.
  *
- * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if `adapter` isn't an object.
+ * @internal
  */
 export function keepingNoBytes<Adapter extends object>(adapter: Adapter): Adapter {
   checkArgument(anyObject, "adapter", adapter);
@@ -69,7 +72,11 @@ export function keepingNoBytes<Adapter extends object>(adapter: Adapter): Adapte
   return Object.defineProperty(adapter, KEEPS_NO_BYTES, { value, configurable: true });
 }
 
-/** Returns true if `adapter` was passed to `keepingNoBytes`, and hasn't been modified since. */
+/**
+ * Returns true if `adapter` was passed to `keepingNoBytes`, and hasn't been modified since.
+ *
+ * @internal
+ */
 export function keepsNoBytes(adapter: unknown): boolean {
   return Object.getOwnPropertyDescriptor(Object(adapter), KEEPS_NO_BYTES)?.value(adapter) === true;
 }
