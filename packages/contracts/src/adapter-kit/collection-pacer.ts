@@ -7,7 +7,7 @@
 //
 // We therefore keep a stock of unused buffers, and free them at the same rate as others are
 // allocated, so that V8 sees a level total. When the stock runs out we replace it all at once, which
-// costs one collection instead of four or five.
+// costs one collection instead of a dozen. The stock only takes up address space, not memory.
 //
 // All of this depends on how V8 keeps count, so we only do it on runtimes where it's known to help.
 // The stock is released as soon as the load subsides, and an idle node has no stock and no timer.
@@ -15,7 +15,7 @@
 import { inEmptyContext } from "../internal/empty-context.ts";
 
 const MiB = 2 ** 20;
-const STOCK_BYTES = 32 * MiB;
+const STOCK_BYTES = 128 * MiB;
 /** How far the total may rise before we offset it. This has to be well below V8's 9 MiB. */
 const SLACK_BYTES = 2 * MiB;
 /** Reading V8's counter takes a few microseconds, so we only do it once per this many bytes. */
@@ -29,7 +29,6 @@ export class CollectionPacer {
   /** Returns the memory held by all of the thread's buffers. Undefined on an unfamiliar runtime. */
   readonly #measure: (() => number) | undefined;
   readonly #stock: ArrayBuffer[] = [];
-  #stockBytes = 0;
   /** The lowest total that we've seen since replacing the stock. */
   #lowestBytes = Infinity;
   #uncheckedBytes = 0;
@@ -42,7 +41,7 @@ export class CollectionPacer {
   }
 
   get stockBytes(): number {
-    return this.#stockBytes;
+    return this.#stock.length * MiB;
   }
 
   /** Reports that a node has received large commands with this total size. */
@@ -54,12 +53,9 @@ export class CollectionPacer {
     this.#level(sizeBytes);
   }
 
-  /** Detaches a buffer. Its memory is either freed, or kept to offset a later allocation. */
-  free(buffer: ArrayBuffer): void {
-    const { byteLength } = buffer;
-    if (this.#isBusy && this.#stockBytes < STOCK_BYTES) this.#keep(buffer.transfer());
-    else buffer.transfer(0);
-    this.#level(byteLength);
+  /** Reports that a buffer is no longer counted, which lowers the total that V8 compares with. */
+  onFreed(sizeBytes: number): void {
+    this.#level(sizeBytes);
   }
 
   #level(changedBytes: number): void {
@@ -70,28 +66,20 @@ export class CollectionPacer {
     const totalBytes = this.#measure();
     this.#lowestBytes = Math.min(this.#lowestBytes, totalBytes);
     const excessBytes = totalBytes - this.#lowestBytes - SLACK_BYTES;
-    if (excessBytes > this.#stockBytes + SLACK_BYTES) this.#restock();
-    else this.#shrinkTo(this.#stockBytes - excessBytes);
+    if (excessBytes > this.stockBytes + SLACK_BYTES) this.#restock();
+    else this.#shrinkTo(this.stockBytes - excessBytes);
   }
 
   #restock(): void {
-    // A resizable buffer gets fresh pages of its own, which take up no memory as we never use them.
-    while (this.#stockBytes < STOCK_BYTES) this.#keep(new ArrayBuffer(MiB, { maxByteLength: MiB }));
+    while (this.stockBytes < STOCK_BYTES) {
+      // A resizable buffer gets fresh pages of its own, which take up no memory as we never use them.
+      this.#stock.push(new ArrayBuffer(MiB, { maxByteLength: MiB }));
+    }
     this.#lowestBytes = Infinity;
   }
 
-  #keep(buffer: ArrayBuffer): void {
-    this.#stock.push(buffer);
-    this.#stockBytes += buffer.byteLength;
-  }
-
   #shrinkTo(sizeBytes: number): void {
-    while (this.#stockBytes > sizeBytes) {
-      const buffer = this.#stock.pop();
-      if (buffer === undefined) return;
-      this.#stockBytes -= buffer.byteLength;
-      buffer.transferToFixedLength(0);
-    }
+    while (this.stockBytes > Math.max(0, sizeBytes)) this.#stock.pop()?.transferToFixedLength(0);
   }
 
   #startPeriod(): void {

@@ -33,9 +33,11 @@ const offered = new WeakSet<Uint8Array>();
 export function freeArray(bytes: Uint8Array): void {
   checkArgument(byteArray, "bytes", bytes);
   if (bytes.length <= MAX_SHARED_BYTES) return;
-  const { buffer } = bytes;
+  const { buffer, length } = bytes;
   // Shared buffers can't be detached, so they don't have `transfer`.
-  if (bytes.length === buffer.byteLength && "transfer" in buffer) pacer.free(buffer);
+  if (length !== buffer.byteLength || !("transfer" in buffer)) return;
+  buffer.transfer(0);
+  pacer.onFreed(length);
 }
 
 /**

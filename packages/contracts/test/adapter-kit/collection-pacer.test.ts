@@ -23,12 +23,12 @@ function thread() {
 }
 
 test("under load, the total only rises by more than a few MiB once per stock", () => {
-  const totals = thread().receive(200);
+  const totals = thread().receive(400);
   const rises = totals.slice(1).map((total, position) => total - (totals[position] ?? 0));
   const restocks = rises.filter((rise) => rise > MiB).length;
   expect(restocks).toBeGreaterThan(0);
-  expect(restocks).toBeLessThanOrEqual(200 / 32);
-  expect(rises.filter((rise) => rise === 0).length).toBeGreaterThan(140);
+  expect(restocks).toBeLessThanOrEqual(4);
+  expect(rises.filter((rise) => rise === 0).length).toBeGreaterThan(360);
 });
 
 test("once the load subsides, there's no stock and no timer", () => {
@@ -43,19 +43,10 @@ test("occasional large commands don't build up a stock", () => {
   const { pacer, receive } = thread();
   for (let second = 0; second < 10; second += 1) {
     receive(7);
-    pacer.free(new ArrayBuffer(MiB));
+    pacer.onFreed(MiB);
     expect(pacer.stockBytes).toBe(0);
     vi.advanceTimersByTime(1000);
   }
-});
-
-test("freed buffers are detached, and only fill the stock up to its limit", () => {
-  const pacer = new CollectionPacer(() => 0);
-  pacer.onCommands(8 * MiB);
-  const buffers = Array.from({ length: 40 }, () => new ArrayBuffer(MiB));
-  for (const buffer of buffers) pacer.free(buffer);
-  expect(buffers.every(({ detached }) => detached)).toBe(true);
-  expect(pacer.stockBytes).toBe(32 * MiB);
 });
 
 test.each(["Bun/1.5.0", "Deno/2.9.6", "Mozilla/5.0", "Node.js/40", undefined])(
@@ -63,7 +54,7 @@ test.each(["Bun/1.5.0", "Deno/2.9.6", "Mozilla/5.0", "Node.js/40", undefined])(
   (userAgent) => {
     const pacer = new CollectionPacer(counterOf({ navigator: { userAgent }, process }));
     pacer.onCommands(100 * MiB);
-    pacer.free(new ArrayBuffer(MiB));
+    pacer.onFreed(MiB);
     expect([pacer.stockBytes, vi.getTimerCount()]).toEqual([0, 0]);
   },
 );

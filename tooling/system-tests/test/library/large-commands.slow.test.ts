@@ -76,14 +76,10 @@ test("large commands cause fewer full collections than with a wrapped codec", as
 
 test("the nodes free all seven of their own copies of a command", async () => {
   const replicate = await start(msgpackCodec());
-  let freedBytes = 0;
-  const free = pacer.free.bind(pacer);
-  const spy = vi.spyOn(pacer, "free").mockImplementation((freed) => {
-    freedBytes += freed.byteLength;
-    free(freed);
-  });
+  const spy = vi.spyOn(pacer, "onFreed");
   onTestFinished(() => spy.mockRestore());
   await replicate(100);
+  const freedBytes = spy.mock.calls.reduce((sum, [sizeBytes]) => sum + sizeBytes, 0);
   // The leader has the entry and two messages, and each follower has socket chunks and a frame.
   expect(freedBytes / (100 * commandBytes)).toBeGreaterThan(6.5);
 });
