@@ -19,7 +19,14 @@ export type Port = {
 
 export type ChannelMessage =
   | readonly [type: "notify", method: string, argument: unknown]
-  | readonly [type: "call", method: string, argument: unknown, id: number, hasSignal: boolean]
+  | readonly [
+      type: "call",
+      method: string,
+      argument: unknown,
+      id: number,
+      hasSignal: boolean,
+      isUrgent: boolean,
+    ]
   | readonly [type: "abort", id: number]
   | readonly [type: "result", id: number, result: unknown]
   | readonly [type: "error", id: number, error: EncodedError];
@@ -46,9 +53,14 @@ const partsSchema = schema.object({
 
 /**
  * Per-call options. `outcome` is what the error reports if the call is aborted or the channel
- * closes. It defaults to `unknown`.
+ * closes. It defaults to `unknown`. If `isUrgent` is set, neither the call nor its result waits for
+ * the end of the event loop turn.
  */
-type Bounds = { readonly signal?: AbortSignal | undefined; readonly outcome?: Outcome };
+type Bounds = {
+  readonly signal?: AbortSignal | undefined;
+  readonly outcome?: Outcome;
+  readonly isUrgent?: boolean;
+};
 
 type Caller = PromiseWithResolvers<unknown>;
 type PendingCall = { readonly caller: Caller; readonly outcome: Outcome };
@@ -83,13 +95,13 @@ export class Channel<Remote extends Methods> {
   call<Name extends keyof Remote & string>(
     method: Name,
     argument: Parameters<Remote[Name]>[0],
-    { signal, outcome = "unknown" }: Bounds = {},
+    { signal, outcome = "unknown", isUrgent = false }: Bounds = {},
   ): Promise<Awaited<ReturnType<Remote[Name]>>> {
     if (this.#closedError !== undefined) return Promise.reject(this.#closedError("none"));
     const id = this.#nextId++;
     const caller = Promise.withResolvers<unknown>();
     this.#calls.set(id, { caller, outcome });
-    this.#send(["call", method, argument, id, signal !== undefined]);
+    this.#send(["call", method, argument, id, signal !== undefined, isUrgent], isUrgent);
     if (signal !== undefined) this.#abortOn(signal, id, { caller, outcome });
     // The cast is safe because both threads run the same version of this package.
     return caller.promise as Promise<Awaited<ReturnType<Remote[Name]>>>;
@@ -153,9 +165,10 @@ export class Channel<Remote extends Methods> {
     caller.promise.then(stopListening, stopListening);
   }
 
-  #send(message: ChannelMessage): void {
+  #send(message: ChannelMessage, isUrgent = false): void {
     this.#unsent.push(message);
-    this.flushSoon();
+    if (isUrgent) this.flush();
+    else this.flushSoon();
   }
 
   #receive(message: ChannelMessage): void {
@@ -188,12 +201,13 @@ export class Channel<Remote extends Methods> {
     }
   }
 
-  #onCall([, method, argument, id, hasSignal]: Extract<ChannelMessage, { 0: "call" }>): void {
+  #onCall(message: Extract<ChannelMessage, { 0: "call" }>): void {
+    const [, method, argument, id, hasSignal, isUrgent] = message;
     const controller = hasSignal ? new AbortController() : undefined;
     if (controller !== undefined) this.#abortable.set(id, controller);
     const respond = (response: ChannelMessage): void => {
       this.#abortable.delete(id);
-      this.#send(response);
+      this.#send(response, isUrgent);
     };
     const onResult = (result: unknown): void => respond(["result", id, result]);
     const onError = (error: unknown): void => respond(["error", id, encodeError(error)]);

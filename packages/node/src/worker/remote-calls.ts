@@ -110,11 +110,11 @@ export class RemoteCalls {
     const { id, replica, channel, clock } = this.#parts;
     const { signal, minIndex = 0 } = options;
     const startMs = clock.now();
-    const confirming = channel.call("query", scalarsOf(options), { signal, outcome: "none" });
-    // An empty query already represents all the SQL reads in this event loop turn, so send it now
-    // instead of waiting to batch it.
-    if (query.path === emptyQuery.path && minIndex === 0) channel.flush();
-    const confirmed = await confirming;
+    // An empty query already represents all the SQL reads in this event loop turn, so there's
+    // nothing to gain from batching it or its result.
+    const isUrgent = query.path === emptyQuery.path && minIndex === 0;
+    const bounds = { signal, outcome: "none", isUrgent } as const;
+    const confirmed = await channel.call("query", scalarsOf(options), bounds);
     const read: Decided<Queried<unknown>> = {
       startMs,
       options,
