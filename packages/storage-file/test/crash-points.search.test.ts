@@ -108,6 +108,21 @@ describe("after a crash, everything acknowledged is there and nothing in part", 
     expect(crashes).toBeGreaterThan(1000);
   });
 
+  test("while segments are being reused", async () => {
+    const isReuse = (step: Step): boolean =>
+      step.type === "rename" && step.to.endsWith(".log") && step.from !== `${step.to}.tmp`;
+    await search({
+      seeds: seedsOf(byDepth({ normal: 2, deep: 10 })),
+      run: async (seed) => {
+        const recorded = await recordScript(seed, 2 * operations, { reusesSegments: true });
+        await crashEverywhere(recorded, "boundaries");
+        await crashEverywhere(recorded, "lost sectors", tryEvery);
+        return recorded.steps.filter(isReuse).length;
+      },
+      expectGoals: (reuses) => expect(Math.max(...reuses)).toBeGreaterThan(2),
+    });
+  });
+
   test.each(moreSeeds)("in the script of seed %i", async (chosenSeed) => {
     await search({
       seeds: [chosenSeed],

@@ -19,7 +19,7 @@ import {
 import { findIn } from "./logs.ts";
 import { type CrashImage, diskWith, filesAfter, recording, type Step } from "./recorded-disk.ts";
 import { contentOf, take } from "./snapshots.ts";
-import { TestDisk } from "./test-disk.ts";
+import { TestDisk, withPlentyOfSpace } from "./test-disk.ts";
 
 /** Segments are small, so that a short script fills many. */
 const segmentBytes = 8 * 1024;
@@ -47,10 +47,15 @@ export type RecordedScript = {
 
 type Stores = { readonly log: LogStorage; readonly snapshots: SnapshotStore };
 
-/** Runs the script of a seed. */
-export async function recordScript(seed: number, operations: number): Promise<RecordedScript> {
+/** Runs the script of a seed. With `reusesSegments`, the disk reports plenty of free space. */
+export async function recordScript(
+  seed: number,
+  operations: number,
+  { reusesSegments = false } = {},
+): Promise<RecordedScript> {
   const steps: Step[] = [];
-  const run = new ScriptRun(recording(new TestDisk(), steps), steps);
+  const fileSystem = recording(new TestDisk(), steps);
+  const run = new ScriptRun(reusesSegments ? withPlentyOfSpace(fileSystem) : fileSystem, steps);
   const random = mulberry(seed);
   await run.reopen();
   await run.initialise();
@@ -155,8 +160,11 @@ class ScriptRun {
 }
 
 function storesOn(fileSystem: FileSystem): Stores {
+  // A reused segment has to be larger than its placeholder, or the two couldn't be told apart.
+  const size = fileSystem.freeBytes === undefined ? segmentBytes : 1.5 * segmentBytes;
+  const options = { directory: "/disk", segmentBytes: size, sealAfterMs: 60_000 };
   return {
-    log: openFileLogStorage({ directory: "/disk", segmentBytes, sealAfterMs: 60_000 }, fileSystem),
+    log: openFileLogStorage(options, fileSystem, 0),
     snapshots: openFileSnapshotStore({ directory: "/disk" }, fileSystem),
   };
 }

@@ -30,7 +30,7 @@ import {
   type State,
 } from "./histories.ts";
 import { take } from "./snapshots.ts";
-import { TestDisk } from "./test-disk.ts";
+import { TestDisk, withPlentyOfSpace } from "./test-disk.ts";
 
 const seeds = seedsOf(Number(process.env["SEEDS"] ?? 60));
 const segmentBytes = 8192;
@@ -61,10 +61,10 @@ afterEach(() => {
   syncBuiltinESMExports();
 });
 
-test.each(seeds)(
-  "acknowledged changes survive, and waiting ones complete when there is space (seed %i)",
-  async (seed) => {
-    const history = new History(seed);
+test.each(seeds.flatMap((seed) => [[seed, false] as const, [seed, true] as const]))(
+  "acknowledged changes survive, and waiting ones complete when there is space (seed %i, reuse: %s)",
+  async (seed, reusesSegments) => {
+    const history = new History(seed, reusesSegments);
     for (let life = 0; life < 4; life += 1) {
       await history.open();
       for (let step = 0; step < 30; step += 1) await history.step();
@@ -96,6 +96,7 @@ class History {
   readonly problems: string[] = [];
   readonly #random: () => number;
   readonly #disk: TestDisk;
+  readonly #reusesSegments: boolean;
   #stores: Stores;
   /** The state after all calls. */
   #state = emptyState;
@@ -113,7 +114,8 @@ class History {
   #isClosed = false;
   #wasToldOfShortage = false;
 
-  constructor(seed: number) {
+  constructor(seed: number, reusesSegments: boolean) {
+    this.#reusesSegments = reusesSegments;
     this.#random = mulberry(seed);
     this.#disk = new TestDisk(this.#random);
     this.#stores = this.#newStores();
@@ -310,8 +312,12 @@ class History {
       if (this.#isClosed) this.problems.push("the disk was used after close");
     });
     const onEvent = (event: FileLogEvent): void => this.#onEvent(event);
+    const options = { directory: "/disk", segmentBytes, onEvent };
+    const reusing = { ...options, segmentBytes: 1.5 * segmentBytes };
     return {
-      log: openFileLogStorage({ directory: "/disk", segmentBytes, onEvent }, fileSystem),
+      log: this.#reusesSegments
+        ? openFileLogStorage(reusing, withPlentyOfSpace(fileSystem), 0)
+        : openFileLogStorage(options, fileSystem),
       snapshots: openFileSnapshotStore({ directory: "/disk" }, fileSystem),
     };
   }

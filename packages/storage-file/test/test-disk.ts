@@ -252,3 +252,8 @@ function withBytes(content: Uint8Array, bytes: Uint8Array, position: number): Ui
   grown.set(bytes, position);
   return grown;
 }
+
+/** Reports enough free space for a busy log to reuse its segments, whatever the real capacity. */
+export function withPlentyOfSpace(fileSystem: FileSystem): FileSystem {
+  return { ...fileSystem, freeBytes: async () => Number.POSITIVE_INFINITY };
+}
