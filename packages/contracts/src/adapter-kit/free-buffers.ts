@@ -51,9 +51,9 @@ export function offerBuffer(data: Uint8Array): void {
   offered.add(data);
 }
 
-/** Returns true, but only once, if `data` was passed to `offerBuffer`. */
-export function claimBuffer(data: Uint8Array): boolean {
-  return offered.delete(data);
+/** Returns true if `data` was passed to `offerBuffer`. */
+export function isOffered(data: Uint8Array): boolean {
+  return offered.has(data);
 }
 
 /**
