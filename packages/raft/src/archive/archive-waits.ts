@@ -2,7 +2,7 @@
 
 import { type Clock, QuorateError } from "@quorate/contracts";
 import type { CallOptions } from "../api.ts";
-import { Waiting } from "../loop/waiting.ts";
+import { Waiting } from "../callers/waiting.ts";
 import type { Progress } from "./upload/progress.ts";
 import type { Reports } from "./upload/reports.ts";
 

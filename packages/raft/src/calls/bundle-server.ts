@@ -5,8 +5,8 @@ import { fieldsOf } from "@quorate/contracts/internal";
 import type { Proposed } from "../api.ts";
 import { busy, failureOf, mayHaveRun, outcomeUnknown } from "../errors.ts";
 import type { Loop } from "../loop/loop.ts";
-import type { PeerCalls } from "../loop/peer-calls.ts";
-import { Waiting } from "../loop/waiting.ts";
+import type { PeerCalls } from "../messaging/peer-calls.ts";
+import { Waiting } from "../callers/waiting.ts";
 import {
   BUNDLE_CALL_TYPE,
   type BundledCommand,

@@ -7,7 +7,7 @@
 import type { CommittedCommand } from "@quorate/contracts";
 import { copyCommandResult, type TakeResult } from "@quorate/contracts/internal";
 import type { Proposed } from "../api.ts";
-import type { Waiting } from "../loop/waiting.ts";
+import type { Waiting } from "../callers/waiting.ts";
 
 /**
  * Stands in for a result that couldn't be copied. Throwing instead would stop the node that the

@@ -3,7 +3,7 @@
 
 import type { Logger } from "@quorate/contracts";
 import { describeThrown, oneLine } from "@quorate/contracts/internal";
-import { formatHint } from "../loop/events.ts";
+import { formatHint } from "../callers/events.ts";
 
 export type LogLine = {
   /** An ISO 8601 timestamp. */

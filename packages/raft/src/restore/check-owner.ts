@@ -5,7 +5,7 @@
 // own commands.
 
 import { QuorateError } from "@quorate/contracts";
-import type { DataOwner } from "../loop/owner.ts";
+import type { DataOwner } from "../owner/owner.ts";
 import { ownerMismatch } from "../start/owner-mismatch.ts";
 
 /** Describes a recovery or restore tool. `owner` says whose data it can handle. */

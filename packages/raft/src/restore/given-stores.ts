@@ -3,7 +3,7 @@
 import { type LogStorage, QuorateError, type SnapshotStore } from "@quorate/contracts";
 import { schema } from "@quorate/contracts/adapter-kit";
 import { closeAfter, closeAll } from "../errors.ts";
-import { snapshotStoreSchema, storageSchema } from "../loop/arguments.ts";
+import { snapshotStoreSchema, storageSchema } from "../callers/arguments.ts";
 import type { Stores } from "./new-cluster.ts";
 
 /**

@@ -13,7 +13,7 @@ import { ENTRY_OVERHEAD_BYTES } from "@quorate/core/internal";
 import type { Condition } from "../api.ts";
 import type { Loop } from "../loop/loop.ts";
 import type { Pauses } from "../loop/pauses.ts";
-import { DEFAULT_TIMEOUT_MS } from "../loop/waiting.ts";
+import { DEFAULT_TIMEOUT_MS } from "../callers/waiting.ts";
 
 /**
  * A rough estimate of how long an application takes to serialize a state made up of many small

@@ -12,9 +12,9 @@
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { Condition } from "../api.ts";
-import { decodeJson, encodeJson } from "../loop/json.ts";
+import { decodeJson, encodeJson } from "../messaging/json.ts";
 import type { Loop } from "../loop/loop.ts";
-import type { PeerCalls } from "../loop/peer-calls.ts";
+import type { PeerCalls } from "../messaging/peer-calls.ts";
 import { type Digest, type DigestParts, Digests, digestSchema } from "./digests.ts";
 
 /** The first byte of a digest request. See `peer-calls.ts`. */

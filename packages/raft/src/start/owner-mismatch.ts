@@ -1,7 +1,7 @@
 // Builds the error for when a node or recovery tool is given data that has a different owner.
 
 import { QuorateError } from "@quorate/contracts";
-import type { DataOwner } from "../loop/owner.ts";
+import type { DataOwner } from "../owner/owner.ts";
 
 const descriptions: Readonly<Record<DataOwner, string>> = {
   application: "a `RaftNode` that has its own state machine",

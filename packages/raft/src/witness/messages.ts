@@ -4,7 +4,7 @@
 import { printable } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { Condition } from "../api.ts";
-import type { Tools } from "../loop/tools.ts";
+import type { Tools } from "../owner/tools.ts";
 import type { Advice } from "../members/conditions/no-leader.ts";
 import type { Hold } from "./catch-up.ts";
 import { type Obstacle, START_WAIT_MS } from "./claims.ts";

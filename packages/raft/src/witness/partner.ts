@@ -5,8 +5,8 @@
 import { messageOf } from "@quorate/contracts";
 import { archiveFolder, archiveKey, schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
-import { decodeJson, encodeJson } from "../loop/json.ts";
-import type { PeerCalls } from "../loop/peer-calls.ts";
+import { decodeJson, encodeJson } from "../messaging/json.ts";
+import type { PeerCalls } from "../messaging/peer-calls.ts";
 import { type Objects, REQUEST_LIMIT_MS } from "./objects.ts";
 
 /** The first byte of a witness request. See `peer-calls.ts`. */

@@ -6,7 +6,7 @@ import { memorySnapshotStore } from "@quorate/memory";
 import { rejectionOf } from "@quorate/testkit/rejection";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { BUNDLE_CALL_TYPE, encodeBundle } from "../../src/calls/bundle-format.ts";
-import { encodeJson } from "../../src/loop/json.ts";
+import { encodeJson } from "../../src/messaging/json.ts";
 import { TestCluster, type TestNode, type TestOptions, word } from "../support/cluster.ts";
 
 const forward = { forward: true };

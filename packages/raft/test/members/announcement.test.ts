@@ -1,7 +1,7 @@
 // Tests that an announcement is trimmed to fit in a single message. It has to fit, because the
 // receiver won't admit any other messages from the sender until it has an announcement.
 import { expect, test } from "vitest";
-import { encodeJson } from "../../src/loop/json.ts";
+import { encodeJson } from "../../src/messaging/json.ts";
 import {
   type Announcement,
   encodeAnnouncement,

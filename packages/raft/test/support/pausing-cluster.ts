@@ -3,7 +3,7 @@
 
 import { memorySnapshotStore } from "@quorate/memory";
 import { onTestFinished } from "vitest";
-import { encodeJson } from "../../src/loop/json.ts";
+import { encodeJson } from "../../src/messaging/json.ts";
 import { withSnapshots } from "../../src/snapshots/with-snapshots.ts";
 import { type TestNode, type TestOptions, WordList } from "./cluster.ts";
 import { HoldingCluster } from "./held-messages.ts";

@@ -9,8 +9,8 @@ import { seededRandom } from "@quorate/testkit/random";
 import { keyOf } from "../../src/archive/format/keys.ts";
 import type { CallOptions, NodeEvent } from "../../src/index.ts";
 import type { Loop } from "../../src/loop/loop.ts";
-import type { PeerCalls } from "../../src/loop/peer-calls.ts";
-import { toolsOf } from "../../src/loop/tools.ts";
+import type { PeerCalls } from "../../src/messaging/peer-calls.ts";
+import { toolsOf } from "../../src/owner/tools.ts";
 import { newFolderName } from "../../src/witness/objects.ts";
 import { WitnessWork } from "../../src/witness/witness-work.ts";
 

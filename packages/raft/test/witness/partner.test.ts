@@ -1,6 +1,6 @@
 // Tests the leader's RPCs to its partner over a link that drops messages.
 import { expect, test } from "vitest";
-import { encodeJson } from "../../src/loop/json.ts";
+import { encodeJson } from "../../src/messaging/json.ts";
 import { Partner } from "../../src/witness/partner.ts";
 
 function partnerThatMisses(lostCalls: number): Partner {

@@ -13,7 +13,7 @@ const library = "{raft,core,contracts,connection,memory,storage-*,transport-*,co
 /** These files hold the CLI's advice, which is only given for data whose `owner` is "quorate". */
 const forService = [
   "contracts/src/internal/service-hints.ts",
-  "raft/src/loop/tools.ts",
+  "raft/src/owner/tools.ts",
   "raft/src/restore/check-owner.ts",
 ];
 /** Only `@quorate/locks` reports this error. */

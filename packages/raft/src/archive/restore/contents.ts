@@ -2,7 +2,7 @@
 
 import { type Archive, type Clock, systemClock } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { archiveSchema, clockSchema } from "../../loop/arguments.ts";
+import { archiveSchema, clockSchema } from "../../callers/arguments.ts";
 import { BoundedArchive } from "../bounded-archive.ts";
 import { encryptedArchive } from "../encryption/encrypted-archive.ts";
 import { type ArchiveKey, checkKeys } from "../encryption/key-list.ts";

@@ -3,8 +3,8 @@
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
-import { decodeJson, encodeJson } from "../../loop/json.ts";
-import type { PeerCalls } from "../../loop/peer-calls.ts";
+import { decodeJson, encodeJson } from "../../messaging/json.ts";
+import type { PeerCalls } from "../../messaging/peer-calls.ts";
 
 type Reached = {
   /**

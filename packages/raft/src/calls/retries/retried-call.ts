@@ -5,7 +5,7 @@ import { isQuorateError, type Outcome, QuorateError } from "@quorate/contracts";
 import { isLeaderChange } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { CallOptions } from "../../api.ts";
-import { Waiting } from "../../loop/waiting.ts";
+import { Waiting } from "../../callers/waiting.ts";
 import type { Operation } from "../../monitor/measurements.ts";
 
 /** Returns true if a call failed because of a leader change and certainly had no effect. */

@@ -4,7 +4,7 @@
 
 import { busy } from "../../errors.ts";
 import type { Loop } from "../../loop/loop.ts";
-import type { Waiting } from "../../loop/waiting.ts";
+import type { Waiting } from "../../callers/waiting.ts";
 import type { ProposalOrder } from "./proposal-order.ts";
 import { type CallObserver, isSafeToRetry, type NewCall, RetriedCall } from "./retried-call.ts";
 

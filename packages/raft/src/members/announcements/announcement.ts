@@ -3,7 +3,7 @@
 
 import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
-import { decodeJson, encodeJson } from "../../loop/json.ts";
+import { decodeJson, encodeJson } from "../../messaging/json.ts";
 import { type Descent, descentSchema } from "../identity/descent.ts";
 import {
   historySchema,

@@ -5,7 +5,7 @@
 import { type Clock, QuorateError } from "@quorate/contracts";
 import type { NodeStatus } from "../../api.ts";
 import { stopped } from "../../errors.ts";
-import { Waiting } from "../../loop/waiting.ts";
+import { Waiting } from "../../callers/waiting.ts";
 
 type Wait = {
   readonly currentStatus: () => NodeStatus;

@@ -1,7 +1,7 @@
 // Tests how the leader creates, checks and closes tickets while its situation keeps changing.
 
 import { expect, test, vi } from "vitest";
-import { encodeJson } from "../../../src/loop/json.ts";
+import { encodeJson } from "../../../src/messaging/json.ts";
 import {
   ALONE,
   FOLDER,
