@@ -1,4 +1,4 @@
-// The guides and READMEs name options, routes and metrics by hand. Each such name must be in the
+// The guides and READMEs name options, routes and metrics in prose. Each such name must be in the
 // reference, which is generated from the sources.
 import { globSync } from "node:fs";
 import { configKeys } from "@quorate/cli/reference";
