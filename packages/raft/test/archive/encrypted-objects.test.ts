@@ -6,7 +6,7 @@ import { memoryArchive } from "@quorate/memory";
 import { Decrypter, generateHybridIdentity, identityToRecipient } from "age-encryption";
 import { expect, test } from "vitest";
 import { encryptedArchive } from "../../src/archive/encryption/encrypted-archive.ts";
-import { type ArchiveKey, parseKeys } from "../../src/archive/encryption/key-list.ts";
+import { type ArchiveKey, parseKeys } from "../../src/start/archive-key-option.ts";
 import { loadKeyring } from "../../src/archive/encryption/keyring.ts";
 import { joinChunks, putObject, readBody } from "../../src/archive/format/object.ts";
 import { listArchive } from "../../src/index.ts";

@@ -10,7 +10,7 @@ import type { Archive, Clock } from "@quorate/contracts";
 import { concatBytes } from "@quorate/contracts/adapter-kit";
 import { isDataKey } from "../format/keys.ts";
 import { corruptObject, looksLikeObject } from "../format/object.ts";
-import { NO_KEY } from "./key-list.ts";
+import { NO_KEY } from "../../start/archive-key-option.ts";
 import { KEY_ID_STANZA, type Keyring } from "./keyring.ts";
 import { wrongKey } from "./wrong-key.ts";
 

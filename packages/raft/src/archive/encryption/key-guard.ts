@@ -10,7 +10,7 @@
 
 import type { Archive } from "@quorate/contracts";
 import { putMarker } from "../format/object.ts";
-import { NO_KEY } from "./key-list.ts";
+import { NO_KEY } from "../../start/archive-key-option.ts";
 import type { Keyring } from "./keyring.ts";
 import { wrongKey } from "./wrong-key.ts";
 

@@ -4,7 +4,7 @@
 import { codeOf, messageOf } from "@quorate/contracts";
 import { hex } from "@quorate/contracts/internal";
 import type * as Age from "age-encryption";
-import { type ArchiveKey, invalidKey, NO_KEY, parseKeys } from "./key-list.ts";
+import { type ArchiveKey, invalidKey, NO_KEY, parseKeys } from "../../start/archive-key-option.ts";
 
 /** The type of the age stanza (a header field) in which each object records its key's ID. */
 export const KEY_ID_STANZA = "quorate-key";

@@ -1,7 +1,7 @@
 // The errors for an archive or object that needs a key that this process doesn't have.
 
 import { isQuorateError, QuorateError } from "@quorate/contracts";
-import { NO_KEY } from "./key-list.ts";
+import { NO_KEY } from "../../start/archive-key-option.ts";
 
 type Mismatch = {
   readonly archive: string;

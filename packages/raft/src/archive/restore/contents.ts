@@ -5,7 +5,7 @@ import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { archiveSchema, clockSchema } from "../../callers/arguments.ts";
 import { BoundedArchive } from "../bounded-archive.ts";
 import { encryptedArchive } from "../encryption/encrypted-archive.ts";
-import { type ArchiveKey, checkKeys } from "../encryption/key-list.ts";
+import { type ArchiveKey, checkKeys } from "../../start/archive-key-option.ts";
 import { loadKeyring } from "../encryption/keyring.ts";
 import type { Cluster } from "../format/clusters.ts";
 import { findDivergence, type Divergence } from "../format/diverged-histories.ts";
