@@ -5,14 +5,10 @@
 // disallowed origin has to get the same 401 as any other client without a token.
 
 import { clusterIdHeader, keyWindowHeader } from "@quorate/client/protocol";
-import type { Clock, Incident } from "@quorate/contracts";
 import type { MiddlewareHandler } from "hono";
 import { earlyProblem } from "../responses/early-problems.ts";
 import type { Service } from "../service.ts";
 import { isFromOwnPage, type SiteRules } from "./other-sites.ts";
-
-/** Any website can send us requests, so limit how many rejected origins are logged per period. */
-const ORIGIN_LOG = { maxOrigins: 16, periodMs: 600_000 };
 
 /**
  * Adds CORS headers for origins that are allowed to modify the state. The headers permit tokens but
@@ -47,30 +43,6 @@ export function clientCors(
     if (method === "OPTIONS") return c.body(null, 204, headers);
     await next();
     for (const [name, value] of Object.entries(headers)) c.header(name, value);
-  };
-}
-
-/**
- * Returns a function that reports rejected origins as incidents, at most once per origin per
- * period.
- */
-export function originReporter(
-  clock: Clock,
-  report: (incident: Incident) => void,
-): (origin: string) => void {
-  const reported = new Set<string>();
-  let periodStartMs = clock.now();
-  return (given) => {
-    if (clock.now() - periodStartMs >= ORIGIN_LOG.periodMs) {
-      reported.clear();
-      periodStartMs = clock.now();
-    }
-    const origin = JSON.stringify(given.slice(0, 256));
-    if (reported.has(origin) || reported.size >= ORIGIN_LOG.maxOrigins) return;
-    reported.add(origin);
-    const detail = `rejected a browser request from origin ${origin}`;
-    const hint = "if this is your site, add its host name to `http.hosts`";
-    report({ code: "QUORATE_FORBIDDEN", reason: "origin", detail, hint });
   };
 }
 
