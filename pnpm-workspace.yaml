@@ -66,6 +66,7 @@ catalog:
   rolldown-plugin-dts: 0.30.5
   semver: 7.8.6
   shell-quote: 1.12.0
+  string-width: ^8.3.0
   typescript: 7.0.2
   valibot: ^1.5.0
   vitest: 5.1.1

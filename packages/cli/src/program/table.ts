@@ -1,21 +1,19 @@
 // Formats tables, durations, sizes and counts consistently across all commands.
 
-type Cell = string | number | undefined | { readonly bold: string };
+import stringWidth from "string-width";
 
-/** Matches East Asian characters and emoji, which take up two columns in a terminal. */
-const wide =
-  /[\u1100-\u115f\u2e80-\ua4cf\uac00-\ud7a3\uf900-\ufaff\uff01-\uff60\p{Emoji_Presentation}]/gu;
+type Cell = string | number | undefined | { readonly bold: string };
 
 /** Formats a table with two spaces between columns. Undefined cells are shown as a dash. */
 export function tableText(head: readonly string[], body: readonly (readonly Cell[])[]): string {
   const rows = [head, ...body];
   const widths = head.map((_, column) =>
-    Math.max(...rows.map((row) => widthOf(textOf(row[column])))),
+    Math.max(...rows.map((row) => stringWidth(textOf(row[column])))),
   );
   const padded = (cell: Cell, column: number): string => {
     const text = textOf(cell);
     const shown = cell instanceof Object ? `\u001b[1m${text}\u001b[22m` : text;
-    return shown + " ".repeat((widths[column] ?? 0) - widthOf(text));
+    return shown + " ".repeat((widths[column] ?? 0) - stringWidth(text));
   };
   return rows.map((row) => `${row.map(padded).join("  ").trimEnd()}\n`).join("");
 }
@@ -27,10 +25,6 @@ export function tableText(head: readonly string[], body: readonly (readonly Cell
 function textOf(cell: Cell): string {
   const content = cell instanceof Object ? cell.bold : cell;
   return String(content ?? "-").replaceAll(/[\p{Cc}\u2028\u2029]/gu, "\uFFFD");
-}
-
-function widthOf(text: string): number {
-  return text.replaceAll(/\p{Mn}/gu, "").replaceAll(wide, "..").length;
 }
 
 export function durationText(ms: number | undefined): string | undefined {

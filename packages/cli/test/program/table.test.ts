@@ -10,6 +10,11 @@ test("wide characters take two columns, and combining marks none", () => {
   expect(linesOf("cafe\u0301:1")).toEqual(["ADDRESS  TERM", "cafe\u0301:1   1", ""]);
 });
 
+test("an emoji made of several code points takes two columns", () => {
+  const emoji = "\u{1F469}\u200D\u{1F4BB}";
+  expect(linesOf(emoji)).toEqual(["ADDRESS  TERM", `${emoji}       1`, ""]);
+});
+
 test("a cell can neither add a row nor control the terminal", () => {
   expect(linesOf("a\nn9")).toEqual(["ADDRESS  TERM", "a\uFFFDn9     1", ""]);
   expect(linesOf("\u001b[31m\u009b")).toEqual(["ADDRESS  TERM", "\uFFFD[31m\uFFFD   1", ""]);
