@@ -4,7 +4,7 @@
 // didn't get a response is retried with `mayHaveRun` set, and the node then decides from the SQL
 // whether it's safe to run again.
 
-import { currentOrigin } from "../origin.ts";
+import { currentOrigin, setMayMigrate } from "../origin.ts";
 import type { SavedSession } from "@quorate/sqlite/internal";
 import { waitUntilActive } from "../activation.ts";
 import { currentCallbackId } from "../current-callback.ts";
@@ -95,7 +95,8 @@ export class RemoteSession {
     return reply;
   }
 
-  #saveState({ session, readPolicy }: Response): void {
+  #saveState({ session, readPolicy, mayMigrate }: Response): void {
+    setMayMigrate(this.#node, mayMigrate === true);
     this.saved = session;
     this.readPolicy = readPolicy;
   }
