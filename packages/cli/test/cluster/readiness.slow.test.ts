@@ -22,6 +22,10 @@ const relayed: Route = {
   nodeAt: (host) => (host === "balancer" ? "n2.test" : undefined),
 };
 
+const cannotForward =
+  `node "n3" couldn't reach a leader within 800 ms: this node can't forward writes ` +
+  "to the leader";
+
 /** Runs a command. Its requests take turns, because each one moves the cluster's clock. */
 function command(cluster: VirtualCluster, route: Route, line: string): Promise<Run> {
   const send = async (url: URL): Promise<Response> => {
@@ -63,7 +67,7 @@ test.each<[string, Route]>([
 
   const { exitCode, stderr } = await command(cluster, route, "members wait");
   expect(exitCode).toBe(1);
-  expect(stderr).toContain(`ms: node "n3" isn't ready: this node can't forward writes`);
+  expect(stderr).toContain(`ms: node "n3" isn't ready: ${cannotForward}`);
   expect(await command(cluster, route, "members wait n2")).toMatchObject({ exitCode: 0 });
 
   cluster.loses = () => false;
@@ -124,5 +128,5 @@ test("--writes-optional still waits for a node that can't forward writes", async
   await using cluster = await VirtualCluster.start();
   losePingsOfN3(cluster);
   const { stderr } = await command(cluster, listed, "members wait --writes-optional");
-  expect(stderr).toContain(`node "n3" isn't ready: this node can't forward writes`);
+  expect(stderr).toContain(`node "n3" isn't ready: ${cannotForward}`);
 });
