@@ -2,11 +2,12 @@
 // how many more failures it can tolerate. The `status` and `doctor` commands print the result.
 
 import { reasonOf } from "@quorate/contracts";
+import { bytesText } from "@quorate/contracts/internal";
 import type { Condition } from "@quorate/raft";
 import type { NodeStatus } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
 import { exitCodes } from "../program/exit-codes.ts";
-import { bytesText, countText, durationText, membersText } from "../program/table.ts";
+import { countText, durationText, membersText } from "../program/table.ts";
 import {
   type Evidence,
   fetchLeaderReport,

@@ -2,13 +2,14 @@
 // running node.
 
 import { type Archive, codeOf, messageOf } from "@quorate/contracts";
+import { bytesText } from "@quorate/contracts/internal";
 import type { ArchivedCluster, ArchiveKey } from "@quorate/raft";
 import type { Adapters } from "../adapters.ts";
 import { type Cli, UsageError } from "../program/cli.ts";
 import { exitCodes } from "../program/exit-codes.ts";
 import { addOutputOption } from "../program/options.ts";
 import { progressPrinter } from "../program/progress.ts";
-import { bytesText, countText, tableText } from "../program/table.ts";
+import { countText, tableText } from "../program/table.ts";
 import { pointText, timeText } from "../program/time.ts";
 import { addArchiveKeyOption, type ArchiveKeyFlags, archiveKeyOf } from "./archive-key.ts";
 

@@ -3,6 +3,7 @@
 
 import { existsSync, statSync } from "node:fs";
 import { resolve } from "node:path";
+import { bytesText } from "@quorate/contracts/internal";
 import { checkDataOwner, DEFAULT_CLUSTER } from "@quorate/raft/internal";
 import { type Command, Option } from "commander";
 import { type ArchiveKeyOptions, isUrl } from "quorate/internal";
@@ -11,7 +12,6 @@ import type { Source } from "../offline/source.ts";
 import { type Cli, UsageError } from "../program/cli.ts";
 import { wholeNumber } from "../program/options.ts";
 import { progressPrinter } from "../program/progress.ts";
-import { bytesText } from "../program/table.ts";
 import { parseTime, pointText } from "../program/time.ts";
 import { defaultArchive } from "./archive.ts";
 import { addArchiveKeyOption, type ArchiveKeyFlags, archiveKeyOf } from "./archive-key.ts";

@@ -3,8 +3,7 @@
 
 import { basename } from "node:path";
 import type { ChecksummedSnapshot } from "@quorate/contracts";
-import { oneLine } from "@quorate/contracts/internal";
-import { bytesText } from "../program/table.ts";
+import { bytesText, oneLine } from "@quorate/contracts/internal";
 import type { Corruption, LogReport, ReportedEntry, SegmentReport } from "./storages.ts";
 import type { DatabaseReport } from "@quorate/sqlite/offline/internal";
 

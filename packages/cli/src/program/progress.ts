@@ -1,8 +1,8 @@
 // Reports download progress on stderr. It prints whole lines so that the output works in log files
 // as well as terminals, and it stays silent for short downloads.
 
+import { bytesText } from "@quorate/contracts/internal";
 import type { CliIo } from "./cli.ts";
-import { bytesText } from "./table.ts";
 
 type Output = { readonly io: Pick<CliIo, "stderr"> };
 type Progress = { readonly doneBytes: number; readonly totalBytes: number };

@@ -1,4 +1,4 @@
-// Formats tables, durations, sizes and counts consistently across all commands.
+// Formats tables, durations and counts consistently across all commands.
 
 import stringWidth from "string-width";
 
@@ -30,12 +30,6 @@ function textOf(cell: Cell): string {
 export function durationText(ms: number | undefined): string | undefined {
   if (ms === undefined) return undefined;
   return ms < 1000 ? `${ms} ms` : `${(ms / 1000).toFixed(1)} s`;
-}
-
-export function bytesText(bytes: number): string {
-  if (bytes < 1024) return `${bytes} bytes`;
-  if (bytes < 1024 * 1024) return `${(bytes / 1024).toFixed(1)} KiB`;
-  return `${(bytes / 1024 / 1024).toFixed(1)} MiB`;
 }
 
 export function countText(count: number, noun: string): string {

@@ -1,6 +1,7 @@
 // Computes a node's health, which consists of its active conditions and the state of each cluster
 // member. A condition is a warning that stays active until its cause is fixed.
 
+import { bytesText } from "@quorate/contracts/internal";
 import type { NodeId } from "@quorate/core";
 import type { Condition, IncomingSnapshot, NodeStatus } from "../api.ts";
 import { aboutPeer } from "./event-kinds.ts";
@@ -106,11 +107,10 @@ export function rejecting(code: string, detail: string): Condition {
   return { code, detail, rejectsWrites: true };
 }
 
-/** Formats the progress of a snapshot transfer, for example "12.5 of 50.0 MiB (25%)". */
+/** Formats the progress of a snapshot transfer, for example "12.5 MiB of 50.0 MiB (25%)". */
 export function describeProgress({ receivedBytes, sizeBytes }: IncomingSnapshot): string {
-  const inMiB = (bytes: number): string => (bytes / 2 ** 20).toFixed(1);
   const percent = Math.floor((100 * receivedBytes) / Math.max(1, sizeBytes));
-  return `${inMiB(receivedBytes)} of ${inMiB(sizeBytes)} MiB (${percent}%)`;
+  return `${bytesText(receivedBytes)} of ${bytesText(sizeBytes)} (${percent}%)`;
 }
 
 /**

@@ -2,6 +2,7 @@
 // minutes, and without any output the process would appear to have hung.
 
 import type { Clock } from "@quorate/contracts";
+import { bytesText } from "@quorate/contracts/internal";
 import { describeProgress } from "@quorate/raft/internal";
 import type { DatabaseNode } from "../calls/leader-link.ts";
 import type { SqlEngine } from "../engine/sql-engine.ts";
@@ -43,7 +44,7 @@ export function reportProgress(node: DatabaseNode, engine: SqlEngine, clock: Clo
     if (incomingSnapshot !== undefined) {
       behind(`node "${node.id}" is receiving the database: ${describeProgress(incomingSnapshot)}`);
     } else if (isFarBehind) {
-      const size = `${((pageCount * PAGE_BYTES) / 2 ** 20).toFixed(1)} MiB`;
+      const size = bytesText(pageCount * PAGE_BYTES);
       behind(
         `node "${node.id}" is replaying the log: at entry ${lastApplied}, database size ${size}`,
       );

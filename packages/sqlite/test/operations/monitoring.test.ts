@@ -122,7 +122,9 @@ describe("an empty node", () => {
     const opening = cluster.start(id);
     await cluster.clock.run(4000);
 
-    expect(reports()).toEqual([`node "${id}" is receiving the database: 0.3 of 1.0 MiB (25%)`]);
+    expect(reports()).toEqual([
+      `node "${id}" is receiving the database: 256.0 KiB of 986.3 KiB (25%)`,
+    ]);
     cluster.isLost = () => false;
     const opened = await cluster.settle(opening);
     const count = reports().length;
