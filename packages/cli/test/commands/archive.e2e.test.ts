@@ -172,7 +172,7 @@ test.each(["--data", "--to"])("an interrupted restore with %s leaves no file", a
 
 test.each(["2027-01-15", "2027-01-15T09:41", "2027-02-30T09:41Z", "2027-01-15T25:00Z", "1800000"])(
   "%s is not a time",
-  (text) => expect(() => parseTime(text)).toThrow(/with a time zone|time doesn't exist/),
+  (text) => expect(() => parseTime(text)).toThrow("a valid date and time with a time zone"),
 );
 
 test("a time may have an offset", () => {

@@ -5,6 +5,7 @@
 // up in a script. A date expires by itself, so it's safe to leave in the configuration.
 
 import { schema } from "@quorate/contracts/adapter-kit";
+import { parseTimestamp } from "@quorate/contracts/internal";
 
 /**
  * Bootstrapping is only allowed for this long before `bootstrapUntil`, so a date in the far future
@@ -26,20 +27,12 @@ export function permissionAt(wallMs: number, bootstrapUntilMs: number | undefine
   return wallMs >= bootstrapUntilMs - PERMISSION_MS ? "granted" : "later";
 }
 
-const dateAndTime = /^(\d{4}-\d\d-\d\d)T\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:\d\d)$/;
-
 /**
  * Returns milliseconds since the Unix epoch, or undefined unless the value is a valid date and time
  * with a time zone.
  */
 export function parseBootstrapUntil(value: unknown): number | undefined {
-  const date = typeof value === "string" ? dateAndTime.exec(value)?.[1] : undefined;
-  if (date === undefined) return undefined;
-  // `Date.parse` rolls an invalid date such as February 30 over into March, so check the day
-  // separately.
-  const isInCalendar = new Date(date).getUTCDate() === Number(date.slice(-2));
-  const ms = Date.parse(String(value));
-  return isInCalendar && Number.isFinite(ms) ? ms : undefined;
+  return typeof value === "string" ? parseTimestamp(value) : undefined;
 }
 
 export const bootstrapUntilSchema: schema.Schema = schema.is(
