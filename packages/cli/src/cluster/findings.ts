@@ -5,13 +5,10 @@ import { fullCodeOf, type QuorateError, reasonOf } from "@quorate/contracts";
 import type { Condition } from "@quorate/raft";
 import { describeCode } from "../program/exit-codes.ts";
 import { countText } from "../program/table.ts";
-import {
-  ADDRESS_HINT,
-  type ClusterHealth,
-  diagnosisOf,
-  foreignClusterOf,
-  conditionsOf,
-} from "./health.ts";
+import { foreignClusterOf } from "./cluster-identity.ts";
+import type { ClusterHealth } from "./health.ts";
+import { ADDRESS_HINT } from "./node-addresses.ts";
+import { conditionsOf, diagnosisOf } from "./node-conditions.ts";
 import { wrongPortHintOf } from "./http.ts";
 import { isOutOfReach, livenessOf, reachesAdvertisedAddresses } from "./liveness.ts";
 import { endpointFaultOf, type NodeReport } from "./node-reports.ts";

@@ -7,13 +7,10 @@
 import type { Condition } from "@quorate/raft";
 import type { NodeStatus } from "@quorate/server/http";
 import { type Finding, findingOf } from "./findings.ts";
-import {
-  ADDRESS_HINT,
-  type ClusterHealth,
-  foreignClusterOf,
-  suspensionIn,
-  withHint,
-} from "./health.ts";
+import { foreignClusterOf } from "./cluster-identity.ts";
+import type { ClusterHealth } from "./health.ts";
+import { ADDRESS_HINT } from "./node-addresses.ts";
+import { suspensionIn, withHint } from "./node-conditions.ts";
 import { livenessOf } from "./liveness.ts";
 import { mixedTransportsIn, TRANSPORT_HINT } from "./mixed-transports.ts";
 import { isBehindArchive, isSeenRunning } from "./rash-advice.ts";

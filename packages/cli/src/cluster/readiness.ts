@@ -4,7 +4,7 @@
 import { isQuorateError } from "@quorate/contracts";
 import type { ListedMember, NodeStatus } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
-import { foreignClusterOf } from "./health.ts";
+import { foreignClusterOf } from "./cluster-identity.ts";
 import { collectReports, type NodeReport } from "./node-reports.ts";
 import { openResponse } from "./requests.ts";
 

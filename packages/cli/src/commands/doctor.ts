@@ -6,14 +6,9 @@ import { exitCodes } from "../program/exit-codes.ts";
 import { rejectOtherFile, writeOutputFile } from "../files/output-file.ts";
 import type { Cli } from "../program/cli.ts";
 import { archiveLinesOf } from "../cluster/archive.ts";
-import {
-  checkHealth,
-  type ClusterHealth,
-  databaseLinesOf,
-  jsonOf,
-  relayLinesOf,
-  summaryOf,
-} from "../cluster/health.ts";
+import { databaseLinesOf, jsonOf, summaryOf } from "../cluster/health-output.ts";
+import { checkHealth, type ClusterHealth } from "../cluster/health.ts";
+import { relayLinesOf } from "../cluster/node-addresses.ts";
 import {
   type Cause,
   causeFrom,

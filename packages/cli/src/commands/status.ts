@@ -6,20 +6,11 @@ import type { NodeStatus } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
 import { archiveLinesOf } from "../cluster/archive.ts";
 import { NOT_REPORTING, NOT_RESPONDING } from "../cluster/findings.ts";
-import {
-  ADDRESS_HINT,
-  addressOf,
-  checkHealth,
-  type ClusterHealth,
-  conditionsOf,
-  databaseLinesOf,
-  diagnosisOf,
-  foreignClusterOf,
-  jsonOf,
-  relayLinesOf,
-  summaryOf,
-  withHint,
-} from "../cluster/health.ts";
+import { foreignClusterOf } from "../cluster/cluster-identity.ts";
+import { databaseLinesOf, jsonOf, summaryOf } from "../cluster/health-output.ts";
+import { checkHealth, type ClusterHealth } from "../cluster/health.ts";
+import { ADDRESS_HINT, addressOf, relayLinesOf } from "../cluster/node-addresses.ts";
+import { conditionsOf, diagnosisOf, withHint } from "../cluster/node-conditions.ts";
 import { wrongPortHintOf } from "../cluster/http.ts";
 import {
   isOutOfReach,
