@@ -82,6 +82,28 @@ browserTest("a table that's named after its definition doesn't repeat the name",
   await request;
 });
 
+for (const width of [390, 1280]) {
+  browserTest(`at ${width} pixels, an unfolded value stays with its key`, async () => {
+    const page = await open("tables", "read");
+    await page.setViewportSize({ width, height: 800 });
+    const show = async (...keys: string[]): Promise<void> => {
+      const rows = keys.map((key) => ({ key, preview: key.repeat(200), sizeBytes: 200 }));
+      const json = { result: { keys: keys.length, rows } };
+      await page.route("**/v1/read/**", (route) => route.fulfill({ json }));
+      await page.getByText(`${keys.length} keys in this table`).waitFor();
+    };
+    const unfolded = page.locator("tr:has(details[open]) td:first-child code");
+    await show("b", "c", "d");
+    await page.locator("summary", { hasText: "ccc" }).click();
+    await show("a", "b", "c", "d");
+    expect(await unfolded.allInnerTexts()).toEqual(["c"]);
+    await show("c", "d", "e");
+    expect(await unfolded.allInnerTexts()).toEqual(["c"]);
+    await show("d", "e");
+    expect(await unfolded.allInnerTexts()).toEqual([]);
+  });
+}
+
 const restarted: NodeStatus = { ...alone, commitIndex: 0, lastApplied: 0 };
 
 browserTest("a node that restarts without a majority does not call its data empty", async () => {

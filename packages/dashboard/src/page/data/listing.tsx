@@ -46,13 +46,15 @@ type Props<Page> = Freshness & {
   readonly label: string;
   readonly columns: readonly string[];
   readonly rowsOf: (page: Page) => readonly (readonly ComponentChildren[])[];
+  /** Identifies each row. Only needed if cells have state, such as being unfolded. */
+  readonly keysOf?: (page: Page) => readonly string[];
   readonly summaryOf?: (page: Page) => string;
   /** The text to show when the list is empty. */
   readonly empty: string;
 };
 
 export function Listing<Page extends { readonly next?: string }>(props: Props<Page>): JSX.Element {
-  const { query, label, columns, rowsOf, summaryOf, empty, isCurrent } = props;
+  const { query, label, columns, rowsOf, keysOf, summaryOf, empty, isCurrent } = props;
   // `cursors` holds the `after` value for each page from the second up to the current one.
   const [{ prefix, cursors }, setPlace] = useState({ prefix: "", cursors: [] as string[] });
   const input = JSON.stringify({ ...props.input, prefix, after: cursors.at(-1) });
@@ -96,7 +98,9 @@ export function Listing<Page extends { readonly next?: string }>(props: Props<Pa
         </div>
       </div>
       <Failure error={error} />
-      {rows.length > 0 && <Grid label={label} columns={columns} rows={rows} />}
+      {rows.length > 0 && (
+        <Grid label={label} columns={columns} rows={rows} rowKeys={page && keysOf?.(page)} />
+      )}
       {rows.length === 0 && error === undefined && (
         <p class="soft">{page === undefined ? texts().loading : noRows}</p>
       )}

@@ -23,11 +23,13 @@ type GridProps = {
   readonly label: string;
   readonly columns: readonly string[];
   readonly rows: readonly (readonly ComponentChildren[])[];
+  /** Identifies each row, so that an unfolded cell moves with it. Defaults to its position. */
+  readonly rowKeys?: readonly string[] | undefined;
   /** On narrow screens, `cards` stacks each row as a block, while `wide` scrolls horizontally. */
   readonly layout?: "cards" | "wide";
 };
 
-export function Grid({ label, columns, rows, layout = "cards" }: GridProps): JSX.Element {
+export function Grid({ label, columns, rows, rowKeys, layout = "cards" }: GridProps): JSX.Element {
   return (
     // Make the container focusable so that it can be scrolled with the keyboard.
     <div class={`grid ${layout}`} role="group" aria-label={label} tabIndex={0}>
@@ -43,7 +45,7 @@ export function Grid({ label, columns, rows, layout = "cards" }: GridProps): JSX
         </thead>
         <tbody>
           {rows.map((cells, row) => (
-            <tr key={row}>
+            <tr key={rowKeys?.[row] ?? row}>
               {cells.map((cell, position) => (
                 <td key={position} data-label={columns[position]}>
                   <div>{cell}</div>

@@ -62,6 +62,7 @@ export function Tables({ tables, hiddenTables, isCurrent }: Contents & Freshness
             label={labelOf(table)}
             columns={texts().columns}
             rowsOf={({ rows }) => rows.map(cellsOf)}
+            keysOf={({ rows }) => rows.map(({ key }) => key)}
             summaryOf={({ keys }) => texts().keys(keys)}
             empty={texts().empty}
             isCurrent={isCurrent}
