@@ -6,13 +6,14 @@ import { setTimeout as delay } from "node:timers/promises";
 import { Cluster } from "./cluster.ts";
 import { largestGapMs, Ledger } from "./ledger.ts";
 import { NetworkPlan, type NetworkQuality } from "./network.ts";
-import { Observer } from "./observer.ts";
+import { leaderOf, Observer } from "./observer.ts";
 import { type DemoOptions, isPair } from "./options.ts";
 import { runsAlone, spareNodesOfPair } from "./pair.ts";
 import type { Verdict } from "./proof.ts";
 import { type Condition, Recorder, type EventLog } from "./recorder.ts";
 import { proveReplicas } from "./replicas.ts";
 import { demoNodeCommand } from "./server-command.ts";
+import { failuresTolerated } from "./tolerance.ts";
 import { until } from "./wait.ts";
 import { Workload } from "./workload.ts";
 
@@ -233,9 +234,13 @@ export class Session {
 
   /** How many more nodes can fail before writes block, or -1 if they're already blocked. */
   get spareNodes(): number {
-    if (!this.#isPair) return this.#nodesBeyondMajority;
-    const { cluster, recorder } = this;
+    const { cluster, recorder, network } = this;
     const awakeIds = cluster.ids.filter((id) => cluster.isAwake(id));
+    if (!this.#isPair) {
+      if (this.#nodesBeyondMajority < 0) return -1;
+      const respondingIds = awakeIds.filter((id) => recorder.statuses.has(id));
+      return failuresTolerated(leaderOf(recorder.statuses)?.members ?? [], respondingIds, network);
+    }
     // A node that's too busy to report its status may still be able to continue, so assume that it
     // has no conditions.
     const reports = awakeIds.map((id) => recorder.statuses.get(id) ?? { conditions: [] });
@@ -243,8 +248,8 @@ export class Session {
   }
 
   /**
-   * How many more nodes can fail before there's no connected majority, or -1 if there already isn't
-   * one. Nodes that are down, paused or partitioned count as failed.
+   * How far the best-connected node's group exceeds a majority, or -1 if no node can reach a
+   * majority. Nodes that are down, paused or partitioned count as failed.
    */
   get #nodesBeyondMajority(): number {
     const isAwake = (id: string): boolean => this.cluster.isAwake(id);

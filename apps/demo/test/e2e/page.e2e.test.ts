@@ -127,6 +127,7 @@ browserTest(
     await button(page, "Cut").press("Enter");
     await button(page, "Heal all cuts").waitFor();
     expect(session.network.connectedGroupOf("n1")).toEqual(["n1", "n3"]);
+    expect(session.spareNodes).toBeLessThan(1);
     await page.keyboard.press("q");
     await expectText(page, /Verifying/);
     expect((await session.prove()).problems).toEqual([]);
