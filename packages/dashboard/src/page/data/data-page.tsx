@@ -8,6 +8,7 @@ import { useLayoutEffect } from "preact/hooks";
 import { leaderOf } from "../../headline.ts";
 import { translated } from "../../language.ts";
 import type { Picture } from "../../picture.ts";
+import { OtherNodes } from "../other-nodes.tsx";
 import { Jobs } from "./jobs.tsx";
 import { Locks } from "./locks.tsx";
 import { NodeFacts } from "./node.tsx";
@@ -60,6 +61,7 @@ export function DataPage(props: Props): JSX.Element {
         <h1>{title}</h1>
         <p role="status" class={tone}>
           {text}
+          {props.isOutdated && <OtherNodes picture={props.picture} />}
         </p>
       </div>
       <section aria-label={title}>
