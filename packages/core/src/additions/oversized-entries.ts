@@ -14,9 +14,8 @@ import { sizeOf } from "../state/log.ts";
 import type { Progress } from "../state/progress.ts";
 import type { Server } from "../state/server.ts";
 import { isReplaced } from "./incarnations.ts";
-import { canElect } from "./resignation.ts";
+import { canElect, type Peers } from "./majority.ts";
 import type { ServerView } from "./server-view.ts";
-import type { Peers } from "./successors.ts";
 
 /**
  * Asks the driver for a snapshot and returns true if one has to take the place of the peer's next

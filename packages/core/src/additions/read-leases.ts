@@ -22,7 +22,7 @@
 import { isJoint } from "../data/configuration.ts";
 import { READ_LEASE_MS, type ReadLease } from "../data/read-lease.ts";
 import type { NodeId } from "../data/types.ts";
-import type { PeerLag } from "./peer-lag.ts";
+import type { ReplicationDelay } from "./replication-delay.ts";
 import type { ServerView } from "./server-view.ts";
 
 /** Tracks the read lease that this server holds. */
@@ -85,7 +85,7 @@ type Grant = {
 type Applicant = {
   readonly id: NodeId;
   readonly holderId: number;
-  readonly progress: { readonly matchIndex: number; readonly lag: PeerLag };
+  readonly progress: { readonly matchIndex: number; readonly delay: ReplicationDelay };
 };
 
 /** Tracks the leases that a leader has to honour during its term. */
@@ -114,7 +114,7 @@ export class GrantedLeases {
    */
   grant(server: ServerView, applicant: Applicant): number | undefined {
     const { id, holderId, progress } = applicant;
-    if (progress.lag.isBehindOrSlow(server.now)) return undefined;
+    if (progress.delay.isBehindOrSlow(server.now)) return undefined;
     const running = this.#grants.get(id);
     const isRunning = running !== undefined && server.now < running.until;
     const grant = isRunning ? running : { holderId, storedIndex: progress.matchIndex, until: 0 };

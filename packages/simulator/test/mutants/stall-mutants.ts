@@ -56,9 +56,9 @@ export const stallMutants: readonly Mutant[] = [
     stall: { of: "largeMessages", members: "leader" },
     edits: [
       {
-        file: "additions/resignation.ts",
-        find: "server.commitIndex >= this.#timed.index",
-        replace: "true",
+        file: "additions/network-timer.ts",
+        find: "server.commitIndex < index",
+        replace: "false",
       },
     ],
   },
@@ -68,9 +68,9 @@ export const stallMutants: readonly Mutant[] = [
     stall: { of: "controlLane", members: "leader" },
     edits: [
       {
-        file: "additions/resignation.ts",
-        find: "isAppended && round >= this.#timed.round",
-        replace: "isAppended",
+        file: "additions/network-timer.ts",
+        find: "peer.confirmedRound) < round",
+        replace: "peer.confirmedRound) < -Infinity",
       },
     ],
   },
@@ -104,7 +104,7 @@ export const stallMutants: readonly Mutant[] = [
     stall: { of: "appendLane", members: "leader", delayMs: 5300 },
     edits: [
       {
-        file: "rules/transfer.ts",
+        file: "rules/giving-way.ts",
         find: "if (candidate !== undefined) server.send",
         replace: "if (false) server.send",
       },
@@ -125,8 +125,8 @@ export const stallMutants: readonly Mutant[] = [
     edits: [
       {
         file: "additions/preferred-leader.ts",
-        find: "unfitnessOf(server, peers, peer) ?? obstacle",
-        replace: "obstacle",
+        find: "unfitnessOf(server, peers, peer) ?? obstacleOf",
+        replace: "obstacleOf",
       },
     ],
   },
@@ -149,8 +149,8 @@ export const stallMutants: readonly Mutant[] = [
     edits: [
       {
         file: "additions/resignation.ts",
-        find: "if (server.fitness.host.isDiskLow) return",
-        replace: "if (false) return",
+        find: "if (server.fitness.host.isDiskLow) {",
+        replace: "if (false) {",
       },
     ],
   },

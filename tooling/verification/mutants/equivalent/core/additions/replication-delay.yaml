@@ -3,4 +3,4 @@
     - '#stalledAt: readonly number[] = ⟦[] → ["Stryker was here"]⟧;'
 - reason: The limit only bounds the memory. Four stalls are recent exactly if the latest four are.
   mutants:
-    - "if (lagMs >= STALLS.ofMs) this.#stalledAt = ⟦[...this.#stalledAt, now].slice(-STALLS.count) → [...this.#stalledAt, now]⟧;"
+    - "if (delayMs >= STALLS.ofMs) this.#stalledAt = ⟦[...this.#stalledAt, now].slice(-STALLS.count) → [...this.#stalledAt, now]⟧;"

@@ -1,4 +1,4 @@
-// Measures how far each peer lags behind the majority in persisting entries. This extension isn't
+// Measures how much later than the majority each peer persists entries. This extension isn't
 // part of the Raft thesis.
 //
 // A peer with a slow disk or a high-latency link normally doesn't affect commit latency, because
@@ -8,15 +8,15 @@
 
 import { READ_LEASE_MS } from "../data/read-lease.ts";
 
-/** A peer counts as slow if its average lag exceeds this threshold. */
-const MAX_LAG_MS = 5;
+/** A peer counts as slow if its average delay exceeds this threshold. */
+const MAX_DELAY_MS = 5;
 /**
  * The weight of each new sample in the moving average. It's kept low so that a single pause doesn't
  * mark a peer as slow.
  */
 const SAMPLE_WEIGHT = 1 / 8;
 /**
- * Lag can only be measured during writes. After this long without a sample, a slow peer gets
+ * Delays can only be measured during writes. After this long without a sample, a slow peer gets
  * another chance, since it may have recovered.
  */
 const FORGET_AFTER_MS = 10_000;
@@ -26,8 +26,8 @@ const FORGET_AFTER_MS = 10_000;
  */
 const STALLS = { count: 4, ofMs: 20, withinMs: 1000 };
 
-/** Tracks one peer's replication lag, as measured by the current leader. */
-export class PeerLag {
+/** Tracks one peer's replication delay, as measured by the current leader. */
+export class ReplicationDelay {
   #storedByMajority = 0;
   #storedByPeer = 0;
   /** The entry currently being timed, and when it became durable on a majority. */
@@ -38,7 +38,7 @@ export class PeerLag {
   #stalledAt: readonly number[] = [];
 
   /**
-   * Updates the lag. Call this whenever the peer or the majority may have persisted more entries.
+   * Updates the delay. Call this whenever the peer or the majority may have persisted more entries.
    */
   update(now: number, storedByPeer: number, storedByMajority: number): void {
     const timed = this.#timed;
@@ -57,15 +57,15 @@ export class PeerLag {
     if (this.#storedByPeer < this.#storedByMajority) return true;
     const recentStalls = this.#stalledAt.filter((at) => now - at < STALLS.withinMs);
     if (recentStalls.length >= STALLS.count) return true;
-    return this.#averageMs > MAX_LAG_MS && now - this.#sampledAt < FORGET_AFTER_MS;
+    return this.#averageMs > MAX_DELAY_MS && now - this.#sampledAt < FORGET_AFTER_MS;
   }
 
-  #addSample(now: number, lagMs: number): void {
+  #addSample(now: number, delayMs: number): void {
     // A commit never waits longer than one lease, so cap the sample there. Otherwise a single
     // outage would dominate the average.
-    const sampleMs = Math.min(lagMs, READ_LEASE_MS);
+    const sampleMs = Math.min(delayMs, READ_LEASE_MS);
     this.#averageMs += SAMPLE_WEIGHT * (sampleMs - this.#averageMs);
     this.#sampledAt = now;
-    if (lagMs >= STALLS.ofMs) this.#stalledAt = [...this.#stalledAt, now].slice(-STALLS.count);
+    if (delayMs >= STALLS.ofMs) this.#stalledAt = [...this.#stalledAt, now].slice(-STALLS.count);
   }
 }
