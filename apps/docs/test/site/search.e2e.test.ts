@@ -57,6 +57,19 @@ browserTest("it finds Chinese words inside sentences, and guides without transla
   expect(await violationsIn(page)).toEqual([]);
 });
 
+for (const width of [390, 1280]) {
+  browserTest(`at ${width} pixels, it finds an error as the logs print it`, async () => {
+    const page = await openSearch("/guides/", width);
+    for (const [code, reason] of [
+      ["QUORATE_TLS_FAILED", "required"],
+      ["QUORATE_OPTIONS_INVALID", "address"],
+      ["QUORATE_NO_LEADER", "partnerRanAlone"],
+    ]) {
+      expect.soft(await search(page, `${code}/${reason}`), code).toContain(`/errors/${code}/`);
+    }
+  });
+}
+
 browserTest("it leaves the sources out", async () => {
   const page = await openSearch("/guides/", 1440);
   const found = await search(page, "onVoteRequest");
