@@ -102,6 +102,21 @@ for (const width of [390, 1280]) {
     await show("d", "e");
     expect(await unfolded.allInnerTexts()).toEqual([]);
   });
+
+  browserTest(`at ${width} pixels, an unfolded value can be read in full`, async () => {
+    const page = await open("tables", "read");
+    await page.setViewportSize({ width, height: 800 });
+    const whole = `${"x".repeat(5000)} the end`;
+    await page.route("**/v1/read/**", (route, request) => {
+      const { key } = JSON.parse(new URL(request.url()).searchParams.get("input") ?? "");
+      const preview = key === "long" ? whole : `${whole.slice(0, 2000)}…`;
+      const rows = [{ key: "long", preview, sizeBytes: 5000 }];
+      return route.fulfill({ json: { result: { keys: 1, rows } } });
+    });
+    await page.locator("summary", { hasText: "xxx" }).click();
+    expect(await page.getByText("the end").innerText()).toBe(whole);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+  });
 }
 
 const restarted: NodeStatus = { ...alone, commitIndex: 0, lastApplied: 0 };

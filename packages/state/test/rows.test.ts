@@ -40,6 +40,13 @@ test("a large value is not decoded, and does not end its page", () => {
   expect(rows()).toEqual({ keys: 2, rows: [large, { key: "b", preview: "1", sizeBytes: 1 }] });
 });
 
+test("a single key's value is shown in full, and a missing key has no row", () => {
+  const value = "x".repeat(500_000);
+  const { rows } = memberWith(["a", "ab", "c"].map((key) => ({ key, value })));
+  expect(rows({ key: "a" }).rows).toMatchObject([{ key: "a", preview: `"${value}"` }]);
+  expect(rows({ key: "b" }).rows).toEqual([]);
+});
+
 test("a page ends when it has decoded 256 KiB", () => {
   const { rows } = memberWith(
     "abcdef".split("").map((key) => ({ key, value: "x".repeat(60_000) })),

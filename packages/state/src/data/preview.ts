@@ -4,19 +4,17 @@
 import type { Data } from "./plain-data.ts";
 
 /**
- * The maximum preview length in UTF-16 code units, not counting the ellipsis added on truncation.
+ * Returns a string such as `{ "id": 7n, "hash": <0a ff> }`. Anything after `maxLength` UTF-16 code
+ * units is replaced with `…`.
  */
-const MAX_LENGTH = 2000;
-
-/** Returns a string such as `{ "id": 7n, "hash": <0a ff> }`, ending in `…` if it was truncated. */
-export function previewOf(value: Data): string {
+export function previewOf(value: Data, maxLength: number): string {
   let preview = "";
-  for (const piece of piecesOf(value)) {
+  for (const piece of piecesOf(value, maxLength)) {
     preview += piece;
-    if (preview.length > MAX_LENGTH) {
+    if (preview.length > maxLength) {
       // Truncating can split a surrogate pair, and a string with a lone surrogate can't be sent to
       // a client.
-      return `${preview.slice(0, MAX_LENGTH).toWellFormed()}…`;
+      return `${preview.slice(0, maxLength).toWellFormed()}…`;
     }
   }
   return preview;
@@ -26,38 +24,41 @@ export function previewOf(value: Data): string {
  * Generates the preview lazily, so that no time is spent on the part of the value that gets
  * truncated.
  */
-function* piecesOf(value: Data | undefined): Generator<string> {
-  if (typeof value === "string") yield quote(value);
+function* piecesOf(value: Data | undefined, maxLength: number): Generator<string> {
+  if (typeof value === "string") yield quote(value, maxLength);
   else if (typeof value === "bigint") yield `${value}n`;
   else if (typeof value !== "object" || value === null) yield String(value);
-  else if (value instanceof Uint8Array) yield `<${hexOf(value)}>`;
-  else if (Array.isArray(value)) yield* elementsOf(value);
-  else yield* fieldsOf(Object.entries(value));
+  else if (value instanceof Uint8Array) yield `<${hexOf(value, maxLength)}>`;
+  else if (Array.isArray(value)) yield* elementsOf(value, maxLength);
+  else yield* fieldsOf(Object.entries(value), maxLength);
 }
 
-function* elementsOf(elements: readonly Data[]): Generator<string> {
+function* elementsOf(elements: readonly Data[], maxLength: number): Generator<string> {
   yield "[";
   for (const [position, element] of elements.entries()) {
     if (position > 0) yield ", ";
-    yield* piecesOf(element);
+    yield* piecesOf(element, maxLength);
   }
   yield "]";
 }
 
-function* fieldsOf(fields: readonly [string, Data | undefined][]): Generator<string> {
+function* fieldsOf(
+  fields: readonly [string, Data | undefined][],
+  maxLength: number,
+): Generator<string> {
   yield "{";
   for (const [position, [name, field]] of fields.entries()) {
-    yield `${position > 0 ? "," : ""} ${quote(name)}: `;
-    yield* piecesOf(field);
+    yield `${position > 0 ? "," : ""} ${quote(name, maxLength)}: `;
+    yield* piecesOf(field, maxLength);
   }
   yield fields.length > 0 ? " }" : "}";
 }
 
-function quote(text: string): string {
-  return JSON.stringify(text.slice(0, MAX_LENGTH));
+function quote(text: string, maxLength: number): string {
+  return JSON.stringify(text.slice(0, maxLength));
 }
 
-function hexOf(bytes: Uint8Array): string {
-  const shown = bytes.subarray(0, MAX_LENGTH / 2);
+function hexOf(bytes: Uint8Array, maxLength: number): string {
+  const shown = bytes.subarray(0, maxLength / 2);
   return Array.from(shown, (byte) => byte.toString(16).padStart(2, "0")).join(" ");
 }

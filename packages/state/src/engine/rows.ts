@@ -18,11 +18,13 @@ type RowsRequest = {
   readonly prefix?: string | undefined;
   /** The previous page's `next` value. */
   readonly after?: string | undefined;
+  /** Selects a single row, which has much higher limits. */
+  readonly key?: string | undefined;
 };
 
 type Row = {
   readonly key: string;
-  /** Undefined if the value is larger than `MAX_DECODED_BYTES`. */
+  /** Undefined if the value is too large to decode. */
   readonly preview: string | undefined;
   /** The size of the encoded value. */
   readonly sizeBytes: number;
@@ -40,10 +42,13 @@ type RowsPage = {
 
 const MAX_ROWS = 50;
 /**
- * Larger values aren't previewed, because decoding many megabytes would delay the node's
+ * Values over `maxBytes` aren't shown, because decoding many megabytes would delay the node's
  * heartbeats.
  */
-const MAX_DECODED_BYTES = 64 * 1024;
+const LIMITS = {
+  page: { maxBytes: 64 * 1024, maxLength: 2000 },
+  singleRow: { maxBytes: 2 * 1024 * 1024, maxLength: 1024 * 1024 },
+};
 /** A page is cut off once its keys and decoded values reach this size. */
 const MAX_PAGE_BYTES = 256 * 1024;
 
@@ -52,6 +57,7 @@ const requestSchema = exactObject<RowsRequest>({
   table: text,
   prefix: optional(string),
   after: optional(string),
+  key: optional(string),
 });
 
 /**
@@ -65,9 +71,9 @@ export function readRows(
   { store, context, observer }: Reading,
 ): RowsPage {
   const hint =
-    "pass `{ table, prefix, after }`; all three are strings, and only `table` is required";
+    "pass `{ table, prefix, after }` or `{ table, key }`; all are strings, and only `table` is required";
   check(requestSchema, { name: "input", value: input, hint, code: "QUORATE_INPUT_INVALID" });
-  const { table, prefix = "", after } = input as RowsRequest; // checked above
+  const { table, prefix = "", after, key: onlyKey } = input as RowsRequest; // checked above
   const name = tables.get(table);
   if (name === undefined) throw unknownTable(table);
   // Report a scan of the whole table regardless of the prefix, because the result includes the
@@ -76,18 +82,19 @@ export function readRows(
 
   const view = store.table(name);
   const firstKey = after === undefined || after < prefix ? prefix : keyAfter(after);
+  const { maxBytes, maxLength } = onlyKey === undefined ? LIMITS.page : LIMITS.singleRow;
   const rows: Row[] = [];
   let pageBytes = 0;
-  for (const { key, value, deadlineMs } of view.from(firstKey)) {
-    if (!key.startsWith(prefix)) break;
+  for (const { key, value, deadlineMs } of view.from(onlyKey ?? firstKey)) {
+    if (onlyKey === undefined ? !key.startsWith(prefix) : key !== onlyKey) break;
     const last = rows.at(-1);
     const isFull = rows.length >= MAX_ROWS || pageBytes >= MAX_PAGE_BYTES;
     if (isFull && last !== undefined) return { keys: view.size, rows, next: last.key };
     if (deadlineMs !== undefined) observer?.onTime();
-    const isDecoded = value.length <= MAX_DECODED_BYTES;
+    const isDecoded = value.length <= maxBytes;
     rows.push({
       key,
-      preview: isDecoded ? previewOf(decodeValue(value)) : undefined,
+      preview: isDecoded ? previewOf(decodeValue(value), maxLength) : undefined,
       sizeBytes: value.length,
       remainingMs:
         deadlineMs === undefined ? undefined : Math.max(0, deadlineMs - context.elapsedMs),

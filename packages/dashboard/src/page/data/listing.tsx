@@ -5,7 +5,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
 import { translated } from "../../language.ts";
 import { Failure, Grid } from "./parts.tsx";
-import { useJson } from "./use-json.ts";
+import { readPath, useJson } from "./use-json.ts";
 
 const texts = translated(
   {
@@ -57,10 +57,8 @@ export function Listing<Page extends { readonly next?: string }>(props: Props<Pa
   const { query, label, columns, rowsOf, keysOf, summaryOf, empty, isCurrent } = props;
   // `cursors` holds the `after` value for each page from the second up to the current one.
   const [{ prefix, cursors }, setPlace] = useState({ prefix: "", cursors: [] as string[] });
-  const input = JSON.stringify({ ...props.input, prefix, after: cursors.at(-1) });
-  // Use a stale read because it works on any node, even when there's no leader.
-  const parameters = new URLSearchParams({ consistency: "stale", input });
-  const { body, error } = useJson<{ result: Page }>(`v1/read/${query}?${parameters}`);
+  const input = { ...props.input, prefix, after: cursors.at(-1) };
+  const { body, error } = useJson<{ result: Page }>(readPath(query, input));
   const page = body?.result;
   const rows = page === undefined ? [] : rowsOf(page);
   const next = page?.next;

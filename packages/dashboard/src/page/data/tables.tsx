@@ -5,7 +5,9 @@ import { useState } from "preact/hooks";
 import { formatCount, formatDuration, formatNumber, formatSize } from "../../format.ts";
 import { translated } from "../../language.ts";
 import { type Freshness, Listing } from "./listing.tsx";
+import { Failure } from "./parts.tsx";
 import { type Contents, tabTexts } from "./tabs.tsx";
+import { readPath, useJson } from "./use-json.ts";
 
 /** The result of the built-in `quorate.rows` query. */
 type RowsPage = { readonly keys: number; readonly rows: readonly Row[]; readonly next?: string };
@@ -24,6 +26,7 @@ const texts = translated(
     columns: ["Key", "Value", "Size", "Expires in"],
     keys: (count: number) => `${formatCount(count, "key")} in this table`,
     empty: "This table is empty.",
+    large: "large value",
     tooLarge: "too large to show",
     hidden: (count: number) =>
       `${formatCount(count, "table")} hidden. A table requires the admin role unless it's in ` +
@@ -33,6 +36,7 @@ const texts = translated(
     columns: ["键", "值", "大小", "剩余有效期"],
     keys: (count) => `此表共有 ${formatNumber(count)} 个键`,
     empty: "此表为空。",
+    large: "较大的值",
     tooLarge: "值过大，无法显示",
     hidden: (count) =>
       `已隐藏 ${count} 张表。未列入 publishedTables 的表需要 admin 角色；` +
@@ -61,7 +65,7 @@ export function Tables({ tables, hiddenTables, isCurrent }: Contents & Freshness
             input={{ table }}
             label={labelOf(table)}
             columns={texts().columns}
-            rowsOf={({ rows }) => rows.map(cellsOf)}
+            rowsOf={({ rows }) => rows.map((row) => cellsOf(table, row))}
             keysOf={({ rows }) => rows.map(({ key }) => key)}
             summaryOf={({ keys }) => texts().keys(keys)}
             empty={texts().empty}
@@ -78,10 +82,12 @@ function labelOf(path: string): string {
   return path.replace(/^(.+)\.\1$/, "$1");
 }
 
-function cellsOf({ key, preview, sizeBytes, remainingMs }: Row) {
+function cellsOf(table: string, row: Row) {
+  const { key, preview, sizeBytes, remainingMs } = row;
+  const isWhole = preview !== undefined && !preview.endsWith("…");
   return [
     <Folded key={key} text={key === "" ? '""' : key} />,
-    preview === undefined ? <i class="soft">{texts().tooLarge}</i> : <Folded text={preview} />,
+    isWhole ? <Folded text={preview} /> : <LongValue table={table} row={row} />,
     formatSize(sizeBytes),
     remainingMs === undefined ? "" : formatDuration(remainingMs),
   ];
@@ -95,6 +101,23 @@ function Folded({ text }: { readonly text: string }): JSX.Element {
         <code>{text.slice(0, UNFOLDED_LENGTH / 2)}…</code>
       </summary>
       <code>{text}</code>
+    </details>
+  );
+}
+
+/** A value that the listing only has the start of. The rest is loaded while it's unfolded. */
+function LongValue({ table, row }: { readonly table: string; readonly row: Row }): JSX.Element {
+  const [isOpen, setOpen] = useState(false);
+  const path = isOpen ? readPath("quorate/rows", { table, key: row.key }) : undefined;
+  const { body, error } = useJson<{ result: RowsPage }>(path, 5000);
+  const [whole] = body?.result.rows ?? [];
+  return (
+    <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>
+        <code>{row.preview?.slice(0, UNFOLDED_LENGTH / 2) ?? texts().large}…</code>
+      </summary>
+      <code>{whole === undefined ? row.preview : (whole.preview ?? texts().tooLarge)}</code>
+      <Failure error={error} />
     </details>
   );
 }

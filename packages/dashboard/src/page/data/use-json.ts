@@ -9,6 +9,12 @@ const MAX_ADDRESS_LENGTH = 4000;
 /** Both fields are unset until the first response arrives. */
 export type Loaded<Body> = { readonly body?: Body | undefined; readonly error?: unknown };
 
+/** Returns the path of a stale read, which works on any node, even when there's no leader. */
+export function readPath(query: string, input: object): string {
+  const parameters = new URLSearchParams({ consistency: "stale", input: JSON.stringify(input) });
+  return `v1/read/${query}?${parameters}`;
+}
+
 /**
  * Polls `path`, or does nothing if it's undefined. The previous body is kept while the node is
  * unreachable or busy, but is cleared if the node rejects the request.
