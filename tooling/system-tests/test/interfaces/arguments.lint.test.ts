@@ -62,6 +62,7 @@ const acceptingAnything = [
   "contracts messageOf",
   "contracts/adapter-kit archiveFolder",
   "contracts/adapter-kit archiveKey",
+  "contracts/adapter-kit keepsNoBytes",
   "server/http isRequestError",
   "state isRejection",
   "state isSameData",
