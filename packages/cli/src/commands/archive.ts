@@ -65,8 +65,8 @@ async function list(cli: Cli, url: string, flags: Settings): Promise<void> {
   const none =
     `No ${missing} found in ${archive.name}.\nUse the same URL as the nodes, including the ` +
     "full prefix.\n";
-  const text = clusters.map(describeCluster).join("\n") || none;
-  cli.report({ archive: archive.name, clusters }, text);
+  const texts = await Promise.all(clusters.map(describeCluster));
+  cli.report({ archive: archive.name, clusters }, texts.join("\n") || none);
 }
 
 async function verify(cli: Cli, url: string, flags: Settings): Promise<void> {
@@ -82,7 +82,9 @@ async function verify(cli: Cli, url: string, flags: Settings): Promise<void> {
     clusters.push(await rehearse(cli, { archive, archiveKey }, cluster));
   }
   const isIntact = clusters.every(({ problems, forks }) => problems.length + forks.length === 0);
-  const texts = clusters.map((cluster) => describeCluster(cluster) + describeVerdict(cluster));
+  const texts = await Promise.all(
+    clusters.map(async (cluster) => (await describeCluster(cluster)) + describeVerdict(cluster)),
+  );
   cli.report({ archive: archive.name, isIntact, clusters }, texts.join("\n"));
   if (!isIntact) cli.exitCode = exitCodes.failure;
 }
@@ -108,7 +110,7 @@ async function rehearse(cli: Cli, { archive, archiveKey }: KeyedArchive, cluster
   }
 }
 
-function describeCluster(archived: ArchivedCluster): string {
+async function describeCluster(archived: ArchivedCluster): Promise<string> {
   const { cluster = "unknown", clusterId, periods, objects, sizeBytes, problems } = archived;
   const { descent, forks } = archived;
   const size = `${countText(objects, "object")}, ${bytesText(sizeBytes)}`;
@@ -121,7 +123,7 @@ function describeCluster(archived: ArchivedCluster): string {
     `Cluster "${cluster}" (ID ${clusterId}): ${size}\n`,
     // A cluster that was restored from a plain SQLite file doesn't have a source index.
     descent?.index ? `Restored from index ${descent.index} of cluster ${descent.sourceId}.\n` : "",
-    tableText(["FROM", "TO", "INDEXES"], rows),
+    await tableText(["FROM", "TO", "INDEXES"], rows),
     periods.length > 1 ? "The gaps between these time ranges can't be restored.\n" : "",
     ...problems.map((problem) => `Problem: ${problem}\n`),
     ...forks.map((fork) => `Fork: ${fork}.\n${FORK_HINT}`),

@@ -23,7 +23,7 @@ export function addJobCommands(cli: Cli): void {
       } while (after !== undefined);
       const head = ["JOB", "STATE", "LAST RUN", "LATEST DUE TIME", "RUNS ON", "INCOMPLETE"];
       const rows = jobs.map((job) => rowOf(cli, job));
-      cli.report({ jobs }, tableText(head, rows));
+      cli.report({ jobs }, await tableText(head, rows));
     });
 
   addClusterOptions(group.command("show <name>"))

@@ -23,7 +23,7 @@ export function addLockCommands(cli: Cli): void {
       } while (after !== undefined);
       const head = ["LOCK", "OWNER", "TOKEN", "REMAINING", "WAITING"];
       const rows = locks.map((lock) => rowOf(cli, lock));
-      cli.report({ locks }, tableText(head, rows));
+      cli.report({ locks }, await tableText(head, rows));
     });
 
   addClusterOptions(group.command("show <name>"))

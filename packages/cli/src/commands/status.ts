@@ -63,7 +63,7 @@ export function addStatusCommand(cli: Cli): void {
     .option("--count <number>", "stop `--watch` after this many refreshes", wholeNumber(1))
     .action(async (flags: Flags) => {
       if (flags.watch) await watchStatus(cli, flags);
-      else printStatus(cli, await checkHealth(cli), "");
+      else await printStatus(cli, await checkHealth(cli), "");
     });
 }
 
@@ -80,17 +80,17 @@ async function watchStatus(cli: Cli, { intervalMs, count = Infinity }: Flags): P
     const health = await checkHealth(cli, [...endpoints]);
     cli.exitCode = health.exitCode;
     if (redraws || previous === undefined || conditionOf(previous) !== conditionOf(health)) {
-      printStatus(cli, health, `${redraws ? CLEAR_SCREEN : ""}${new Date().toISOString()}\n`);
+      await printStatus(cli, health, `${redraws ? CLEAR_SCREEN : ""}${new Date().toISOString()}\n`);
     }
     previous = health;
     discovered = memberEndpointsOf(health, discovered);
   }
 }
 
-function printStatus(cli: Cli, health: ClusterHealth, title: string): void {
+async function printStatus(cli: Cli, health: ClusterHealth, title: string): Promise<void> {
   cli.exitCode = health.exitCode;
   if (cli.isJson) cli.print(jsonOf(health), "");
-  else cli.draw(title + textOf(cli, health));
+  else cli.draw(title + (await textOf(cli, health)));
   for (const line of detailsOf(health)) cli.tell(line);
 }
 
@@ -121,7 +121,7 @@ function conditionOf(health: ClusterHealth): string {
   return JSON.stringify([summaryOf(health), health.leaderId, nodes]);
 }
 
-function textOf(cli: Cli, health: ClusterHealth): string {
+async function textOf(cli: Cli, health: ClusterHealth): Promise<string> {
   const { io } = cli;
   const head = [
     "NODE",
@@ -166,7 +166,7 @@ function textOf(cli: Cli, health: ClusterHealth): string {
   });
   rows.push(...health.unlocated.map((id) => reportedRowOf(id, health)));
   const lines = [summaryOf(health), ...databaseLinesOf(health), ...archiveLinesOf(health)];
-  return tableText(head, rows) + linesText(lines.map((line) => cli.forPeople(line)));
+  return (await tableText(head, rows)) + linesText(lines.map((line) => cli.forPeople(line)));
 }
 
 /**

@@ -1,11 +1,14 @@
 // Formats tables, durations and counts consistently across all commands.
 
-import stringWidth from "string-width";
-
 type Cell = string | number | undefined | { readonly bold: string };
 
 /** Formats a table with two spaces between columns. Undefined cells are shown as a dash. */
-export function tableText(head: readonly string[], body: readonly (readonly Cell[])[]): string {
+export async function tableText(
+  head: readonly string[],
+  body: readonly (readonly Cell[])[],
+): Promise<string> {
+  // A static import would add 30 ms to every command, including the one that starts a node.
+  const { default: stringWidth } = await import("string-width");
   const rows = [head, ...body];
   const widths = head.map((_, column) =>
     Math.max(...rows.map((row) => stringWidth(textOf(row[column])))),
