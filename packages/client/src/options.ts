@@ -66,8 +66,8 @@ export type ClientRequestOptions = {
 export type ClientCallOptions = ClientRequestOptions & {
   /**
    * A string of 1 to 128 bytes that lets the cluster deduplicate the call if your application
-   * retries it. The cluster remembers the key for the state's `keyWindowMs` limit. You don't need a
-   * key for the client's automatic retries.
+   * retries it. The cluster remembers the key for at least the state's `keyWindowMs` limit, and
+   * normally for a day. You don't need a key for the client's automatic retries.
    */
   readonly idempotencyKey?: string;
   /**
