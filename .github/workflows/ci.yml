@@ -26,7 +26,7 @@ jobs:
           - name: release rehearsal
             command: npx -y pnpm@12.21.0 release-check
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       # The power loss tests need access to loop devices.
       options: --init --privileged --volume /dev:/dev
     steps:
@@ -81,17 +81,16 @@ jobs:
       - run: npx -y pnpm@12.21.0 test
       - run: npx -y pnpm@12.21.0 demo --once
 
-  # Runs the libraries' fast and slow tests on each Node.js version in the matrix, rather than on
-  # the version that the workspace pins.
+  # Runs the libraries' fast and slow tests on the latest release of Node.js 26, rather than on the
+  # version that the workspace pins.
   libraries:
-    name: ${{ matrix.os }}, Node ${{ matrix.node }}
+    name: ${{ matrix.os }}, libraries
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, windows-latest]
-        node: [22, 24, 26]
         # These packages' tests rely on Linux signals, file system behaviour and tools.
         include:
           - os: ubuntu-latest
@@ -109,7 +108,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v5
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           package-manager-cache: false
       # Windows can't start the workspace's script shell, and these tests don't need any scripts.
       - run: npx -y pnpm@12.21.0 install --frozen-lockfile --ignore-scripts

@@ -5,9 +5,8 @@ import { readFileSync } from "node:fs";
 const { engines } = JSON.parse(
   readFileSync(new URL("../../package.json", import.meta.url), "utf8"),
 );
-const wanted = engines.node.replace(/^\D+/, "").split(".").map(Number);
-const found = process.versions.node.split(".").map(Number);
-const isTooOld = found[0] < wanted[0] || (found[0] === wanted[0] && found[1] < wanted[1]);
+const wantedMajor = Number.parseInt(engines.node.replace(/^\D+/, ""));
+const isTooOld = Number.parseInt(process.versions.node) < wantedMajor;
 
 if (isTooOld) {
   process.stderr.write(

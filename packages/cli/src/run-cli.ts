@@ -67,7 +67,7 @@ async function startNode<S extends State>(
   if (state === undefined) {
     throw new Error("the `start` command isn't available without the `state` option");
   }
-  const problem = nodeVersionProblem(process.versions.node);
+  const problem = nodeVersionProblem(process.versions);
   if (problem !== undefined) {
     const hint = "Upgrade to a newer version of Node.js.";
     throw new UsageError(problem, hint);

@@ -23,7 +23,7 @@ type Template = {
   readonly basedOn?: string;
   /** Extra dependencies that the template's source files don't import. */
   readonly alsoNeeds?: readonly string[];
-  /** The supported Node.js versions, as a range with the oldest first. Defaults to `>=22.12`. */
+  /** The supported Node.js versions. Defaults to `>=26`. */
   readonly node?: string;
   /** Extra flags for `node --test`. */
   readonly testFlags?: readonly string[];
@@ -35,7 +35,6 @@ export const templates: Readonly<Record<string, Template>> = {
     description: "A replicated service built with Quorate.",
     isApp: true,
     alsoNeeds: ["@quorate/cli"],
-    node: ">=22.13",
   },
   sqlite: {
     description: "A service built with Drizzle and Quorate's replicated SQLite.",
@@ -43,9 +42,9 @@ export const templates: Readonly<Record<string, Template>> = {
     basedOn: "app",
     // Drizzle imports @libsql/client even when it's given a different client.
     alsoNeeds: ["@libsql/client", "@quorate/cli"],
-    node: "^24.16 || >=26.1",
+    node: ">=26.1",
   },
-  storage: { description: "A log and snapshot storage adapter for Quorate.", node: ">=22.13" },
+  storage: { description: "A log and snapshot storage adapter for Quorate." },
   transport: {
     description: "A transport adapter for Quorate.",
     // Without this flag, the test run would hang after a test detects a leaked socket or timer.
@@ -66,9 +65,7 @@ type File = { readonly path: string; readonly text: string };
 const ownFolder = join(import.meta.dirname, "..");
 const PACKAGE_NAME = /^(@[a-z\d][a-z\d._-]*\/)?[a-z\d][a-z\d._-]*$/;
 const MAX_NAME_LENGTH = 214;
-const NODE_RANGE = ">=22.12";
-/** The Node.js versions that a new package's CI workflow tests against. */
-const testedNodes = [22, 24, 26];
+const NODE_RANGE = ">=26";
 /**
  * Files that the templates store under a different name, so that npm and TypeScript don't apply
  * them to create-quorate itself.
@@ -108,18 +105,16 @@ export function createPackage({
       "Choose a different directory.",
     );
   }
-  const { basedOn, node = NODE_RANGE } = chosen;
+  const { basedOn } = chosen;
   const layers = basedOn === undefined ? ["common", template] : ["common", basedOn, template];
   const byPath = new Map(
     layers.flatMap((layer) => filesOf(layer)).map((file) => [file.path, file]),
   );
   const files = [...byPath.values()];
-  const oldestMajor = Number.parseInt(node.replace(/^\D+/, ""));
-  const nodes = testedNodes.filter((major) => major >= oldestMajor).join(", ");
   const manifest = JSON.stringify({ name, ...manifestOf(template, chosen, files) }, undefined, 2);
   for (const { path, text } of [...files, { path: "package.json", text: `${manifest}\n` }]) {
     const target = join(folder, renamedFiles[path] ?? path);
-    writeDurably(target, text.replaceAll("PACKAGE_NAME", name).replace("NODE_VERSIONS", nodes));
+    writeDurably(target, text.replaceAll("PACKAGE_NAME", name));
   }
 }
 

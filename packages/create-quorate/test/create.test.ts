@@ -17,21 +17,22 @@ const read = (path: string) => readFileSync(join(cwd, path), "utf8");
 
 test("without arguments it creates an application", () => {
   expect(create().stdout).toContain("cd my-quorate-app");
-  const { dependencies } = JSON.parse(read("my-quorate-app/package.json"));
+  const { dependencies, engines } = JSON.parse(read("my-quorate-app/package.json"));
+  expect(engines).toEqual({ node: ">=26" });
   expect(Object.keys(dependencies)).toEqual(["@quorate/cli", "quorate", "valibot"]);
   expect(read("my-quorate-app/.dockerignore")).toContain(".env");
   expect(read("my-quorate-app/.gitignore")).toContain("node_modules");
-  expect(read("my-quorate-app/.github/workflows/ci.yml")).toContain("node: [22, 24, 26]");
+  expect(read("my-quorate-app/.github/workflows/ci.yml")).toContain("node-version: 26");
 });
 
-test("an application with SQLite gets its own sources, the files to deploy it, and Node 24", () => {
+test("an application with SQLite gets its own sources, deployment files and Node 26.1", () => {
   create(".", "--template", "sqlite", "--name", "seats");
   const { dependencies, engines } = JSON.parse(read("package.json"));
   expect(Object.keys(dependencies).join(" ")).toBe(
     "@hono/node-server @libsql/client @quorate/cli @quorate/sqlite drizzle-orm hono quorate valibot",
   );
-  expect(engines).toEqual({ node: "^24.16 || >=26.1" });
-  expect(read(".github/workflows/ci.yml")).toContain("node: [24, 26]");
+  expect(engines).toEqual({ node: ">=26.1" });
+  expect(read(".github/workflows/ci.yml")).toContain("node-version: 26");
   expect(read("src/main.ts")).toContain("openDatabase");
   expect(read("Dockerfile")).toContain("FROM node:26");
   expect(read("compose.yaml")).toContain("PEERS");

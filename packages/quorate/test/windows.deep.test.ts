@@ -21,6 +21,7 @@ async function bundle(input: string, folder: string, name: string): Promise<void
       alias: { quorate: join(import.meta.dirname, "../src/index.ts") },
       conditionNames: ["quorate-source", "node", "import", "default"],
     },
+    // This has to match the version of Node.js that Wine can run.
     transform: { target: "node22" },
     output: { file: join(folder, name), codeSplitting: false },
   });

@@ -21,11 +21,11 @@ const unsupported = (reason: string) =>
 
 describe("the runtime", () => {
   const sqlite = { version: "3.51.3", lacks: [] };
-  const oldest: Runtime = { platform: "linux", nodeVersion: "24.16.0", sqlite };
+  const oldest: Runtime = { platform: "linux", nodeVersion: "26.1.0", sqlite };
 
   it.each<Partial<Runtime>>([
     {},
-    { nodeVersion: "26.1.0" },
+    { nodeVersion: "27.0.0" },
     { platform: "darwin", nodeVersion: "100.0.0-pre" },
     { sqlite: { ...sqlite, version: "3.100.0" } },
   ])("is accepted with %j", (details) => {
@@ -34,7 +34,7 @@ describe("the runtime", () => {
 
   it.each<[string, Partial<Runtime>]>([
     ["this is Node.js 22.24.0", { nodeVersion: "22.24.0" }],
-    ["this is Node.js 24.15.0", { nodeVersion: "24.15.0" }],
+    ["this is Node.js 24.16.0", { nodeVersion: "24.16.0" }],
     ["this is Node.js 25.9.0", { nodeVersion: "25.9.0" }],
     ["this is Node.js 26.0.0", { nodeVersion: "26.0.0" }],
     ["this is Bun", { otherRuntime: "Bun" }],

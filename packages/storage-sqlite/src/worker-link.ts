@@ -5,12 +5,9 @@
 
 import { existsSync, statSync } from "node:fs";
 import { Worker } from "node:worker_threads";
-import { codeOf, QuorateError } from "@quorate/contracts";
+import { QuorateError } from "@quorate/contracts";
 import { Channel, storageFailed, StoreFiles } from "@quorate/contracts/adapter-kit";
 import type { WorkerMethods, WorkerRequest, WorkerStart } from "./worker.ts";
-
-const nodeTooOld =
-  "Upgrade to Node.js 22.13 or later. Earlier versions only support SQLite behind a flag.";
 
 type Method = (...parameters: never[]) => unknown;
 
@@ -33,8 +30,7 @@ export class WorkerLink<Engine extends Record<keyof Engine | "load", Method>> {
     this.#worker = new Worker(workerFile(), { workerData: start, name: `quorate ${start.engine}` });
     this.#worker.unref();
     const onEnd = (cause: unknown): void => {
-      const remedy = codeOf(cause) === "ERR_UNKNOWN_BUILTIN_MODULE" ? nodeTooOld : undefined;
-      const failure = storageFailed({ action: "use", path: start.file, cause, remedy });
+      const failure = storageFailed({ action: "use", path: start.file, cause });
       this.#channel.close(() => failure);
     };
     this.#channel = new Channel({

@@ -44,11 +44,19 @@ npx -y "$pnpm" pack-all "$TMPDIR/project" \
   @quorate/counter @quorate/cli @quorate/demo @quorate/archive-s3 @quorate/sqlite
 age=age-encryption@$(npx -y "$pnpm" config get catalog.age-encryption)
 
+# script-shell.sh only unpacks this library if the host doesn't have it.
+libatomic=$PWD/node_modules/.cache/quorate/libatomic/libatomic.so.1
+
 cd "$TMPDIR/project"
 npm install "$age" --include=optional --bin-links --install-strategy=hoisted --ignore-scripts
-# If the host's Node.js is too old, `pack-all` added a newer one. We only need its executable.
+# If the host's Node.js is too old, `pack-all` added a newer one. We only need its executable,
+# and libatomic if that's missing.
 if [ -e node_modules/.bin/node ]; then
   cp -L node_modules/.bin/node "$built/node"
+  if [ -e "$libatomic" ]; then
+    mkdir "$built/lib"
+    cp -L "$libatomic" "$built/lib"
+  fi
   rm -r "$(dirname "$(dirname "$(readlink -f node_modules/.bin/node)")")"
 fi
 mv node_modules "$built"

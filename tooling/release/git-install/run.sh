@@ -13,5 +13,9 @@ if [ ! -f "$quorate_file" ]; then
   echo "Install it again with \`npm install GIT_URL\`, and allow its \`prepare\` script to run." >&2
   exit 1
 fi
+# Node.js needs libatomic, so prepare.sh adds a copy on hosts that don't have it.
+if [ -d "$quorate_built/lib" ]; then
+  export LD_LIBRARY_PATH="$quorate_built/lib${LD_LIBRARY_PATH:+:$LD_LIBRARY_PATH}"
+fi
 [ -x "$quorate_built/node" ] && exec "$quorate_built/node" "$quorate_file" "$@"
 exec node "$quorate_file" "$@"

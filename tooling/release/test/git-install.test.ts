@@ -52,6 +52,19 @@ test("a command becomes the bundled Node.js process, so that signals reach it", 
   expect(stdout).toBe(`${pid} a b,c\n`);
 });
 
+test("the bundled Node.js can find the libraries that were installed with it", () => {
+  const { built, command } = installed();
+  const dist = join(built, "node_modules/@quorate/counter/dist");
+  mkdirSync(dist, { recursive: true });
+  mkdirSync(join(built, "lib"));
+  writeFileSync(join(dist, "bin.js"), "console.log(process.env.LD_LIBRARY_PATH);");
+  symlinkSync(process.execPath, join(built, "node"));
+
+  const { stdout } = spawnSync(command, { encoding: "utf8" });
+
+  expect(stdout).toContain("with spaces/package/built/lib");
+});
+
 test("a command that wasn't built explains how to install it", () => {
   const { status, stderr } = spawnSync(installed().command, { encoding: "utf8" });
 

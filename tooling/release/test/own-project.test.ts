@@ -2,7 +2,12 @@
 import { root } from "@quorate/repo/workspace";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";
-import { hasOwnNode, isTooOld, withOwnNode } from "../src/own-project/host-node.ts";
+import {
+  hasOwnNode,
+  isTooOld,
+  libatomicAdvice,
+  withOwnNode,
+} from "../src/own-project/host-node.ts";
 import { projectFolder } from "../src/own-project/project.ts";
 import { select, withFiles, withPeers } from "../src/own-project/selection.ts";
 
@@ -70,9 +75,16 @@ test("a project may be beside the clone, but not inside it", () => {
 
 test.each([
   ["v20.20.0", "@quorate/raft", true],
-  ["v22.18.0", "@quorate/raft", false],
-  ["v22.18.0", "@quorate/sqlite", true],
-  ["v24.16.0", "@quorate/sqlite", false],
+  ["v24.16.0", "@quorate/raft", true],
+  ["v26.0.0", "@quorate/raft", false],
+  ["v26.0.0", "@quorate/sqlite", true],
+  ["v26.1.0", "@quorate/sqlite", false],
 ])("Node %s is too old for %s: %s", (version, name, expected) => {
   expect(isTooOld(version, select({}, [name]))).toBe(expected);
+});
+
+test("the user is only told to get libatomic if the workspace needed its own copy", () => {
+  const copy = "/clone/node_modules/.cache/quorate/libatomic";
+  expect(libatomicAdvice(`${copy}:/opt/lib`)).toContain(`export LD_LIBRARY_PATH="${copy}"`);
+  expect(libatomicAdvice("/opt/lib")).toBe("");
 });

@@ -30,13 +30,12 @@ export async function bundlePackage(
     input: Object.fromEntries(
       [...entries, ...fixedInPlace].map((file) => [outputName(file), file]),
     ),
-    // Don't bundle dependencies, except for the runtime helpers that `using` declarations compile
-    // to.
-    external: /^(?!@oxc-project\/runtime)[\w@][^\\]*$/,
+    // Don't bundle dependencies.
+    external: /^[\w@][^\\]*$/,
     plugins: [keepSeparate(fixedInPlace)],
     platform: "neutral",
     preserveEntrySignatures: "strict",
-    transform: { target: "node22" },
+    transform: { target: "node26" },
     output: {
       dir: "dist",
       // A chunk contains many modules, but by default it's named after just one of them. We use a

@@ -18,13 +18,13 @@ function runGuard(nodeVersion: string) {
   return spawnSync(process.execPath, ["--require", preload, guard], { encoding: "utf8" });
 }
 
-test.each(["20.20.2", "22.18.0"])("Node %s is rejected with what to do", (version) => {
+test.each(["20.20.2", "24.16.0", "25.9.0"])("Node %s is rejected with what to do", (version) => {
   const { status, stderr } = runGuard(version);
   expect(status).toBe(1);
   expect(stderr).toContain(version);
   expect(stderr).toContain("pnpm install");
 });
 
-test.each(["24.0.0", process.versions.node])("Node %s is accepted", (version) => {
+test.each(["26.0.0", process.versions.node])("Node %s is accepted", (version) => {
   expect(runGuard(version)).toMatchObject({ status: 0, stderr: "" });
 });

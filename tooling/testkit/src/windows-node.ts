@@ -10,7 +10,7 @@ import { cleanUp, temporaryFolder } from "./clean-up.ts";
 import { cacheFolder, type ProvidedProgram, provideProgram } from "./debian-package.ts";
 import { type Ended, run, start } from "./processes.ts";
 
-/** Node.js 24 crashes on startup under Wine 8. */
+/** This is older than the packages require, because Node.js 24 crashes on startup under Wine 8. */
 const nodeVersion = "22.24.0";
 const nodeIntegrity =
   "sha512-kcGI+31u7rooH/vOQqZI5LE3VgMqc9HtShJFJUS66gOHkkQtA15jDr0ZTKKdRRQh0U8UMFr3pTEhtyLyb855RA==";

@@ -140,11 +140,7 @@ export function openResponse(
 
 function withTimeout(signal: AbortSignal | undefined, timeoutMs: number): AbortSignal {
   const timeout = AbortSignal.timeout(timeoutMs);
-  if (signal === undefined) return timeout;
-  // Node.js 22 can garbage collect a timeout that's only referenced by `AbortSignal.any`, so that
-  // it never fires. A listener keeps it alive.
-  timeout.addEventListener("abort", () => {});
-  return AbortSignal.any([signal, timeout]);
+  return signal === undefined ? timeout : AbortSignal.any([signal, timeout]);
 }
 
 /**

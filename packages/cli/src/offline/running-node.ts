@@ -20,8 +20,7 @@ export async function rejectRunning(data: string, type: StorageType): Promise<vo
  * lock, but it would checkpoint the WAL into the database.
  */
 function isLocked(file: string): boolean {
-  // Load node:sqlite lazily. With a static import, older versions of Node.js would print a warning
-  // even for directories that don't use SQLite.
+  // Load node:sqlite lazily. Only SQLite storage needs it, and a runtime can be built without it.
   const sqlite = process.getBuiltinModule("node:sqlite");
   const probe = new sqlite.DatabaseSync(file, { readOnly: true });
   try {

@@ -9,7 +9,7 @@ import { createReadStream, realpathSync, statSync } from "node:fs";
 import { basename, dirname } from "node:path";
 import type { DatabaseSync } from "node:sqlite";
 import { pathToFileURL } from "node:url";
-import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
+import { messageOf, QuorateError } from "@quorate/contracts";
 import { invalidOption } from "@quorate/contracts/adapter-kit";
 import { shellWord } from "@quorate/contracts/internal";
 import { nodeFileSystem } from "@quorate/storage-file/internal";
@@ -86,8 +86,7 @@ function rejectJournal(file: string): void {
 }
 
 function findProblem(file: string, sizeBytes: number): string | undefined {
-  // Load node:sqlite lazily. With a static import, older versions of Node.js would print a warning
-  // even for backups that don't use SQLite.
+  // Load node:sqlite lazily. Only SQLite backups need it, and a runtime can be built without it.
   const sqlite = process.getBuiltinModule("node:sqlite");
   let database: DatabaseSync | undefined;
   try {
@@ -102,11 +101,7 @@ function findProblem(file: string, sizeBytes: number): string | undefined {
     const result = checkIntegrity(database);
     return result === "ok" ? undefined : result;
   } catch (error) {
-    if (codeOf(error) !== "ERR_INVALID_ARG_TYPE") return messageOf(error);
-    const message =
-      "this version of Node.js can't check a SQLite file without writing to its directory";
-    const hint = "Use Node.js ^24.16 or >=26.1, which `openDatabase` also requires.";
-    throw new QuorateError({ code: "QUORATE_RUNTIME_UNSUPPORTED", message, hint, cause: error });
+    return messageOf(error);
   } finally {
     database?.close();
   }

@@ -1,22 +1,17 @@
 // Checks the Node.js version at startup, so that a node doesn't start on an old version only to
 // fail later.
 
-/**
- * Must match `engines.node` in package.json. This is the oldest version that the SQLite storage
- * supports.
- */
-export const requiredNode = ">=22.13";
+const MIN_MAJOR = 26;
+
+/** Must match `engines.node` in package.json. */
+export const requiredNode: string = `>=${MIN_MAJOR}`;
 
 /**
- * Returns an error message if the `found` Node.js version is too old, or undefined if it's
- * supported.
+ * Returns an error message if Node.js is too old, or undefined if it's supported. Bun and Deno are
+ * always accepted, because the Node.js version that they report is only the one they imitate.
  */
-export function nodeVersionProblem(
-  found: string,
-  wanted: string = requiredNode,
-): string | undefined {
-  const [foundMajor = 0, foundMinor = 0] = found.split(".").map(Number);
-  const [major = 0, minor = 0] = wanted.replace(/^\D+/, "").split(".").map(Number);
-  if (foundMajor > major || (foundMajor === major && foundMinor >= minor)) return undefined;
-  return `running a node requires Node.js ${wanted}, but this is Node.js ${found}`;
+export function nodeVersionProblem(versions: { readonly node: string }): string | undefined {
+  if ("bun" in versions || "deno" in versions) return undefined;
+  if (Number.parseInt(versions.node) >= MIN_MAJOR) return undefined;
+  return `running a node requires Node.js ${requiredNode}, but this is Node.js ${versions.node}`;
 }

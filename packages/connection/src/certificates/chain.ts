@@ -167,10 +167,7 @@ export class PeerTrust {
     return "its certificate is signed by an untrusted CA";
   }
 
-  /**
-   * Returns the peer's certificate, whether or not it's trusted. The result is cached because in
-   * Node.js 22 a socket only returns the certificate once.
-   */
+  /** Returns the peer's certificate, whether or not it's trusted. */
   certificateOf(socket: TLSSocket): X509Certificate | undefined {
     return this.#presentedBy(socket)?.certificate;
   }

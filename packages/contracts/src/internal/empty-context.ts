@@ -38,8 +38,8 @@ let mayBeInterrupted = false;
  */
 export function inEmptyContext<Value>(run: () => Value): Value {
   if (emptyScope === undefined || mayBeInterrupted) return run();
-  // In Node.js 22, `run` and `enterWith` write their stores onto the current scope, so give each
-  // call its own scope to keep them from leaking.
+  // With `--no-async-context-frame`, `run` and `enterWith` write their stores onto the current
+  // scope, so give each call its own scope to keep them from leaking.
   const scope: Scope = isInheritable ? Object.create(emptyScope) : emptyScope;
   return scope.runInAsyncScope(run);
 }
@@ -97,8 +97,8 @@ function checkClearing(hooks: AsyncHooks): void {
   const probe = new hooks.AsyncLocalStorage();
   const scope = probe.run("a caller", () => newClearedScope(hooks));
   const leaked = scope.runInAsyncScope(() => probe.getStore());
-  // Disable the probe, because an enabled `AsyncLocalStorage` slows down every promise in Node.js
-  // 22.
+  // Disable the probe, because an enabled `AsyncLocalStorage` slows down every promise with
+  // `--no-async-context-frame`.
   probe.disable();
   if (leaked === undefined) return;
   throw new QuorateError({

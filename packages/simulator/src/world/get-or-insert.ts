@@ -1,5 +1,4 @@
-// A substitute for `Map.prototype.getOrInsert`, which some Node.js versions and browsers don't
-// support.
+// A substitute for `Map.prototype.getOrInsert`, which some browsers don't support.
 
 /** Returns the value for `key`, first inserting `value` if the key is missing. */
 export function getOrInsert<Key, Value>(

@@ -1,4 +1,4 @@
-// Lets the CLI read a database without starting a node. These modules must load on Node.js 22.13.
+// Lets the CLI read a database without starting a node.
 
 export { type DatabaseReport, inspectDatabase } from "./inspect-database.ts";
 export { PageFile } from "./page-file.ts";

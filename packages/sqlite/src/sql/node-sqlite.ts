@@ -1,5 +1,5 @@
-// Loads `node:sqlite` lazily. With a static import, a Node.js version that doesn't have the module
-// would fail at load time, before `openDatabase` could tell the user which version is required.
+// Loads `node:sqlite` lazily. With a static import, a runtime that doesn't have the module would
+// fail at load time, before `openDatabase` could tell the user what's required.
 
 import type * as sqlite from "node:sqlite";
 

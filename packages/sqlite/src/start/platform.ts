@@ -25,13 +25,13 @@ export type Runtime = {
 };
 
 /**
- * In other versions, `node:sqlite` silently truncates the strings it reads at the first NUL
+ * In earlier versions, `node:sqlite` silently truncates the strings it reads at the first NUL
  * character.
  */
-const NODE_RANGE = "^24.16 or >=26.1";
+const MIN_NODE = "26.1";
 /** Earlier SQLite versions have a race condition in WAL mode that can corrupt the database. */
 const MIN_SQLITE = "3.51.3";
-const UPDATE_NODE = "use the latest release of Node.js 24, or of Node.js 26 or later";
+const UPDATE_NODE = "use the latest release of Node.js 26, or a later version";
 const USE_LOCAL_DISK =
   "set the `data` option to a directory on a local file system, such as ext4, XFS, ZFS or APFS";
 
@@ -88,14 +88,13 @@ export function checkRuntime({ platform, nodeVersion, otherRuntime, sqlite }: Ru
   // tests don't cover.
   if (otherRuntime !== undefined) {
     throw unsupported(
-      `Node.js ${NODE_RANGE} is required, but this is ${otherRuntime}`,
+      `Node.js ${MIN_NODE} or later is required, but this is ${otherRuntime}`,
       UPDATE_NODE,
     );
   }
-  const minNode = nodeVersion.startsWith("24.") ? "24.16" : "26.1";
-  if (isOlder(nodeVersion, { than: minNode })) {
+  if (isOlder(nodeVersion, { than: MIN_NODE })) {
     throw unsupported(
-      `Node.js ${NODE_RANGE} is required, but this is Node.js ${nodeVersion}`,
+      `Node.js ${MIN_NODE} or later is required, but this is Node.js ${nodeVersion}`,
       UPDATE_NODE,
     );
   }

@@ -147,7 +147,8 @@ export class LogEngine {
       this.#truncate(truncateFrom);
       state.last = this.#linkAt(truncateFrom - 1);
     }
-    // The `coalesce` is needed because Node.js 22 binds an empty buffer as NULL.
+    // The `coalesce` is needed because Node.js 22 binds an empty buffer as NULL. It's unsupported,
+    // but npm only warns about that.
     const append = this.#database.statement(
       "INSERT INTO entries (entry_index, term, kind, checksum, data) " +
         "VALUES (?, ?, ?, ?, coalesce(?, x''))",
@@ -280,6 +281,7 @@ function entryChecksum(previous: number, { index, term, kind, data }: Entry): nu
   header.setUint32(20, kindCodes[kind]);
   header.setUint32(24, data.length);
   const checksum = crc32(headerBytes);
-  // On Node.js 22, `crc32` returns 0 for an empty buffer regardless of the initial value.
+  // On Node.js 22, `crc32` returns 0 for an empty buffer regardless of the initial value. It's
+  // unsupported, but npm only warns about that, and a wrong checksum would be stored in the log.
   return data.length === 0 ? checksum : crc32(data, checksum);
 }

@@ -2,7 +2,14 @@
 // project.
 import { parseArgs } from "node:util";
 import { reject, reportError } from "create-quorate/workspace";
-import { hasOwnNode, hostVersion, isTooOld, nodePackage, withOwnNode } from "./host-node.ts";
+import {
+  hasOwnNode,
+  hostVersion,
+  isTooOld,
+  libatomicAdvice,
+  nodePackage,
+  withOwnNode,
+} from "./host-node.ts";
 import { isAdapter, projectFolder, readProject } from "./project.ts";
 import { ours, select, withPeers } from "./selection.ts";
 import { VENDOR, vendor } from "./vendor.ts";
@@ -50,7 +57,7 @@ async function main(): Promise<void> {
     console.log(
       "\nYour version of Node.js is too old for these packages. Either upgrade it, or install " +
         "a copy\nin the project with this command and add node_modules/.bin to your PATH:\n\n  " +
-        `npm install ${flag} "${nodePackage.name}@${nodePackage.range}"`,
+        `npm install ${flag} "${nodePackage.name}@${nodePackage.range}"${libatomicAdvice()}`,
     );
   }
 }

@@ -33,13 +33,12 @@ const tool = (path: string): string => join(toolsFolder, "node_modules", path);
 export const tools = {
   bun: [tool(".bin/bun")],
   deno: [tool(".bin/deno")],
-  oldestNode: [tool(".bin/node")],
   verdaccio: [process.execPath, tool("verdaccio/bin/verdaccio")],
   yarn: [process.execPath, tool("@yarnpkg/cli-dist/bin/yarn.js")],
 } as const satisfies Record<string, Command>;
 
 export async function startRehearsal(folder: string): Promise<Rehearsal> {
-  console.log("Installing verdaccio, Yarn, Bun, Deno and the oldest supported version of Node.js");
+  console.log("Installing verdaccio, Yarn, Bun and Deno");
   await run(["pnpm", "install", "--frozen-lockfile"], { cwd: toolsFolder });
   const getRegistry: Command = ["npm", "config", "get", "registry", "--loglevel=error"];
   const upstream = (await run(getRegistry, { cwd: root })).trim();

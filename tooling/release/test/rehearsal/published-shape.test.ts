@@ -26,7 +26,7 @@ function unpack(fields: object): string {
 test("a correct package has no problems", async () => {
   const exports = { ".": { types: "./dist/index.d.ts", default: "./dist/index.js" } };
   await expect(
-    assertPublint({ unpacked: unpack({ exports, engines: { node: ">=22.12" } }) }),
+    assertPublint({ unpacked: unpack({ exports, engines: { node: ">=26" } }) }),
   ).resolves.toBeUndefined();
 });
 

@@ -32,28 +32,24 @@ const returnOutsideFunction = "TS1108";
 /** Ignored in JavaScript, which can't annotate parameters, caught errors or global variables. */
 const missingAnnotation = /^TS(7006|7017|7031|18046)$/;
 
-/** Compiler option overrides for a different runtime, and extra files to check against it. */
-export type Target = { readonly options: object; readonly files: readonly string[] };
-
 /** Returns the compiler errors, each prefixed with its location in the document. */
-export function typeProblems(snippets: readonly Snippet[], target?: Target): readonly string[] {
+export function typeProblems(snippets: readonly Snippet[]): readonly string[] {
   mkdirSync(reports, { recursive: true });
   const folder = mkdtempSync(join(reports, "snippets-"));
   try {
     const programs = snippets.filter(({ kind }) => kind === "ts" || kind === "js");
     const modules = modulesOf(programs, folder);
     for (const { file, text } of modules) writeFileSync(file, text);
-    return compile(folder, target).flatMap((error) => problemsOf(error, modules, folder));
+    return compile(folder).flatMap((error) => problemsOf(error, modules, folder));
   } finally {
     rmSync(folder, { recursive: true });
   }
 }
 
-function compile(folder: string, target: Target | undefined): readonly string[] {
+function compile(folder: string): readonly string[] {
   // `rootDirs` lets a block import files from guide-context by relative path, like "./routes.ts".
-  const options = { ...compilerOptions, ...target?.options, rootDirs: [folder, contextFolder] };
-  const include = [folder, contextFolder, ...(target?.files ?? [])];
-  const project = { compilerOptions: options, include };
+  const options = { ...compilerOptions, rootDirs: [folder, contextFolder] };
+  const project = { compilerOptions: options, include: [folder, contextFolder] };
   writeFileSync(join(folder, "tsconfig.json"), JSON.stringify(project));
   const tsc = join(root, "node_modules/.bin/tsc");
   const ended = spawnSync(tsc, ["--pretty", "false"], { cwd: folder, encoding: "utf8" });

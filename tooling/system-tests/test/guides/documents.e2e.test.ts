@@ -2,12 +2,6 @@
 import { expect, test } from "vitest";
 import { commandProblems } from "../../src/guides/command-lines.ts";
 import { configurationProblems } from "../../src/guides/configurations.ts";
-import {
-  apiProblems,
-  readUncompiledCode,
-  sourcesForOldestNode,
-  syntaxProblems,
-} from "../../src/guides/oldest-node.ts";
 import { quotesRecipe } from "../../src/guides/recipes.ts";
 import { describeProblem, readAllSnippets } from "../../src/guides/snippets.ts";
 import { typeProblems } from "../../src/guides/types.ts";
@@ -28,14 +22,6 @@ test("every block has a language that is checked, or that belongs to another pro
 
 test("TypeScript and JavaScript compile", () => {
   expect(typeProblems(compilable)).toEqual([]);
-});
-
-test("blocks, examples and doc comments have no syntax that Node 22 lacks", () => {
-  expect(syntaxProblems([...snippets, ...readUncompiledCode()])).toEqual([]);
-});
-
-test("blocks, examples, templates and published sources use no API that Node 22 lacks", () => {
-  expect(apiProblems(compilable, sourcesForOldestNode())).toEqual([]);
 });
 
 test("the command line accepts every call of quorate", async () => {

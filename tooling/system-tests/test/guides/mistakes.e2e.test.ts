@@ -2,7 +2,6 @@
 import { expect, test } from "vitest";
 import { callsIn, commandProblems } from "../../src/guides/command-lines.ts";
 import { configurationProblems } from "../../src/guides/configurations.ts";
-import { apiProblems, syntaxProblems } from "../../src/guides/oldest-node.ts";
 import { snippetsOf } from "../../src/guides/snippets.ts";
 import { typeProblems } from "../../src/guides/types.ts";
 
@@ -22,22 +21,6 @@ test("a wrong option, a wrong type of an earlier block and an unknown name are f
     expect.stringMatching(/^new.md:8 .*'toFixed'/s),
     expect.stringMatching(/^new.md:11 .*'allows'/s),
     expect.stringMatching(/^new.md:14 .*'missing'.*system-tests\/guide-context/s),
-  ]);
-});
-
-test("syntax and APIs that Node 22 lacks are found", () => {
-  const snippets = guide(
-    block("js", "// A file.\nawait using file = await open();"),
-    block("ts", "new DisposableStack();"),
-    block("ts", 'import { mkdtempDisposable } from "node:fs/promises";'),
-    block("ts", 'RegExp.escape("a");'),
-    block("ts", "new Set([1]).union(new Set([2])).values().toArray();"),
-  );
-  expect(syntaxProblems(snippets)).toEqual([expect.stringMatching(/^new.md:3 .*finally/)]);
-  expect(apiProblems(snippets.slice(1), [])).toEqual([
-    expect.stringMatching(/^new.md:6 .*'DisposableStack'/),
-    expect.stringMatching(/^new.md:9 .*'mkdtempDisposable'/),
-    expect.stringMatching(/^new.md:12 .*'escape'/),
   ]);
 });
 

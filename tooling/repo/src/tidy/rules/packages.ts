@@ -13,7 +13,7 @@ const scope = "@quorate/";
  * These packages have to be unscoped for `npm install quorate` and `npm create quorate` to work.
  */
 const unscoped = ["quorate", "create-quorate"];
-const nodeRange = ">=22.12";
+const nodeRange = ">=26";
 /** Any package can use these in its tests. */
 const ownTestTools = ["repo", "testkit"];
 

@@ -8,7 +8,7 @@ const good = {
   description: "Raft as a function.",
   type: "module",
   license: "MIT",
-  engines: { node: ">=22.12" },
+  engines: { node: ">=26" },
   publishConfig: { access: "public", exports: { ".": "./dist/index.js" } },
   dependencies: { "@quorate/contracts": "workspace:^", msgpackr: "catalog:" },
 };
@@ -29,7 +29,7 @@ test.each([
   { name: "@quorate/heart" },
   { type: "commonjs" },
   { license: "ISC" },
-  { engines: { node: ">=18" } },
+  { engines: { node: ">=24" } },
   { description: undefined },
   { publishConfig: undefined },
   { publishConfig: { access: "public", exports: { ".": { "quorate-source": "./src/index.ts" } } } },
