@@ -144,7 +144,7 @@ const gesture = fc.oneof(
   { weight: 1, arbitrary: button.map((name) => (player: Player) => player[name]()) },
 );
 
-test("whatever the reader does, no error occurs and committed entries agree", () => {
+test("whatever the reader does, no error occurs and committed entries agree", async () => {
   const gestures = fc.array(gesture, { maxLength: 60, size: "max" });
   const property = fc.property(gestures, fc.boolean(), (all, isStill) => {
     const player = new Player(scenesOf(7), { isStill, runsOn: true });
@@ -155,7 +155,7 @@ test("whatever the reader does, no error occurs and committed entries agree", ()
       expect(state).toEqual(peer?.state);
     }
   });
-  fc.assert(property, { numRuns: 200 });
+  await fc.assert(property, { numRuns: 200 });
 });
 
 test("a look at a message does not hold back the reader's next action", () => {

@@ -92,7 +92,7 @@ async function* readChunks(path: string, signal: AbortSignal | undefined) {
   try {
     // Start with a small buffer, because most objects are small and a restore reads many thousands
     // of them.
-    for (let lengthBytes = FIRST_CHUNK_BYTES; ; ) {
+    for (let lengthBytes = FIRST_CHUNK_BYTES; ;) {
       const chunk = Buffer.alloc(lengthBytes);
       // Pass the length explicitly, or Yarn Plug'n'Play's file handles won't read anything.
       const { bytesRead } = await inTurn(() => file.read(chunk, 0, chunk.length, null), signal);

@@ -123,12 +123,12 @@ function withoutBigints(_key: string, part: unknown): unknown {
   return typeof part === "bigint" ? String(part) : part;
 }
 
-test("random programs on two connections behave as with the real better-sqlite3", () => {
+test("random programs on two connections behave as with the real better-sqlite3", async () => {
   const property = fc.property(program, (generated) => {
     const steps = untilStaleSnapshot(generated);
     const expected = trace(real, steps);
     const actual = trace(ours, steps);
     for (const [at, completion] of expected.entries()) expect(actual[at]).toStrictEqual(completion);
   });
-  fc.assert(property, { numRuns: 30, endOnFailure: true });
+  await fc.assert(property, { numRuns: 30, endOnFailure: true });
 });

@@ -81,14 +81,14 @@ describe("messages", () => {
     expect(hex(writer.take().subarray(20))).toBe(`0000000b${double(3)}00aabb`);
   });
 
-  test("all messages are read as they were written, frame after frame", () => {
+  test("all messages are read as they were written, frame after frame", async () => {
     const message = fc.record({
       id: fc.maxSafeNat(),
       kind: fc.nat(255),
       content: fc.uint8Array({ maxLength: 5000 }),
     });
     const writer = new MessageWriter("requests");
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(message, { maxLength: 20 }), (messages) => {
         for (const { id, kind, content } of messages) writer.add(id, kind, content);
         const reader = new MessageReader(writer.take().subarray(20));
@@ -109,9 +109,9 @@ describe("messages", () => {
 });
 
 describe("streams over HTTP", () => {
-  test("responses arrive whole, however the stream is cut, and empty frames are left out", () => {
+  test("responses arrive whole, however the stream is cut, and empty frames are left out", async () => {
     const responses = fc.array(fc.uint8Array({ maxLength: 300 }), { maxLength: 10 });
-    fc.assert(
+    await fc.assert(
       fc.property(responses, fc.integer({ min: 1, max: 50 }), (sent, chunkBytes) => {
         const reader = new StreamReader(300);
         const stream = Buffer.concat(sent.map(streamFrame));

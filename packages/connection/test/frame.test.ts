@@ -122,10 +122,10 @@ describe("a header", () => {
 });
 
 describe("a stream", () => {
-  test("gives the same frames however it is cut", () => {
+  test("gives the same frames however it is cut", async () => {
     const payloads = fc.array(fc.uint8Array({ maxLength: 3000 }), { maxLength: 8 });
     const cuts = fc.array(fc.nat(20_000), { maxLength: 30 });
-    fc.assert(
+    await fc.assert(
       fc.property(payloads, cuts, (sent, positions) => {
         const stream = Buffer.concat(sent.map((payload) => encodeFrame("message", payload)));
         const edges = [
@@ -168,7 +168,7 @@ describe("a reader that consumes its chunks", () => {
     expect(chunks.map(({ length }) => length)).toEqual([0, 0, 0]);
   });
 
-  test("never frees a payload, however the stream is split", () => {
+  test("never frees a payload, however the stream is split", async () => {
     const sizes = fc.array(fc.constantFrom(1, 19, 3000, 33_000, 70_000), { minLength: 1 });
     const property = fc.property(sizes, sizes, (payloadSizes, chunkSizes) => {
       const payloads = payloadSizes.map((size, position) => Buffer.alloc(size, position + 1));
@@ -181,6 +181,6 @@ describe("a reader that consumes its chunks", () => {
       const isIntact = consume(chunks).map((got, position) => payloads[position]?.equals(got));
       expect(isIntact).toEqual(payloads.map(() => true));
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 });

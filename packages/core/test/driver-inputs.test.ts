@@ -84,7 +84,7 @@ test("a log read that returned nothing is requested again", () => {
 
 test("checkPeers makes an idle leader poll its peers now and resume its normal rate", () => {
   const server = leading(adaptive);
-  for (const end = server.now + 600; server.now < end; ) {
+  for (const end = server.now + 600; server.now < end;) {
     tickAfter(server, server.raft.nextDeadline() - server.now);
     for (const message of server.messages()) {
       if (message.type !== "heartbeatRequest" || message.round === 0) continue;

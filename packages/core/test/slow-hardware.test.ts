@@ -20,7 +20,7 @@ const request = {
  */
 function waitForDisk(server: LoneServer, ms: number): readonly Message[] {
   const messages = [...server.ready().messages];
-  for (const end = server.now + ms; server.now < end; ) {
+  for (const end = server.now + ms; server.now < end;) {
     server.now += 1;
     server.raft.tick(server.now);
     messages.push(...server.ready().messages);

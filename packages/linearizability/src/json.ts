@@ -2,12 +2,7 @@
 
 /** A JSON value, used for operation inputs and results. */
 export type Json =
-  | null
-  | boolean
-  | number
-  | string
-  | readonly Json[]
-  | { readonly [name: string]: Json };
+  null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
 
 /**
  * Serializes a value so that two values produce the same string if and only if they're deeply

@@ -17,7 +17,7 @@ function starvation(seed: number): readonly TimedAction[] {
   const random = new SeededRandom(seed);
   const script: TimedAction[] = [];
   for (const node of ["n1", "n2", "n3"]) {
-    for (let atMs = 500; atMs < 30_000; ) {
+    for (let atMs = 500; atMs < 30_000;) {
       const forMs = random.heavyTail(40, 600);
       script.push({ fault: "pause", node, atMs, forMs });
       atMs += forMs + 15;

@@ -79,11 +79,11 @@ test("a reader gets each of many items once, and the feed keeps about feedBytes 
   }
 });
 
-test("a copy that is read in parts during writes ends as the table of its last revision", () => {
+test("a copy that is read in parts during writes ends as the table of its last revision", async () => {
   const keys = fc.subarray(["a", "b", "c", "d", "e", "f"]);
   const anyEdit = fc.record({ set: keys, remove: keys, value: fc.nat() });
   const rounds = fc.array(fc.array(anyEdit, { maxLength: 3 }), { minLength: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(rounds, fc.constantFrom(1, 100), (editsBeforeParts: Edit[][], maxBytes) => {
       const member = new Member({ notes });
       const copy = new Map<string, Data>();

@@ -44,8 +44,8 @@ function nested(levels: number): Data {
   return value;
 }
 
-test("plain data is the same after encoding and decoding", () => {
-  fc.assert(
+test("plain data is the same after encoding and decoding", async () => {
+  await fc.assert(
     fc.property(plain, (value) => {
       const copy = decode(encode(value));
       expect(copy).toEqual(value);
@@ -54,7 +54,7 @@ test("plain data is the same after encoding and decoding", () => {
   );
 });
 
-test("bytes that are not data are rejected with a code, and never read beyond their end", () => {
+test("bytes that are not data are rejected with a code, and never read beyond their end", async () => {
   const isRejected = (bytes: Uint8Array): boolean => {
     try {
       decode(bytes);
@@ -63,8 +63,8 @@ test("bytes that are not data are rejected with a code, and never read beyond th
       return fullCodeOf(Object(error)) === "QUORATE_INPUT_INVALID/malformedBytes";
     }
   };
-  fc.assert(fc.property(fc.uint8Array({ maxLength: 40 }), isRejected));
-  fc.assert(
+  await fc.assert(fc.property(fc.uint8Array({ maxLength: 40 }), isRejected));
+  await fc.assert(
     fc.property(plain, fc.nat(), (value, end) => isRejected(encode(value).subarray(0, end))),
   );
 });

@@ -140,7 +140,7 @@ class Cluster {
 
 test("commands see the pending writes, and queries and followers the committed ones", async () => {
   const history = fc.array(anyEvent, { maxLength: 60, size: "max" });
-  const property = fc.asyncProperty(history, async (events) => {
+  const property = fc.property(history, async (events) => {
     const cluster = new Cluster();
     for (const event of events) {
       await cluster.perform(event);

@@ -264,7 +264,7 @@ async function* entriesOf(
   range: IndexRange,
 ): AsyncIterable<ReportedEntry> {
   const lastIndex = Math.min(range.lastIndex, index.lastIndex);
-  for (let next = Math.max(range.firstIndex, index.readableBase.index + 1); next <= lastIndex; ) {
+  for (let next = Math.max(range.firstIndex, index.readableBase.index + 1); next <= lastIndex;) {
     const entries = await readEntries(
       { place, index },
       { firstIndex: next, lastIndex, maxBytes: readAtOnceBytes },

@@ -15,14 +15,7 @@ class Crash extends Error {}
 /** `dropped` has the offsets of the sectors whose sync failed, until they are written again. */
 type Inode = { durable: Uint8Array; current: Uint8Array; dropped?: Set<number> };
 type Operation =
-  | "open"
-  | "write"
-  | "truncate"
-  | "sync"
-  | "rename"
-  | "remove"
-  | "syncDirectory"
-  | "makeDirectory";
+  "open" | "write" | "truncate" | "sync" | "rename" | "remove" | "syncDirectory" | "makeDirectory";
 type Names = ReadonlyMap<string, Inode>;
 
 export class TestDisk {

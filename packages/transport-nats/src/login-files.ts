@@ -46,7 +46,7 @@ export function checkLoginFiles(options: {
   readonly tls?: TlsOptions | null;
 }): void {
   const { credentialsFile, tls } = options;
-  if (credentialsFile !== undefined) authenticatorOf(credentialsFile)("a trial nonce");
+  if (credentialsFile !== undefined) void authenticatorOf(credentialsFile)("a trial nonce");
   if (tls) withFilesLoaded(tls);
 }
 

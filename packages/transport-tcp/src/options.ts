@@ -30,8 +30,7 @@ import { Secret, type TcpSecret } from "./secret.ts";
  * there.
  */
 export type TcpPeers =
-  | Readonly<Record<string, TcpAddress>>
-  | ((nodeId: string) => TcpAddress | undefined);
+  Readonly<Record<string, TcpAddress>> | ((nodeId: string) => TcpAddress | undefined);
 
 /**
  * Limits on message size, queue size and connection count. Messages that would exceed a limit are

@@ -82,7 +82,7 @@ async function attack(target: TcpAddress, bytes: Uint8Array, introduced: boolean
 test(`a thousand malformed frames (seed ${seed}) end a thousand connections, and a good peer notices nothing`, async () => {
   await using stage = new Stage();
   const { n1, n2, target } = await attackedServer(stage);
-  const samples = fc.sample(malformed, { seed, numRuns: 1000 });
+  const samples = await fc.sample(malformed, { seed, numRuns: 1000 });
   const halfway = samples.length / 2;
   let heapBytes = 0;
   for (const [position, bytes] of samples.entries()) {

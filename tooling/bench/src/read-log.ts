@@ -12,7 +12,7 @@ const storage = fileLogStorage({ directory });
 const { log } = await storage.load();
 const openedBytes = process.memoryUsage.rss();
 let highestBytes = openedBytes;
-for (let next = log.base.index + 1; next <= log.lastIndex; ) {
+for (let next = log.base.index + 1; next <= log.lastIndex;) {
   const entries = await storage.read({
     firstIndex: next,
     lastIndex: log.lastIndex,

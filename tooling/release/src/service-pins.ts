@@ -5,7 +5,8 @@ import { join } from "node:path";
 
 const files = ["deploy/Dockerfile", "deploy/**/*.yaml", "docs/{deploy,service}/*.md"];
 /** Matches the version in the Docker build argument, in image tags and in `status` output. */
-const pin = /(?<=\bVERSION(=|: ")|\bquorate:|\bnewTag: "|^n\d+ .* {2})\d+\.\d+\.\d+(-[\w.]+)?(?!\.?\d)/gm;
+const pin =
+  /(?<=\bVERSION(=|: ")|\bquorate:|\bnewTag: "|^n\d+ .* {2})\d+\.\d+\.\d+(-[\w.]+)?(?!\.?\d)/gm;
 
 /**
  * Returns the updated contents of each file that pins a different version, keyed by relative path.

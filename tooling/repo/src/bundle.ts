@@ -30,12 +30,14 @@ export async function bundlePackage(
     input: Object.fromEntries(
       [...entries, ...fixedInPlace].map((file) => [outputName(file), file]),
     ),
-    // Don't bundle dependencies.
-    external: /^[\w@][^\\]*$/,
+    // Don't bundle dependencies, except for the runtime helpers that `using` declarations compile
+    // to.
+    external: /^(?!@oxc-project\/runtime)[\w@][^\\]*$/,
     plugins: [keepSeparate(fixedInPlace)],
     platform: "neutral",
     preserveEntrySignatures: "strict",
-    transform: { target: "node26" },
+    // Compile `using` away, so that an old Node.js gets as far as the version check.
+    transform: { target: "es2025" },
     output: {
       dir: "dist",
       // A chunk contains many modules, but by default it's named after just one of them. We use a

@@ -13,10 +13,7 @@ export type Revisions = readonly number[] | "any";
  * - An object requires the revision to match `oneOf` and not match `noneOf`.
  */
 export type ExpectedRevision =
-  | number
-  | "any"
-  | "none"
-  | { readonly oneOf?: Revisions; readonly noneOf?: Revisions };
+  number | "any" | "none" | { readonly oneOf?: Revisions; readonly noneOf?: Revisions };
 
 /**
  * Validates the `expected` field. Unrecognized conditions are rejected, because ignoring one would

@@ -96,8 +96,8 @@ test("a loop of local reads and a single long one both count as running", async 
       count.get(rows);
       return performance.now() - startMs;
     };
-    for (const endMs = performance.now() + ms; performance.now() < endMs; ) timeOf(1);
-    for (let rows = 1e6; timeOf(rows) < ms; ) rows *= 2;
+    for (const endMs = performance.now() + ms; performance.now() < endMs;) timeOf(1);
+    for (let rows = 1e6; timeOf(rows) < ms;) rows *= 2;
   }, 1.5 * LIMIT_MS);
 
   expect(await program.values("select 1")).toEqual([1]);

@@ -77,7 +77,7 @@ export class StreamReader {
     this.#missingBytes -= bytes.length;
     if (this.#missingBytes > 0) return [];
     const responses: Uint8Array[] = [];
-    for (let rest = concatBytes(this.#parts); ; ) {
+    for (let rest = concatBytes(this.#parts); ;) {
       const responseBytes =
         rest.length < lengthBytes ? 0 : new DataView(rest.buffer, rest.byteOffset).getUint32(0);
       if (responseBytes > this.#maxBytes) {

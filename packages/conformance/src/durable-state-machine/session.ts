@@ -197,7 +197,7 @@ export class DurableSession {
     assertThat(reader !== undefined, "`openLatest` returns the persisted state");
     const { sizeBytes } = reader.snapshot;
     const chunks: Uint8Array[] = [];
-    for (let offset = 0; offset < sizeBytes; ) {
+    for (let offset = 0; offset < sizeBytes;) {
       const chunk = await reader.read(offset, this.#random.integer(1, sizeBytes));
       assertThat(chunk.byteLength > 0, `all ${sizeBytes} bytes of the snapshot can be read`);
       chunks.push(chunk);

@@ -235,7 +235,7 @@ class Blocks {
       await this.#append(chunk);
       return;
     }
-    for (let at = 0; at < chunk.length; ) {
+    for (let at = 0; at < chunk.length;) {
       const taken = chunk.subarray(at, at + blockBytes - this.#filledBytes);
       this.#block ??= new Uint8Array(blockBytes);
       this.#block.set(taken, this.#filledBytes);

@@ -8,7 +8,7 @@ type Value = { readonly of: number };
 
 /** Yields pseudo-random numbers from 0 to 1, the same in every run. */
 function* chances(seed: number): Generator<number> {
-  for (let state = seed; ; ) {
+  for (let state = seed; ;) {
     state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
     yield state / 2 ** 32;
   }

@@ -6,7 +6,7 @@ import { bareServer, beginWrite } from "../support/bare-server.ts";
 /** Runs one turn now, and then one every `stepMs` until `ms` have passed. */
 function run(server: Server, ms: number, stepMs = 100): void {
   server.stallTimer.update(server);
-  for (const end = server.now + ms; server.now < end; ) {
+  for (const end = server.now + ms; server.now < end;) {
     server.now = Math.min(end, server.now + stepMs);
     server.stallTimer.update(server);
   }

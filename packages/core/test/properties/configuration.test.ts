@@ -81,8 +81,8 @@ function naive(
   return [...roles.values()].includes("voter") ? roles : undefined;
 }
 
-test("membership changes produce the same roles and rejections as the model", () => {
-  fc.assert(
+test("membership changes produce the same roles and rejections as the model", async () => {
+  await fc.assert(
     fc.property(configurations, changes, (from, steps) => {
       const result = applyChanges(from, steps, (member) => `store of ${member}`);
       const roles = naive(from, steps);
@@ -99,11 +99,11 @@ test("membership changes produce the same roles and rejections as the model", ()
   );
 });
 
-test("P84 the order in which changes are listed doesn't matter", () => {
+test("P84 the order in which changes are listed doesn't matter", async () => {
   const shuffled = changes.chain((steps) =>
     fc.tuple(fc.constant(steps), fc.shuffledSubarray([...steps], { minLength: steps.length })),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(configurations, shuffled, (from, [steps, others]) => {
       const heard = (member: string) => `store of ${member}`;
       expect(applyChanges(from, others, heard)).toEqual(applyChanges(from, steps, heard));
@@ -112,14 +112,14 @@ test("P84 the order in which changes are listed doesn't matter", () => {
   );
 });
 
-test("majorities of consecutive configurations always overlap", () => {
+test("majorities of consecutive configurations always overlap", async () => {
   const majorities = ({ voters, outgoing = voters }: Configuration) =>
     subsets(["a", "b", "c", "d", "e"]).filter((some) =>
       [voters, outgoing].every(
         (side) => 2 * side.filter((member) => some.includes(member)).length > side.length,
       ),
     );
-  fc.assert(
+  await fc.assert(
     fc.property(configurations, changes, (from, steps) => {
       const to = applyChanges(from, steps, (member) => `store of ${member}`);
       if ("invalid" in to) return;
@@ -138,10 +138,10 @@ test("majorities of consecutive configurations always overlap", () => {
   );
 });
 
-test("a configuration with arbitrary IDs survives encoding and decoding", () => {
+test("a configuration with arbitrary IDs survives encoding and decoding", async () => {
   const name = fc.string({ minLength: 1, unit: "grapheme" });
   const some = fc.record({ voters: fc.array(name, { minLength: 1 }), learners: fc.array(name) });
-  fc.assert(
+  await fc.assert(
     fc.property(some, (configuration) => {
       expect(decodeConfiguration({ data: encodeConfiguration(configuration) })).toEqual(
         configuration,

@@ -14,8 +14,8 @@ const logs = fc
     steps.map((_, place) => 1 + steps.slice(0, place + 1).reduce((sum, step) => sum + step, 0)),
   );
 
-test("a compacted log knows the terms of its remaining entries, but none before its base", () => {
-  fc.assert(
+test("a compacted log knows the terms of its remaining entries, but none before its base", async () => {
+  await fc.assert(
     fc.property(logs, fc.nat(30), fc.boolean(), (terms, at, isCached) => {
       const base = Math.min(at, terms.length);
       const entries = terms.map((term, place) => entryOf(place + 1, term));
@@ -40,8 +40,8 @@ test("a compacted log knows the terms of its remaining entries, but none before 
   );
 });
 
-test("rebasing a log onto an entry it doesn't contain leaves it empty", () => {
-  fc.assert(
+test("rebasing a log onto an entry it doesn't contain leaves it empty", async () => {
+  await fc.assert(
     fc.property(logs, fc.nat(10), (terms, beyond) => {
       const entries = terms.map((term, place) => entryOf(place + 1, term));
       for (const base of [
@@ -130,8 +130,8 @@ function perform(
   }
 }
 
-test("the log's latest configuration is in use after any append, truncation or compaction", () => {
-  fc.assert(
+test("the log's latest configuration is in use after any append, truncation or compaction", async () => {
+  await fc.assert(
     fc.property(actions, fc.nat(40), (steps, asked) => {
       const { history, model } = play(steps);
       const { index, configuration } = history.current;

@@ -64,8 +64,8 @@ function perform(step: Action, log: RaftLog, model: Entry[]): void {
   }
 }
 
-test("the log's terms, bounds and entry lookups match the array's", () => {
-  fc.assert(
+test("the log's terms, bounds and entry lookups match the array's", async () => {
+  await fc.assert(
     fc.property(actions, fc.nat(10), (steps, stored) => {
       const { log, model } = play(steps, stored);
       expect(log.lastIndex).toBe(model.length);
@@ -80,8 +80,8 @@ test("the log's terms, bounds and entry lookups match the array's", () => {
   );
 });
 
-test("a cached slice matches the array and respects the byte limit, but is never empty", () => {
-  fc.assert(
+test("a cached slice matches the array and respects the byte limit, but is never empty", async () => {
+  await fc.assert(
     fc.property(actions, fc.nat(10), fc.nat(20), fc.nat(500), (steps, stored, first, maxBytes) => {
       const { log, model } = play(steps, stored);
       const firstIndex = Math.min(Math.max(1, first), Math.max(1, model.length));
@@ -97,8 +97,8 @@ test("a cached slice matches the array and respects the byte limit, but is never
   );
 });
 
-test("P23 the conflict search skips whole terms but agrees with a linear search", () => {
-  fc.assert(
+test("P23 the conflict search skips whole terms but agrees with a linear search", async () => {
+  await fc.assert(
     fc.property(actions, fc.nat(10), fc.nat(60), fc.nat(12), (steps, stored, index, term) => {
       const { log, model } = play(steps, stored);
       const naive = (): EntryId => {
@@ -114,8 +114,8 @@ test("P23 the conflict search skips whole terms but agrees with a linear search"
   );
 });
 
-test("a candidate is up to date if and only if the voter's last entry isn't later", () => {
-  fc.assert(
+test("a candidate is up to date if and only if the voter's last entry isn't later", async () => {
+  await fc.assert(
     fc.property(actions, fc.nat(10), fc.nat(60), fc.nat(12), (steps, stored, index, term) => {
       const { log, model } = play(steps, stored);
       const ownTerm = model.at(-1)?.term ?? 0;

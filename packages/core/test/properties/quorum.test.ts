@@ -39,8 +39,8 @@ function isMajority(
   return holds(incoming) && holds(outgoing);
 }
 
-test("P21 reachedByMajority returns the highest value that some majority has reached", () => {
-  fc.assert(
+test("P21 reachedByMajority returns the highest value that some majority has reached", async () => {
+  await fc.assert(
     fc.property(configurations, values, (configuration, reached) => {
       const valueOf = (id: string) => reached[id] ?? 0;
       const all = [...configuration.voters, ...(configuration.outgoing ?? [])];
@@ -55,8 +55,8 @@ test("P21 reachedByMajority returns the highest value that some majority has rea
   );
 });
 
-test("a vote is won with a majority, open while one is still possible, and otherwise lost", () => {
-  fc.assert(
+test("a vote is won with a majority, open while one is still possible, and otherwise lost", async () => {
+  await fc.assert(
     fc.property(configurations, votes, (configuration, given) => {
       const all = [...new Set([...configuration.voters, ...(configuration.outgoing ?? [])])];
       const isWon = isMajority(

@@ -115,13 +115,13 @@ export class Chaos {
    * violated or the cluster doesn't converge.
    */
   run(faultyMs: number): ChaosReport {
-    for (const end = this.#now + faultyMs; this.#now < end; ) this.#millisecond(true);
+    for (const end = this.#now + faultyMs; this.#now < end;) this.#millisecond(true);
     this.#cut.clear();
     for (const machine of this.#machines) if (!machine.isUp) this.#restart(machine);
     const target = `final ${this.#proposed}`;
     const hasConverged = () =>
       this.#members().every(({ applied }) => applied.some((entry) => text(entry) === target));
-    for (const end = this.#now + 5_000; this.#now < end && !hasConverged(); ) {
+    for (const end = this.#now + 5_000; this.#now < end && !hasConverged();) {
       if (this.#now % 100 === 0) this.#leader()?.raft.propose(bytes(target));
       this.#millisecond(false);
     }

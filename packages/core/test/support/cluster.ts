@@ -206,14 +206,14 @@ export class Cluster {
 
   /** Advances virtual time by `ms`. */
   run(ms: number): void {
-    for (const end = this.now + ms; this.now < end; ) this.#millisecond();
+    for (const end = this.now + ms; this.now < end;) this.#millisecond();
   }
 
   /**
    * Advances virtual time until `condition` is true. Throws if that takes longer than `limitMs`.
    */
   runUntil(condition: () => boolean, limitMs = 10_000, what: string = condition.toString()): void {
-    for (const end = this.now + limitMs; this.now < end; ) {
+    for (const end = this.now + limitMs; this.now < end;) {
       if (condition()) return;
       this.#millisecond();
     }
@@ -293,7 +293,7 @@ export class Cluster {
   /** Processes a core's output until there's no work left. Writes become durable immediately. */
   #settle(id: string): void {
     const machine = this.#machine(id);
-    for (let isBusy = true; isBusy; ) {
+    for (let isBusy = true; isBusy;) {
       const ready = machine.raft.ready();
       for (const message of ready.messages) {
         const incarnation = this.#incarnation(id, machine.store);

@@ -124,7 +124,7 @@ export class LoneServer {
   /** Completes all pending writes and returns every message that the core sends. */
   messages(): readonly Message[] {
     const messages: Message[] = [];
-    for (let isBusy = true; isBusy; ) {
+    for (let isBusy = true; isBusy;) {
       const { logReads, messages: said } = this.ready();
       messages.push(...said);
       isBusy = logReads.length > 0 || this.pendingWrites.length > 0;
@@ -142,7 +142,7 @@ export class LoneServer {
   /** Advances the clock one millisecond at a time, and returns the messages sent along the way. */
   wait(ms: number): readonly Message[] {
     const said: Message[] = [];
-    for (const end = this.now + ms; this.now < end; ) {
+    for (const end = this.now + ms; this.now < end;) {
       this.now += 1;
       if (this.now >= this.raft.nextDeadline()) this.raft.tick(this.now);
       said.push(...this.messages());

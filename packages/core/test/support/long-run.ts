@@ -95,7 +95,7 @@ export class LongRun {
 
   #perform(raft: Raft): readonly Message[] {
     const messages: Message[] = [];
-    for (let isBusy = true; isBusy; ) {
+    for (let isBusy = true; isBusy;) {
       const ready = raft.ready();
       messages.push(...ready.messages);
       if (raft.isLeader) this.#watch(ready.write?.entries ?? []);

@@ -48,7 +48,7 @@ export class ScriptedLeader {
 
   /** Advances the clock, giving the leader a turn every `stepMs`. */
   run(ms: number, stepMs = STEP_MS): this {
-    for (const end = this.#now + ms; this.#now < end; ) {
+    for (const end = this.#now + ms; this.#now < end;) {
       const isProposalDue = this.#now % 100 < stepMs && this.commandBytes > 0;
       if (isProposalDue) this.raft.propose(new Uint8Array(this.commandBytes));
       this.#perform();

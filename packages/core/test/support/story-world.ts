@@ -117,7 +117,7 @@ export class StoryWorld {
    * Advances the clock one millisecond at a time, ticking each server when its deadline arrives.
    */
   pass(ms: number): void {
-    for (const end = this.now + ms; this.now < end; ) {
+    for (const end = this.now + ms; this.now < end;) {
       this.now += 1;
       for (const id of this.ids) {
         const { raft, isUp } = this.server(id);
@@ -205,7 +205,7 @@ export class StoryWorld {
 
   settle(id: string): void {
     const server = this.server(id);
-    for (let isBusy = true; isBusy; ) {
+    for (let isBusy = true; isBusy;) {
       const ready = server.raft.ready();
       for (const event of ready.events) this.tell(id, describeEvent(event));
       this.inFlight.push(...ready.messages);

@@ -118,7 +118,7 @@ export function restoreFailed(cause: unknown): unknown {
 /** Yields the contents of an open snapshot, and closes the reader when iteration ends. */
 export async function* chunksOf(reader: SnapshotReader): AsyncIterable<Uint8Array> {
   try {
-    for (let offset = 0; offset < reader.snapshot.sizeBytes; ) {
+    for (let offset = 0; offset < reader.snapshot.sizeBytes;) {
       const chunk = await reader.read(offset, READ_BYTES);
       if (chunk.byteLength === 0) throw incomplete();
       yield chunk;

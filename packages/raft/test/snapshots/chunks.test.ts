@@ -126,7 +126,7 @@ class Macrotasks implements Clock {
 
 async function mostChunksInOneTurn(machine: LargeState): Promise<number> {
   let most = 0;
-  for (let before = 0; !machine.done.includes("end"); ) {
+  for (let before = 0; !machine.done.includes("end");) {
     await new Promise((resolve) => setImmediate(resolve));
     const now = machine.done.filter(isChunk).length;
     most = Math.max(most, now - before);

@@ -4,12 +4,7 @@ import { setProperty } from "@quorate/state/internal";
 
 /** Any value that can be represented in JSON. */
 export type JsonValue =
-  | null
-  | boolean
-  | number
-  | string
-  | readonly JsonValue[]
-  | { readonly [key: string]: JsonValue };
+  null | boolean | number | string | readonly JsonValue[] | { readonly [key: string]: JsonValue };
 
 /** The maximum nesting depth of arrays and objects in a value. */
 export const maxNesting = 100;

@@ -15,7 +15,7 @@ test("a client that reads slowly misses changes, but not the latest one", async 
     await new Promise((resolve) => setImmediate(resolve));
   }
   const seen = [];
-  for (let value = 0; value < 5; ) {
+  for (let value = 0; value < 5;) {
     // This stream sends the events of a counter.
     const event = (await events.next()) as { data: { value: number } };
     value = event.data.value;

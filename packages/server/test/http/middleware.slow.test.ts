@@ -1,7 +1,6 @@
 // An application's Hono app and middleware inside the service: their order, roles and errors.
 
 import { once } from "node:events";
-import { createRequire } from "node:module";
 import { contentType, encodeRequest, encodeStreamRequest } from "@quorate/client/protocol";
 import { QuorateError } from "@quorate/contracts";
 import { encodeCall } from "@quorate/state/protocol";
@@ -36,8 +35,8 @@ import { call } from "../support/callers.ts";
 import { hit } from "../support/cluster.ts";
 import { singleMember } from "../support/single-member.ts";
 
-/** The CommonJS build of Hono shares no class and no function with the imported build. */
-const OtherHono: typeof Hono = createRequire(import.meta.url)("hono").Hono;
+/** The query string makes Node.js load a second copy of the module. */
+const { HonoBase: OtherHono } = await import(`${import.meta.resolve("hono/hono-base")}?copy`);
 
 /** A subclass whose constructor does not take the options of Hono. */
 class Shop extends HonoBase<BlankEnv> {
@@ -334,7 +333,9 @@ test("an onError changes no role", async () => {
 
 test("an app from another copy of Hono is rejected, and the error names the import", async () => {
   await using node = await singleMember();
-  await expect(serve(node, { routes: new OtherHono() })).rejects.toMatchObject({
+  await expect(
+    serve(node, { routes: new OtherHono({ router: new TrieRouter() }) }),
+  ).rejects.toMatchObject({
     code: "QUORATE_OPTIONS_INVALID",
     message: expect.stringContaining('import { Hono } from "@quorate/server/http"'),
   });

@@ -2,6 +2,7 @@
 
 import { connect } from "@quorate/client";
 import { cors } from "hono/cors";
+import { mount } from "hono/mount";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { Hono, publicRoute, requireRole } from "../../src/http/index.ts";
 import {
@@ -46,13 +47,13 @@ const privateApps: Record<string, [Hono, string]> = {
   "a replacement for the metrics": [new Hono().get("/metrics", secret), "GET /metrics"],
   "a POST to a health check's path": [new Hono().post("/readyz", secret), "POST /readyz"],
   "middleware that responds": [new Hono().use(async (_c, _next) => secret()), "GET /a"],
-  "a mounted handler": [new Hono().mount("/old", secret), "GET /old/a"],
+  "a mounted handler": [new Hono().all("/old/*", mount(secret)), "GET /old/a"],
   "a mounted handler before a public fallback": [
-    new Hono().mount("/api", secret).get("*", page),
+    new Hono().all("/api/*", mount(secret)).get("*", page),
     "GET /api/a",
   ],
   "a mounted handler after public files": [
-    new Hono().use("*", staticFiles).mount("/", secret),
+    new Hono().use("*", staticFiles).all("/*", mount(secret)),
     "GET /a",
   ],
   "a route with the same pattern as public files": [
@@ -123,7 +124,7 @@ test.each(["GET /livez", "GET /readyz", "GET /"])("%s doesn't run `identify`", a
 test.each(["GET /readyz", "GET /", "OPTIONS /a"])(
   "%s doesn't give a stranger the response of a handler that's mounted at the root",
   async (line) => {
-    const { ask } = await start(new Hono().mount("/", secret));
+    const { ask } = await start(new Hono().all("/*", mount(secret)));
     const { status, body } = await ask(line, preflight);
     expect([status, body === "private"]).toEqual([200, false]);
   },
@@ -163,13 +164,16 @@ test("with open access, a client's status request needs a user", async () => {
 });
 
 test("a monitor doesn't get the home page of a handler that's mounted at the root", async () => {
-  const { ask } = await start(new Hono().mount("/", secret), { access, authorize: undefined });
+  const { ask } = await start(new Hono().all("/*", mount(secret)), {
+    access,
+    authorize: undefined,
+  });
   expect((await ask("GET /", { authorization: "Bearer t" })).body).toContain("<html");
 });
 
 test("a stranger's write doesn't reach a handler that's mounted before a public fallback", async () => {
   const handler = vi.fn<typeof secret>(secret);
-  const { ask } = await start(new Hono().mount("/api", handler).all("*", page));
+  const { ask } = await start(new Hono().all("/api/*", mount(handler)).all("*", page));
   expect(await ask("POST /api/a")).toMatchObject({ status: 401 });
   expect(handler).not.toHaveBeenCalled();
 });

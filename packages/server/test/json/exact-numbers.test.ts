@@ -38,11 +38,11 @@ test.each([
   expect(findInexactNumber(json)).toBeUndefined();
 });
 
-test("whatever JavaScript writes is accepted", () => {
-  fc.assert(
+test("whatever JavaScript writes is accepted", async () => {
+  await fc.assert(
     fc.property(fc.jsonValue(), (value) => findInexactNumber(JSON.stringify(value)) === undefined),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.double({ noNaN: true }), (value) => findInexactNumber(`${value}`) === undefined),
   );
 });

@@ -4,11 +4,11 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { isDeeperThan, whyUnstorable } from "../../src/json/json-value.ts";
 
-test("the depth of a text is that of its value: brackets in strings do not count", () => {
+test("the depth of a text is that of its value: brackets in strings do not count", async () => {
   const values = fc
     .jsonValue({ maxDepth: 5 })
     .map((value) => [value, '[{"\\', { '"[': "[[" }, '\\"]']);
-  fc.assert(
+  await fc.assert(
     fc.property(values, (value) => {
       const text = JSON.stringify(value);
       expect(isDeeperThan(depthOf(value), text)).toBe(false);

@@ -37,8 +37,7 @@ export type ApplicationFaults = { readonly [Kind in keyof typeof kinds]: number 
  * disabled.
  */
 export type ApplicationFaultChoice =
-  | Extract<FaultChoice, string>
-  | Partial<FaultOptions & ApplicationFaults>;
+  Extract<FaultChoice, string> | Partial<FaultOptions & ApplicationFaults>;
 
 const names = Object.keys(kinds) as ApplicationFaultKind[];
 

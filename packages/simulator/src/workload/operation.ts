@@ -3,12 +3,7 @@
 
 /** A JSON value that can be recorded in a history. */
 export type Json =
-  | null
-  | boolean
-  | number
-  | string
-  | readonly Json[]
-  | { readonly [name: string]: Json };
+  null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
 
 /** How an operation's completion is recorded in the history. */
 export type Recorded = {
@@ -71,8 +66,7 @@ export type QueryOperation<Query, QueryResult> = Description & {
 };
 
 export type Operation<Query, QueryResult, Result> =
-  | CommandOperation<Result>
-  | QueryOperation<Query, QueryResult>;
+  CommandOperation<Result> | QueryOperation<Query, QueryResult>;
 
 /**
  * The inputs available to a workload. If the workload depends on anything else, its runs won't be

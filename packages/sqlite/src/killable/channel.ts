@@ -59,7 +59,7 @@ export class BlockingChannel {
 
   send(message: unknown): void {
     const bytes = encodeMessage(message);
-    for (let sent = 0; sent < bytes.length; ) sent += orExit(() => writeSync(CHANNEL, bytes, sent));
+    for (let sent = 0; sent < bytes.length;) sent += orExit(() => writeSync(CHANNEL, bytes, sent));
   }
 
   receive(): unknown {

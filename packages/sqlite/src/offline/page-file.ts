@@ -95,7 +95,7 @@ export class PageFile implements Disposable {
     }
     const position = (pageNumber - 1) * PAGE_BYTES;
     // Loop to handle short writes, which can happen when the disk is nearly full.
-    for (let done = 0; done < PAGE_BYTES; ) {
+    for (let done = 0; done < PAGE_BYTES;) {
       done += writeSync(this.#file, page, done, PAGE_BYTES - done, position + done);
     }
   }

@@ -51,7 +51,7 @@ export function differenceOf(pages: { before: PageBuffer; after: PageBuffer }): 
 /** Applies a diff produced by `differenceOf` to `page`, in place. */
 export function applyDifference(page: Uint8Array, ranges: Uint8Array): void {
   const view = new DataView(ranges.buffer, ranges.byteOffset, ranges.byteLength);
-  for (let at = 0; at < ranges.length; ) {
+  for (let at = 0; at < ranges.length;) {
     const start = at + RANGE_HEADER_BYTES;
     const end = start + view.getUint16(at + 2, true);
     page.set(ranges.subarray(start, end), view.getUint16(at, true));

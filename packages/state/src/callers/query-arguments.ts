@@ -5,13 +5,7 @@
 
 /** The names of the options that reads and watches accept. */
 export type QueryOptionName =
-  | "consistency"
-  | "forward"
-  | "maxAgeMs"
-  | "minIndex"
-  | "onStatus"
-  | "signal"
-  | "timeoutMs";
+  "consistency" | "forward" | "maxAgeMs" | "minIndex" | "onStatus" | "signal" | "timeoutMs";
 
 const optionNames: ReadonlySet<string> = new Set<QueryOptionName>([
   "consistency",

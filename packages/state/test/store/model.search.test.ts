@@ -39,14 +39,14 @@ type Step = typeof step extends fc.Arbitrary<infer Value> ? Value : never;
 
 const noise = Uint8Array.from({ length: 80_000 }, (_, i) => Math.imul(i * i, 0x9e3779b1) >>> 24);
 
-test("the store and its snapshots behave like a sorted map and its copies", () => {
+test("the store and its snapshots behave like a sorted map and its copies", async () => {
   const histories = fc.array(step, { maxLength: 120, size: "max" });
   const property = fc.property(histories, (steps) => {
     const pair = new StoreAndModel();
     for (const next of steps) pair.run(next);
     pair.finish();
   });
-  fc.assert(property, { numRuns: 60 });
+  await fc.assert(property, { numRuns: 60 });
 }, 120_000);
 
 class StoreAndModel {

@@ -381,7 +381,7 @@ async function createProject(rehearsal: Rehearsal, manager: Manager): Promise<Pl
     specifierOf(rehearsal, manifest.name),
   );
   // Hono is needed by the example in the @quorate/server README.
-  await run([...manager.add, ...wanted, "hono@4"], project);
+  await run([...manager.add, ...wanted, "hono@5"], project);
   if (manager === npm) {
     await compile(checkout, cwd);
   } else {

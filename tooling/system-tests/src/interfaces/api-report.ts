@@ -155,7 +155,8 @@ export function normalize(declarations: string): string {
     if (statement.type === "ExportNamedDeclaration" && statement.declaration === null) {
       return source.replace("{ ", "{\n  ").replaceAll(", ", ",\n  ").replace(" }", ",\n}");
     }
-    return source.replaceAll(/\s*\n/g, "\n");
+    // Close the gaps that the comments left behind.
+    return source.replaceAll(/(?<= [=|])\s+/g, " ").replaceAll(/\s*\n/g, "\n");
   });
   return statements.toSorted((a, b) => sortKey(a).localeCompare(sortKey(b), "en")).join("\n");
 }

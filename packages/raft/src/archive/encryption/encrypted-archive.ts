@@ -101,7 +101,7 @@ async function* decrypt(
 /** Reads the first bytes of a download. `chunks` then yields all of it, including those bytes. */
 async function peek(download: AsyncIterator<Uint8Array>) {
   const first: Uint8Array[] = [];
-  for (let bytes = 0; bytes < START_BYTES; ) {
+  for (let bytes = 0; bytes < START_BYTES;) {
     const { done, value } = await download.next();
     if (done === true) break;
     first.push(value);

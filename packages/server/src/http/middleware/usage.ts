@@ -2,9 +2,10 @@
 // if the client loses access.
 
 import type { Context } from "hono";
-import { routePath } from "hono/route";
+import { matchedRoutes } from "hono/route";
 import { scopeOf } from "../context.ts";
 import { replaceResponse } from "../responses/success.ts";
+import { isRoute } from "../route-list.ts";
 import { observeRequestBody, observedResponse, onRequestEnd } from "../streams/observed-bodies.ts";
 
 export function countRequestBytes(c: Context): void {
@@ -34,8 +35,9 @@ function checkIsResponse(c: Context): void {
   if (c.finalized && typeof c.res.arrayBuffer === "function") return;
   c.res = undefined;
   const method = c.req.method === "HEAD" ? "GET" : c.req.method;
+  const { path } = matchedRoutes(c).find(isRoute) ?? c.req;
   throw new Error(
-    `route ${method} ${routePath(c)} didn't return a Response; handlers must return the result ` +
+    `route ${method} ${path} didn't return a Response; handlers must return the result ` +
       "of `respond` or `c.json`, and middleware must `await next()`",
   );
 }
