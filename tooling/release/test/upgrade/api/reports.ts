@@ -64,7 +64,8 @@ export class Reports {
       }
       if (statement.type !== "ExportNamedDeclaration") continue;
       for (const { local, exported } of statement.specifiers) {
-        exports.set(nameOf(exported), () => this.resolve(nameOf(local), found.report));
+        const name = declaredName(nameOf(local), found.report);
+        exports.set(nameOf(exported), () => this.resolve(name, found.report));
       }
       for (const { name } of declaredBy(statement)) {
         exports.set(name, () => this.resolve(name, found.report));
@@ -85,6 +86,12 @@ export class Reports {
 export function nameOf(node: Node): string {
   if (node.type === "Identifier") return node.name;
   return node.type === "Literal" ? String(node.value) : "";
+}
+
+/** The bundler may add a suffix to a package's own type if an imported one has the same name. */
+function declaredName(exported: string, { imports, declarations }: Report): string {
+  const renamed = `${exported}$1`;
+  return imports.has(exported) && declarations.has(renamed) ? renamed : exported;
 }
 
 function parseReport(title: string, code: string): Report {
