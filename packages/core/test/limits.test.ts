@@ -128,6 +128,15 @@ describe("entries that are evicted from memory", () => {
     expect(server.raft.ready().logReads).toMatchObject([{ firstIndex: 2 }]);
   });
 
+  test("end just before `firstCachedIndex`", () => {
+    const server = leader({ maxCachedBytes: 5 * (64 + 8) });
+    for (let count = 0; count < 50; count++) server.raft.propose(new Uint8Array(8));
+    server.messages();
+    expect(server.raft.firstCachedIndex).toBe(1);
+    server.tell({ ...accepted, from: "n2", term: 1, matchIndex: 51 });
+    expect(server.raft.firstCachedIndex).toBe(47);
+  });
+
   test("include most that every peer has, but none that a peer needs if they fit the cache", () => {
     const server = leader({ maxCachedBytes: 1024 * 1024 });
     for (let count = 0; count < 12; count++) server.raft.propose(new Uint8Array(64 * 1024));

@@ -52,3 +52,9 @@ test("a failed leader's later waits fade as usual, so they can't excuse its succ
   server.fitness.onWait(55_000, 60_000);
   expect(reportAt(server, 75_000)).toMatchObject({ lagMs: 5000 });
 });
+
+test("the size of the calls that a follower is forwarding is reported", () => {
+  const server = bareServer();
+  server.fitness.host.sendingBytes = 3000;
+  expect(reportAt(server, 0)).toStrictEqual({ sendingBytes: 3000 });
+});

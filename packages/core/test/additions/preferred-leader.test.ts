@@ -22,12 +22,30 @@ test("the first offer comes ten timeouts after the election", () => {
 test.each<[Follower, string]>([
   [{ heartbeatMs: Infinity }, "it isn't responding to heartbeats"],
   [{ appendMs: Infinity }, "it's still catching up"],
+  [{ heartbeatMs: 600 }, "its network link is very slow"],
   [{ lagMs: 76 }, "it has recently been slow to store or apply entries"],
   [{ unfitReason: "diskLow" }, "its disk is nearly full"],
   [{ unfitReason: "failedAsLeader" }, "it recently failed as leader"],
 ])("a voter with %j is passed over, and the leader says once that %s", (n2, reason) => {
   const leader = preferring(n2).run(10_000);
   expect([offersOf(leader), excusesOf(leader)]).toEqual([[], [`n2: ${reason}`]]);
+});
+
+test("a new reason for passing over a voter is only given after ten timeouts", () => {
+  const leader = preferring({ unfitReason: "diskLow" }).run(3100);
+  leader.followers["n2"] = { unfitReason: "failedAsLeader" };
+  const excuses = leader.run(4000).eventsOf("preferredVoterSkipped");
+  expect(excuses.map(({ atMs }) => atMs)).toEqual([3000, 6000]);
+});
+
+test("a voter whose lag is just tolerable gets an offer", () => {
+  expect(offersOf(preferring({ lagMs: 75 }).run(3100))).toEqual([3000]);
+});
+
+test("a voter is passed over while it's a few entries behind", () => {
+  const leader = preferring().run(2000);
+  leader.followers["n2"] = { appendMs: 250 };
+  expect(offersOf(leader.run(3000))).toEqual([]);
 });
 
 test.each([
@@ -87,4 +105,15 @@ test("a requested transfer avoids a voter that isn't fit to lead", () => {
   const leader = preferring({ unfitReason: "diskLow" }).run(100);
   expect(leader.raft.status().peers.map(({ isFitToLead }) => isFitToLead)).toEqual([false, true]);
   expect(leader.raft.transferLeadership()).toEqual({ accepted: true, to: "n3" });
+});
+
+test("a requested transfer settles for an unfit voter if there's no other", () => {
+  const leader = preferring();
+  leader.setFollowers({ unfitReason: "failedAsLeader" });
+  expect(leader.run(100).raft.transferLeadership()).toEqual({ accepted: true, to: "n2" });
+});
+
+test("a voter that has stopped responding isn't fit to lead", () => {
+  const leader = preferring({ heartbeatMs: Infinity, appendMs: Infinity }).run(1000);
+  expect(leader.raft.status().peers.map(({ isFitToLead }) => isFitToLead)).toEqual([false, true]);
 });

@@ -15,6 +15,14 @@ const slowDisk: Fault = (leader) => void (leader.writeMs = 300);
 const stuckApply: Fault = (leader) => void (leader.applyMs = Infinity);
 const deadAppendLane: Fault = (leader) => leader.setFollowers({ appendMs: Infinity });
 
+/** Returns the node's response to a heartbeat from the next leader. */
+function reportAt({ raft }: ScriptedLeader, now: number) {
+  raft.ready();
+  const header = { from: "n2", to: "n1", term: 2 };
+  raft.step({ type: "heartbeatRequest", ...header, commitIndex: 0, round: 1 }, now);
+  return raft.ready().messages.at(-1);
+}
+
 describe("a leader resigns after five seconds, and says what it was waiting for", () => {
   test.each<[string, Fault]>([
     ["state machine", stuckApply],
@@ -31,8 +39,8 @@ describe("a resigning leader", () => {
   test("makes one offer, then steps down and sits out the election for five seconds", () => {
     const leader = faulty(deadAppendLane).run(9000);
     expect(leader.eventsOf("transferStarted")).toHaveLength(1);
-    const [{ reason, atMs } = { atMs: 0 }] = leader.eventsOf("steppedDown");
-    expect(reason).toBe("noProgress");
+    const [{ reason, detail, atMs } = { atMs: 0 }] = leader.eventsOf("steppedDown");
+    expect([reason, detail]).toEqual(["noProgress", "this node was holding up the cluster"]);
     expect(leader.run(5000).eventsOf("electionStarted").at(-1)?.atMs).toBeGreaterThan(atMs + 5000);
     expect(leader.eventsOf("electionStarted").filter((each) => each.atMs < atMs + 5000)).toEqual(
       [],
@@ -45,10 +53,9 @@ describe("a resigning leader", () => {
   });
 
   test("tells the next leader that it has failed", () => {
-    const { raft } = faulty(deadAppendLane).run(9000);
-    const header = { from: "n2", to: "n1", term: 2 };
-    raft.step({ type: "heartbeatRequest", ...header, commitIndex: 0, round: 1 }, 400_000);
-    expect(raft.ready().messages).toMatchObject([{ unfitReason: "failedAsLeader" }]);
+    const report = reportAt(faulty(deadAppendLane).run(9000), 400_000);
+    expect(report).toMatchObject({ unfitReason: "failedAsLeader" });
+    expect(report.lagMs).toBeGreaterThan(4000);
   });
 
   test.each([
@@ -78,6 +85,36 @@ test.each([
   Object.assign(leader.followers, { n2, n3 });
   expect(leader.run(200).eventsOf("transferStarted")[0]?.to).toBe(target);
   expect(leader.raft.isLeader).toBe(true);
+});
+
+test("a leader with a full disk says so", () => {
+  const leader = faulty((each) => each.raft.reportHost({ isDiskLow: true, sendingBytes: 0 }));
+  expect(leader.run(200).eventsOf("resigning")[0]?.detail).toContain("space on this node's disk");
+});
+
+test("a slow disk makes a leader resign even if `handsOverIfStalled` is off", () => {
+  const leader = faulty(slowDisk, { handsOverIfStalled: false });
+  expect(leader.run(20_000).eventsOf("resigning")[0]?.detail).toContain("this node's disk");
+});
+
+describe("a leader that steps down without resigning", () => {
+  test("is unfit for 100 election timeouts if it lost its quorum", () => {
+    const leader = faulty((each) =>
+      each.setFollowers({ appendMs: Infinity, heartbeatMs: Infinity }),
+    );
+    leader.run(1000);
+    expect(reportAt(leader, 30_000)).toHaveProperty("unfitReason", "failedAsLeader");
+    expect(reportAt(leader, 34_000)).not.toHaveProperty("unfitReason");
+  });
+
+  test.each<[string, Fault]>([
+    ["was suspended", ({ raft }) => raft.suspend()],
+    ["handed over", ({ raft }) => void raft.transferLeadership("n2")],
+  ])("stays fit if it %s", (_, action) => {
+    const report = reportAt(faulty(action).run(30), 2100);
+    expect(report).toMatchObject({ type: "heartbeatResponse" });
+    expect(report).not.toHaveProperty("unfitReason");
+  });
 });
 
 test("an intermittent fault adds up", () => {
@@ -136,6 +173,14 @@ describe("a leader stays", () => {
     // The calls time out before they've arrived, so the followers stop reporting them.
     leader.run(5000).setFollowers({});
     expect(resignationsOf(leader)).toEqual([]);
+  });
+
+  test("for longer if its followers are forwarding large calls", () => {
+    const resignedAt = (sendingBytes: number) => {
+      const leader = faulty((each) => each.setFollowers({ appendMs: Infinity, sendingBytes }));
+      return resignationsOf(leader)[0]?.atMs;
+    };
+    expect(resignedAt(500_000) - resignedAt(0)).toBeGreaterThan(3500);
   });
 
   test("while its followers wait for calls that it has received", () => {

@@ -43,7 +43,7 @@
     - "this.#runs = ⟦kept .map(({ firstIndex, term }) => ({ firstIndex: Math.max(firstIndex… → kept.map(({ firstIndex, term }) => ({ firstIndex: Math.max(firstIndex,…⟧;"
     - ".filter(({ firstIndex }) => ⟦firstIndex <= this.#lastIndex → true⟧);"
 - reason: >-
-    If the oldest entry in memory is after `index`, the loop ends at once and evicts nothing. The
-    check saves a copy of the array.
+    The share only decides whether an eviction is worth copying the array. Entries that stay in
+    memory are evicted by a later call.
   mutants:
-    - "if (this.#cacheBytes <= 2 * keepBytes || ⟦index < this.#cacheStart → false⟧) return;"
+    - "if (this.#cacheBytes <= 2 * keepBytes || ⟦evictableShare < MIN_EVICTED_SHARE → evictableShare <= MIN_EVICTED_SHARE⟧) return;"
