@@ -11,15 +11,13 @@ test("each published package is in one layer", () => {
 });
 
 test.each([
-  ["writes/s", 200, 2, true],
-  ["writes/s", 50, 0.5, false],
-  ["ms", 200, 2, false],
-  ["ms", 50, 0.5, true],
-  ["ms", 100, 1, false],
-  ["ms", 99, 1.01, false],
-])("in %s, %d against 100 with the ratio %d is ahead: %s", (unit, value, ratio, isAhead) => {
+  ["win", true],
+  ["loss", false],
+  ["tie", false],
+])("a %s counts as ahead: %s", (outcome, isAhead) => {
   const other = { label: "etcd", value: 100 };
-  expect(compare({ title: "Writes", unit, value, ratio, other })).toMatchObject({ isAhead });
+  const figure = { title: "Latency", unit: "ms", value: 100, other, outcome };
+  expect(compare(figure)).toMatchObject({ isAhead });
 });
 
 test("the shown benchmarks include some that Quorate loses", () => {

@@ -2,8 +2,8 @@
 import assert from "node:assert";
 import { parseArgs } from "node:util";
 import { loadBenchmarks } from "./all-benchmarks.ts";
-import { chartedSeries } from "./figures.ts";
 import { type Benchmark, MIN_PUBLISHED_MS, producersOf, SAMPLE_LENGTH, select } from "./measure.ts";
+import { chartedSeries, reportedSeries } from "./rows.ts";
 
 export interface Options {
   /** The benchmark names exactly as they were given on the command line. */
@@ -19,7 +19,7 @@ export interface Options {
   readonly databaseMiB: number;
   /** The path to write the results to as JSON. */
   readonly json: string | undefined;
-  /** Whether to update the matching rows in the documentation with the new results. */
+  /** Whether to measure every published row, and replace the results in the documentation. */
   readonly readme: boolean;
   /** Whether to delay every fsync and packet, to simulate a real deployment. */
   readonly hasDelays: boolean;
@@ -29,7 +29,8 @@ export interface Options {
   readonly pairs: number;
 }
 
-const usage = `usage: bench [NAME...] [OPTION...] [--delays] [--readme]
+const usage = `usage: bench [NAME...] [OPTION...] [--delays]
+       bench --readme [OPTION...] [--delays]
        bench --against COMMIT [--pairs N] [NAME...] [OPTION...]
 options: --json FILE, --runs N, --keys N (for large-state),
          --sample-ms MS (server workloads run for at least ${SAMPLE_LENGTH} times as long),
@@ -81,11 +82,9 @@ export async function readArguments(): Promise<Options> {
     );
     assert(!hasDelays || against === undefined, "`--delays` can't be combined with `--against`");
     if (readme) {
-      const isPublished = (name: string) => /^(chart|library|service|sqlite)/.test(name);
-      const hasFigures = names.length === 0 || names.some(isPublished);
       assert(
-        hasFigures,
-        "`--readme` requires at least one `chart`, `library`, `service` or `sqlite` benchmark",
+        names.length === 0,
+        "`--readme` doesn't take names, because the published results all come from one run",
       );
       assert(against === undefined, "`--readme` can't be combined with `--against`");
       assert(
@@ -99,7 +98,9 @@ export async function readArguments(): Promise<Options> {
       assert(sampleMs >= MIN_PUBLISHED_MS, tooShort);
     }
 
-    const selected = selectWithChart(known, names);
+    // Delays are only worth their time in comparisons with other systems.
+    const published = hasDelays ? chartedSeries() : reportedSeries();
+    const selected = readme ? producersOf(known, published) : selectWithChart(known, names);
     const benchmarks = onlyQuorate ? selected.filter(measuresQuorateAlone) : selected;
     assert(
       benchmarks.length > 0,

@@ -1,5 +1,6 @@
 // Draws the chart in the README, which shows every comparison with another system as a ratio.
-import { type Figure, isOtherSystem } from "./figures.ts";
+import { type Figure, isRate } from "./figures.ts";
+import { isOtherSystem } from "./rows.ts";
 
 /** One workload's results on a single host, and with simulated delays. Either may be missing. */
 export interface ChartRow {
@@ -15,7 +16,13 @@ const LINE_HEIGHT = 20;
 /** The scale is logarithmic, so 2× and 0.5× get equally long bars. */
 const PIXELS_PER_DOUBLING = 19;
 const MAX_BAR_WIDTH = 76;
-const colours = { ahead: "#0b655e", behind: "#c2570c", faint: "#59636e", stripe: "#f3f5f7" };
+const colours = {
+  win: "#0b655e",
+  loss: "#c2570c",
+  tie: "#59636e",
+  faint: "#59636e",
+  stripe: "#f3f5f7",
+};
 /** `x` is the position of 1×, where the bars start. */
 const columns = [
   { set: "plain", heading: "One host", x: 540 },
@@ -25,13 +32,12 @@ const columns = [
 export function chartOf(rows: readonly ChartRow[]): string {
   const shown = rows.filter((row) => isOtherSystem(anyFigureOf(row)?.other?.label));
   const { rates = [], costs = [] } = Object.groupBy(shown, (row) =>
-    isRate(anyFigureOf(row)) ? "rates" : "costs",
+    isRate(anyFigureOf(row)?.unit ?? "") ? "rates" : "costs",
   );
   const lines = [
     `<text x="16">Each bar is Quorate's result divided by the other system's, on a logarithmic ` +
       `scale up to ${2 ** (MAX_BAR_WIDTH / PIXELS_PER_DOUBLING)}×. ` +
-      `Quorate is ahead in <tspan fill="${colours.ahead}" font-weight="700">green</tspan> ` +
-      `and behind in <tspan fill="${colours.behind}" font-weight="700">orange</tspan>.</text>`,
+      "Wins point to the right, and losses to the left.</text>",
     ...section("Throughput (higher is better)", rates),
     ...section("Latency and resource usage (lower is better)", costs),
   ];
@@ -64,17 +70,16 @@ function lineOf(row: ChartRow, at: number): string {
 }
 
 function barOf(figure: Figure | undefined, x: number): string {
-  if (figure?.ratio === undefined) return "";
-  const { ratio } = figure;
-  const isHigher = ratio > 1;
-  const fill = isHigher === isRate(figure) ? colours.ahead : colours.behind;
+  const { ratio, outcome, unit = "" } = figure ?? {};
+  if (ratio === undefined || outcome === undefined) return "";
+  const isBetter = ratio > 1 === isRate(unit);
   const doublings = Math.abs(Math.log2(ratio));
   const width = Math.min(MAX_BAR_WIDTH, Math.max(1, Math.round(PIXELS_PER_DOUBLING * doublings)));
-  const left = isHigher ? x : x - width;
+  const left = isBetter ? x : x - width;
   // The label goes on the opposite side of 1× from the bar, where there's always room.
-  const position = isHigher ? `x="${x - 5}" text-anchor="end"` : `x="${x + 5}"`;
-  const bar = `<rect x="${left}" y="-10" width="${width}" height="12" fill="${fill}"/>`;
-  return `${bar}<text ${position}>${roughRatio(ratio)}</text>`;
+  const position = isBetter ? `x="${x - 5}" text-anchor="end"` : `x="${x + 5}"`;
+  const bar = `<rect x="${left}" y="-10" width="${width}" height="12" fill="${colours[outcome]}"/>`;
+  return `${bar}<text ${position}>${roughRatio(ratio)} ${outcome}</text>`;
 }
 
 /** Formats a ratio with two significant digits, such as `0.30×`. */
@@ -85,8 +90,4 @@ export function roughRatio(ratio: number): string {
 
 function anyFigureOf({ plain, delayed }: ChartRow): Figure | undefined {
   return plain ?? delayed;
-}
-
-function isRate(figure: Figure | undefined): boolean {
-  return figure?.unit.endsWith("/s") ?? false;
 }

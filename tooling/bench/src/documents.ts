@@ -3,16 +3,18 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { root } from "@quorate/repo/workspace";
 import { chartOf, roughRatio } from "./chart.ts";
+import type { Figure, Outcome } from "./figures.ts";
 import { describeRuns } from "./report.ts";
 import { rowsOf, type Run, withRun } from "./runs.ts";
 
-/**
- * Records the runs shown in the documentation, so that a partial run can update a few rows and keep
- * the rest.
- */
+/** Holds the runs that the documentation shows: one without delays, and one with them. */
 const publishedFile = join(root, "tooling/bench/published.json");
 const betweenMarks = /(?<=<!-- bench:start -->)[^]*(?=<!-- bench:end -->)/;
-const ratioCells = /(?<=\| )[\d.]+× \| [\d.]+×(?= \|$)/gm;
+const ratioCells = /(?<=\| )[\d.]+×[^|]*\| [\d.]+×[^|]*(?= \|$)/gm;
+
+type OutcomeLabels = Readonly<Record<Outcome, string>>;
+const english: OutcomeLabels = { win: " (win)", loss: " (loss)", tie: " (tie)" };
+const chinese: OutcomeLabels = { win: "（领先）", loss: "（落后）", tie: "（持平）" };
 
 /** The published title of each row in the README's table, in order. */
 const readmeRows = [
@@ -27,7 +29,7 @@ const readmeRows = [
   "Interactive TPC-B, 12 clients",
 ];
 
-/** Adds a run to the published results, and updates the documents that show them. */
+/** Replaces the published run of the same kind, and updates the documents that show them. */
 export function publish(run: Run): void {
   const runs = withRun(publishedRuns(), run);
   writeFileSync(publishedFile, `${JSON.stringify(runs, undefined, 2)}\n`);
@@ -46,7 +48,7 @@ export function documentsOf(runs: readonly Run[]): Readonly<Record<string, strin
   const results = "docs/explanation/benchmarks.md";
   return {
     "README.md": withRatios(read("README.md"), runs),
-    "README.zh-CN.md": withRatios(read("README.zh-CN.md"), runs),
+    "README.zh-CN.md": withRatios(read("README.zh-CN.md"), runs, { labels: chinese }),
     "docs/benchmarks.svg": chartOf(rowsOf(runs)),
     [results]: withTables(read(results), describeRuns(runs)),
   };
@@ -61,7 +63,11 @@ export function withTables(text: string, tables: string): string {
 }
 
 /** Fills in the last two columns of a README's table, leaving its labels as they are. */
-export function withRatios(text: string, runs: readonly Run[], titles = readmeRows): string {
+export function withRatios(
+  text: string,
+  runs: readonly Run[],
+  { titles = readmeRows, labels = english } = {},
+): string {
   const found = text.match(ratioCells)?.length ?? 0;
   if (found !== titles.length) {
     throw new Error(
@@ -73,9 +79,12 @@ export function withRatios(text: string, runs: readonly Run[], titles = readmeRo
   return text.replaceAll(ratioCells, () => {
     const wanted = remaining.next().value;
     const { plain, delayed } = rows.find(({ title }) => title === wanted) ?? {};
-    if (plain?.ratio === undefined || delayed?.ratio === undefined) {
-      throw new Error(`the README needs results for "${wanted}" with and without \`--delays\``);
-    }
-    return `${roughRatio(plain.ratio)} | ${roughRatio(delayed.ratio)}`;
+    const cellOf = ({ ratio, outcome }: Partial<Figure> = {}): string => {
+      if (ratio === undefined || outcome === undefined) {
+        throw new Error(`the README needs results for "${wanted}" with and without \`--delays\``);
+      }
+      return roughRatio(ratio) + labels[outcome];
+    };
+    return `${cellOf(plain)} | ${cellOf(delayed)}`;
   });
 }

@@ -18,7 +18,13 @@ import {
 } from "./foreign-programs.ts";
 import { type Benchmark, CannotMeasure, measure, type Series, summarise } from "./measure.ts";
 import { execute } from "./processes.ts";
-import { describeComparisons, describeConditions, describeResults, writeReport } from "./report.ts";
+import {
+  currentCommit,
+  describeComparisons,
+  describeConditions,
+  describeResults,
+  writeReport,
+} from "./report.ts";
 import type { Run } from "./runs.ts";
 
 // Exit via `process.exit` so that the exit handlers stop the servers and remove temporary
@@ -57,7 +63,8 @@ async function report(): Promise<void> {
   const figures = figuresOf(series);
   if (figures.length === 0) return;
   const conditions = describeConditions({ ...options, versions: await foreignVersions() });
-  const run: Run = { conditions, ...(options.hasDelays && { hasDelays: true }), figures };
+  const commit = currentCommit();
+  const run: Run = { commit, conditions, ...(options.hasDelays && { hasDelays: true }), figures };
   writeReport(run);
   if (options.readme && isComplete) publish(run);
 }

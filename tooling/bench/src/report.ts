@@ -18,6 +18,8 @@ interface Setting {
   readonly versions: readonly string[];
 }
 
+const outcomeLabels = { win: "Win", loss: "Loss", tie: "Tie" };
+
 export function describeResults(results: readonly Result[]): string {
   const rows = results.map(({ name, unit, median, min, max, ratio, ratio_to }) => {
     return [
@@ -55,27 +57,24 @@ export function writeReport(run: Run): void {
   console.log(`\n${tables}\n\nFull report with chart: ${file}`);
 }
 
-/**
- * Formats the results as Markdown tables, followed by a numbered list of the runs that the rows
- * came from.
- */
+/** Formats the results as Markdown tables, followed by the conditions of each run. */
 export function describeRuns(runs: readonly Run[]): string {
   const bySection = Map.groupBy(rowsOf(runs), ({ heading }) => heading);
   const tables = [...bySection].map(([heading, rows]) => `## ${heading}\n\n${tableOf(rows)}`);
-  const list = runs.map(
-    ({ conditions }, at) => `${at + 1}. ${conditions.replaceAll("\n", "\n   ")}`,
-  );
-  return [...tables, "## Runs", list.join("\n")].join("\n\n");
+  const list = runs.map(({ commit, conditions, hasDelays }) => {
+    const name = hasDelays ? "Simulated deployment" : "One host";
+    return `- **${name}:** commit ${commit}, ${conditions.replaceAll("\n", "\n  ")}`;
+  });
+  return [...tables, "## Conditions", list.join("\n")].join("\n\n");
 }
 
 /** Formats one section's table, leaving out any column that would be empty. */
 function tableOf(rows: readonly ReportRow[]): string {
   const columns = [
     ["Workload", ...rows.map(labelOf)],
+    ["Compared with", ...rows.map(({ plain, delayed }) => (plain ?? delayed)?.other?.label ?? "")],
     ["One host", ...rows.map(({ plain }) => cellOf(plain))],
     ["Simulated deployment", ...rows.map(({ delayed }) => cellOf(delayed))],
-    ["Compared with", ...rows.map(({ plain, delayed }) => (plain ?? delayed)?.other?.label ?? "")],
-    ["Run", ...rows.map(runNumbersOf)],
   ];
   const shown = columns.filter(([, ...cells]) => cells.some((cell) => cell !== ""));
   const lineAt = (at: number) => shown.map((cells) => cells[at] ?? "");
@@ -88,14 +87,11 @@ function labelOf({ title, plain, delayed }: ReportRow): string {
 
 function cellOf(figure: Figure | undefined): string {
   if (figure === undefined) return "";
-  const { value, other, ratio } = figure;
+  const { value, other, ratio, outcome } = figure;
   if (other === undefined) return short(value);
   const values = `${short(value)} vs. ${short(other.value)}`;
-  return ratio === undefined ? values : `**${short(ratio)}×** (${values})`;
-}
-
-function runNumbersOf({ plain, delayed }: ReportRow): string {
-  return [plain, delayed].flatMap((figure) => figure?.runNumber ?? []).join(", ");
+  if (ratio === undefined || outcome === undefined) return values;
+  return `**${outcomeLabels[outcome]}** ${short(ratio)}× (${values})`;
 }
 
 /**
@@ -120,15 +116,15 @@ export function describeConditions({ runs, sampleMs, hasDelays, versions }: Sett
   const loadSeconds = (SAMPLE_LENGTH * sampleMs) / 1000;
   const flag = `\`--sample-ms ${sampleMs}\``;
   const delays = hasDelays ? `, with ${describeDelays(deployedDelays)}` : "";
-  const programs = [`Quorate ${currentCommit()}`, `Node.js ${process.versions.node}`, ...versions];
+  const programs = [`Node.js ${process.versions.node}`, ...versions];
   return [
-    `${date}: median of ${runs} rounds, each lasting at least ${loadSeconds} s (${flag}).`,
+    `on ${date}. Median of ${runs} rounds, each lasting at least ${loadSeconds} s (${flag}).`,
     `The servers and the load generator shared ${cores}${delays}.`,
     `Software: ${programs.join(", ")}.`,
   ].join("\n");
 }
 
-function currentCommit(): string {
+export function currentCommit(): string {
   try {
     const options = { cwd: root, encoding: "utf8", stdio: "pipe" } as const;
     return execFileSync("git", ["rev-parse", "--short", "HEAD"], options).trim();

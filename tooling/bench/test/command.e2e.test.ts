@@ -103,8 +103,8 @@ test.each([
   "--against HEAD --pairs 0",
   "--pairs 3",
   "--against HEAD --delays",
-  "--readme core",
-  "--readme sqlite --sample-ms 199",
+  "--readme library",
+  "--readme --sample-ms 199",
 ])("%s is rejected with the usage", (line) => {
   expect(bench(...line.split(" "))).toMatchObject({
     status: 2,

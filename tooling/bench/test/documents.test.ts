@@ -13,23 +13,34 @@ test.each(Object.entries(documentsOf(publishedRuns())))(
   },
 );
 
+test("the published results all come from one commit", () => {
+  const [plain, delayed] = publishedRuns();
+  expect(plain.commit).toMatch(/^[\da-f]+$/);
+  expect(publishedRuns()).toHaveLength(2);
+  expect(delayed.commit).toBe(plain.commit);
+});
+
 const titles = ["Proposals, 1 in flight", "Proposals, 16 in flight"];
 const runOf = (...ratios: number[]): Run => ({
+  commit: "abc",
   conditions: "May",
-  figures: ratios.map((ratio, at) => ({ title: titles[at] ?? "", unit: "/s", value: 1, ratio })),
+  figures: ratios.map((ratio, at) => {
+    const outcome = ratio > 1 ? "win" : "loss";
+    return { title: titles[at] ?? "", unit: "/s", value: 1, ratio, outcome };
+  }),
 });
-const table = "| one | etcd | 1× | 1× |\n| many | etcd | 1× | 1× |\n";
+const table = "| one | etcd | 1× | 1× |\n| many | etcd | 1× (tie) | 1× (tie) |\n";
 
 test("the README's table shows both kinds of run, rounded to two digits", () => {
   const runs = [{ ...runOf(0.299, 12.4), hasDelays: true as const }, runOf(2.04, 3.06)];
-  expect(withRatios(table, runs, titles)).toBe(
-    "| one | etcd | 2.0× | 0.30× |\n| many | etcd | 3.1× | 12× |\n",
+  expect(withRatios(table, runs, { titles })).toBe(
+    "| one | etcd | 2.0× (win) | 0.30× (loss) |\n| many | etcd | 3.1× (win) | 12× (win) |\n",
   );
 });
 
 test("a README row without published results is rejected", () => {
-  expect(() => withRatios(table, [runOf(1, 1)], titles)).toThrow('"Proposals, 1 in flight"');
-  expect(() => withRatios(table, [], titles.slice(1))).toThrow("has 2 rows of ratios");
+  expect(() => withRatios(table, [runOf(1, 1)], { titles })).toThrow('"Proposals, 1 in flight"');
+  expect(() => withRatios(table, [], { titles: titles.slice(1) })).toThrow("has 2 rows of ratios");
 });
 
 test("tables replace the text between the markers, and a page without markers is rejected", () => {

@@ -1,19 +1,24 @@
 // The report and its chart show the measured values.
 import { expect, test } from "vitest";
+import { catchUpBenchmarks } from "../src/benchmarks/catch-up.ts";
+import { feedBenchmarks } from "../src/benchmarks/feeds.ts";
 import { libraryBenchmarks } from "../src/benchmarks/library.ts";
+import { lockWaiterBenchmarks } from "../src/benchmarks/lock-waiters.ts";
+import { prefixDeleteBenchmarks } from "../src/benchmarks/prefix-deletes.ts";
 import { serviceBenchmarks } from "../src/benchmarks/service.ts";
 import { sqliteBenchmarks } from "../src/benchmarks/sqlite.ts";
 import { chartOf } from "../src/chart.ts";
-import { chartedSeries, figuresOf, sections } from "../src/figures.ts";
+import { figuresOf } from "../src/figures.ts";
 import { producersOf } from "../src/measure.ts";
 import { describeRuns } from "../src/report.ts";
+import { chartedSeries, reportedSeries, sections } from "../src/rows.ts";
 import { rowsOf, withRun } from "../src/runs.ts";
 
-const figures = (measured: Readonly<Record<string, number[]>>) =>
+const figures = (measured: Readonly<Record<string, number[]>>, unit = "/s") =>
   figuresOf(
     Object.entries(measured).map(([name, samples]) => ({
       name: `service-${name}`,
-      unit: "/s",
+      unit,
       comparedTo: undefined,
       samples,
     })),
@@ -27,58 +32,51 @@ test("a figure compares the medians of two series", () => {
       value: 40,
       other: { label: "etcd", value: 10 },
       ratio: 4,
+      outcome: "win",
     },
   ]);
 });
 
-test("the default and tuned heaps are compared with the same hashicorp/raft samples", () => {
-  const series = [
-    { name: "library-bulk", unit: "/s", samples: [100] },
-    { name: "library-bulk-tuned", unit: "/s", samples: [150] },
-    { name: "library-bulk-hashicorp", unit: "/s", samples: [200] },
-  ];
-
-  expect(figuresOf(series)).toMatchObject([
-    { title: "Bulk load, 16 MiB in flight", ratio: 0.5 },
-    { title: "Bulk load, 16 MiB in flight, tuned heap", ratio: 0.75 },
-  ]);
+test.each([
+  ["writes/s", [200], [100], "win"],
+  ["writes/s", [50], [100], "loss"],
+  ["ms", [322], [100], "loss"],
+  ["ms", [50], [100], "win"],
+  ["ms", [104], [100], "tie"],
+  ["writes/s", [104], [100], "tie"],
+  // The rounds' ratios have a median of 1.5, but our median is the lower one.
+  ["writes/s", [15, 20, 60], [10, 30, 40], "tie"],
+])("in %s, %j against %j is a %s", (unit, ours, theirs, outcome) => {
+  expect(figures({ read: ours, "read-etcd": theirs }, unit)).toMatchObject([{ outcome }]);
 });
 
-test("a run replaces only the rows of which it has measured both sides", () => {
-  const old = figures({ read: [8], "read-etcd": [2], large: [1], "large-etcd": [2] });
-  const again = figures({ read: [9], large: [3], "large-etcd": [4] });
+const runOf = (commit: string, measured, hasDelays?: true) => ({
+  commit,
+  conditions: "in May",
+  hasDelays,
+  figures: figures(measured),
+});
 
-  const runs = withRun([{ conditions: "May", figures: old }], {
-    conditions: "June",
-    figures: again,
-  });
+test("a run replaces every row of the earlier run of its kind, and none of the other kind", () => {
+  const earlier = [
+    runOf("old", { read: [9], "read-etcd": [2], large: [1], "large-etcd": [2] }),
+    runOf("new", { read: [1], "read-etcd": [2] }, true),
+  ];
+
+  const runs = withRun(earlier, runOf("new", { read: [8], "read-etcd": [2], large: [3] }));
 
   expect(describeRuns(runs).split("\n")).toEqual([
     "## Key-value storage",
     "",
-    "| Workload | One host | Compared with | Run |",
+    "| Workload | Compared with | One host | Simulated deployment |",
     "| --- | --- | --- | --- |",
-    "| 512 KiB writes, 8 in flight (/s) | **0.75×** (3 vs. 4) | etcd | 2 |",
-    "| Linearizable reads, 256 in flight (/s) | **4×** (8 vs. 2) | etcd | 1 |",
+    "| Linearizable reads, 256 in flight (/s) | etcd | **Win** 4× (8 vs. 2) | **Loss** 0.5× (1 vs. 2) |",
     "",
-    "## Runs",
+    "## Conditions",
     "",
-    "1. May",
-    "2. June",
+    "- **One host:** commit new, in May",
+    "- **Simulated deployment:** commit new, in May",
   ]);
-});
-
-test("a run with delays only replaces earlier results that had delays", () => {
-  const run = (conditions: string, read: number) => ({
-    conditions,
-    figures: figures({ read: [read], "read-etcd": [2] }),
-  });
-  const earlier = [run("May", 8), { ...run("June", 1), hasDelays: true as const }];
-
-  const runs = withRun(earlier, { ...run("July", 6), hasDelays: true });
-
-  expect(runs.map(({ conditions }) => conditions)).toEqual(["May", "July"]);
-  expect(describeRuns(runs)).toContain("| **4×** (8 vs. 2) | **3×** (6 vs. 2) | etcd | 1, 2 |");
 });
 
 test("`chart` selects both sides of every comparison with another system, and nothing else", () => {
@@ -93,16 +91,14 @@ test("`chart` selects both sides of every comparison with another system, and no
 });
 
 test("every row of the report names benchmarks that exist", () => {
-  const all = [...libraryBenchmarks(), ...serviceBenchmarks(), ...sqliteBenchmarks()];
-  const known = all.map(({ name }) => name);
-  const detail = /-(p50|p99|servers-cpu|memory|taken|elections|failed|first-write)$/;
-  const named = sections.flatMap(({ prefix, rows }) =>
-    rows.flatMap(({ of, against }) => [`${prefix}-${of}`, `${prefix}-${against?.[1] ?? of}`]),
-  );
-  expect(named.filter((name) => !known.includes(name.replace(detail, "")))).toEqual([]);
+  const groups = [libraryBenchmarks, serviceBenchmarks, sqliteBenchmarks, catchUpBenchmarks];
+  groups.push(feedBenchmarks, prefixDeleteBenchmarks, lockWaiterBenchmarks);
+  const known = groups.flatMap((group) => group()).map(({ name }) => name);
+  const detail = /-(p50|p99|servers-cpu|memory|elections|failed|first-write)$/;
+  expect(reportedSeries().filter((name) => !known.includes(name.replace(detail, "")))).toEqual([]);
 });
 
-test("no two rows have the same title, by which a run replaces them", () => {
+test("no two rows have the same title", () => {
   const titles = sections.flatMap(({ rows }) => rows.map(({ title }) => title));
   expect(titles).toEqual([...new Set(titles)]);
 });
@@ -112,20 +108,18 @@ test("the processor time of the servers is a figure", () => {
   expect(figures(measured)).toMatchObject([{ value: 30, other: { value: 90 } }]);
 });
 
-test("failed writes are summed, so that a single one shows", () => {
-  expect(figures({ "starved-failed": [0, 0, 1] })).toMatchObject([{ value: 1 }]);
+test("failed calls are summed, so that a single one shows", () => {
+  const series = [{ name: "library-bulk-failed", unit: "calls", samples: [0, 0, 1] }];
+  expect(figuresOf(series)).toMatchObject([{ value: 1 }]);
 });
 
-test("the chart has a bar for each kind of run, on either side of 1×", () => {
+test("the chart's wins point to the right and its losses to the left, whatever the unit", () => {
+  const measured = { read: [4000], "read-etcd": [1000] };
   const runs = [
-    { conditions: "", figures: figures({ read: [4000], "read-etcd": [1000] }) },
-    {
-      conditions: "",
-      figures: figures({ read: [5], "read-etcd": [10] }),
-      hasDelays: true as const,
-    },
+    { figures: figures(measured) },
+    { figures: figures(measured, "ms"), hasDelays: true },
   ];
   expect(chartOf(rowsOf(runs))).toMatch(
-    /x="540" y="-10" width="38".*>4\.0×<.*x="746" y="-10" width="19".*>0\.50×</,
+    /x="540" y="-10" width="38".*>4\.0× win<.*x="727" y="-10" width="38".*>4\.0× loss</,
   );
 });

@@ -7,6 +7,7 @@ import { pathToFileURL } from "node:url";
 import type { Loader, LoaderContext } from "astro/loaders";
 import type { Locale } from "../site/addresses.ts";
 import { repositoryRoot } from "../site/repository.ts";
+import { withBenchmarkBars } from "./benchmark-bars.ts";
 import { joinChineseLines } from "./chinese-lines.ts";
 import { type Document, readDocument } from "./document.ts";
 import { type Listing, listingsOf } from "./guide-index.ts";
@@ -93,6 +94,6 @@ async function loadPage(context: LoaderContext, page: Page): Promise<void> {
   const filePath = `src/content/docs/${id}.md`;
   const fileURL = pathToFileURL(join(repositoryRoot, "apps/docs", filePath));
   const rendered = await context.renderMarkdown(preface + body, { fileURL });
-  const html = joinChineseLines(withLabelledCells(rendered.html));
+  const html = joinChineseLines(withLabelledCells(withBenchmarkBars(rendered.html)));
   context.store.set({ id, data, body, filePath, rendered: { ...rendered, html } });
 }

@@ -1,5 +1,5 @@
-// Loads the benchmark results published by `bench --readme`. The home page works out its wins and
-// losses from this data instead of hard-coding them.
+// Loads the benchmark results published by `bench --readme`. The home page takes its wins and losses
+// from this data instead of hard-coding them.
 import * as v from "valibot";
 import { readText } from "../site/repository.ts";
 
@@ -16,9 +16,8 @@ const shownTitles = {
   "p50 write latency, cold start": "写入延迟 p50，未预热",
   "Peak memory per node, 256 in flight": "节点内存峰值，256 并发",
   "Writes vs. Redis, 4 connections": "写入对比 Redis，4 个连接",
-  "Web workload, 48 clients, lease": "Web 混合负载，48 个调用方，租约读",
-  "Page loads (30 reads each), 1 client per node, lease":
-    "每页 30 次读取，每个节点 1 个调用方，租约读",
+  "Bulk load, 16 MiB in flight": "批量导入，16 MiB 在途",
+  "Web workload, 48 clients, lease": "Web 混合负载，48 个调用方",
   "Interactive TPC-B, 12 clients": "TPC-B 交互式事务，12 个调用方",
 };
 
@@ -27,7 +26,7 @@ const figureSchema = v.object({
   unit: v.string(),
   value: v.number(),
   other: v.optional(v.object({ label: v.string(), value: v.number() })),
-  ratio: v.optional(v.number()),
+  outcome: v.optional(v.picklist(["win", "loss", "tie"])),
 });
 const runsSchema = v.array(
   v.object({ hasDelays: v.optional(v.boolean(), false), figures: v.array(figureSchema) }),
@@ -67,12 +66,10 @@ export function shownComparisons(): (Comparison & { readonly chineseTitle: strin
  * Converts a benchmark result to a comparison, or returns undefined if it only measures Quorate.
  */
 export function compare(figure: v.InferOutput<typeof figureSchema>): Comparison | undefined {
-  const { title, unit, value, other, ratio = 1 } = figure;
+  const { title, unit, value, other, outcome } = figure;
   const otherSystem = /^(hashicorp|etcd|Redis|PostgreSQL)/;
   if (other === undefined || !otherSystem.test(other.label)) return undefined;
   const isRate = unit.endsWith("/s");
-  // The published ratio is a separately computed median, so it can disagree with the two values
-  // when the result is close. Only count a win if they agree.
-  const isAhead = [ratio, value / other.value].every((each) => (isRate ? each > 1 : each < 1));
+  const isAhead = outcome === "win";
   return { title, unit, bars: [{ label: "Quorate", value }, other], isRate, isAhead };
 }

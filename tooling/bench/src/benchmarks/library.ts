@@ -34,9 +34,7 @@ export function libraryBenchmarks(node: NodeCommand = withBuiltPackages): readon
   return [
     ...smallCommands("library-small", node),
     ...steadyLoads("library-medium", mediumLoads, { ours, theirs: hashicorp() }),
-    ...withTunedHeap("library-medium", mediumLoads, node),
     ...steadyLoads("library-large", largeLoads, { ours, theirs: hashicorp({ cachedEntries: 64 }) }),
-    ...withTunedHeap("library-large", largeLoads, node),
     ...besideHashicorp(
       { name: "library-cold", group: "library-cold", unit: "writes/s" },
       {
@@ -75,21 +73,6 @@ function steadyLoads(
       { ours: onOurs(steady(plan)), theirs: onTheirs(steady(plan)) },
     ),
   );
-}
-
-/**
- * Repeats the workloads with a heap that can grow as freely as hashicorp/raft's, which runs with
- * `GOGC=400`. This matters for large commands, which otherwise trigger frequent full collections.
- */
-function withTunedHeap(group: string, loads: Loads, node: NodeCommand): readonly Benchmark[] {
-  const onTuned = sharing(raftNode(() => [...node(), "--heap-growing-percent=300"]));
-  return Object.entries(loads).map(([name, plan]) => ({
-    name: `library-${name}-tuned`,
-    group,
-    unit: "writes/s",
-    comparedTo: `library-${name}-hashicorp`,
-    open: onTuned(steady(plan)),
-  }));
 }
 
 function otherAdapters(group: string, node: NodeCommand): readonly Benchmark[] {
