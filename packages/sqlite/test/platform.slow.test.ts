@@ -182,12 +182,16 @@ describe("the temporary files of SQLite", () => {
     await db.execute(`create table posts as
       with recursive n(i) as (select 1 union all select i + 1 from n where i < 200)
       select hex(randomblob(500)) as body from n`);
-    // SQLite removes the name of the file at once, so only the time of the directory shows it.
-    fs.utimesSync(db.engine.directory, 0, 0);
 
-    await db.transaction((tx) => tx.execute("update posts set body = lower(body)"));
+    // The file doesn't have a name, so only its descriptor shows where it is.
+    const openFiles = await db.transaction(async (tx) => {
+      await tx.execute("update posts set body = lower(body)");
+      const descriptors = fs.globSync("/proc/self/fd/*");
+      return descriptors.filter(fs.existsSync).map((path) => fs.readlinkSync(path));
+    });
 
-    expect(fs.statSync(db.engine.directory).mtimeMs).toBeGreaterThan(0);
+    const unnamed = openFiles.filter((path) => path.endsWith(" (deleted)"));
+    expect(unnamed).toContainEqual(expect.stringContaining(`${db.engine.directory}/`));
   });
 });
 

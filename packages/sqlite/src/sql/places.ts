@@ -64,7 +64,8 @@ export function checkPlace({ statement, traits }: Inspected, situation: Situatio
     );
   }
   checkUserVersion(traits, situation);
-  for (const name of reportsOnWrite ?? []) checkPreviousWrite(name, statement.sourceSQL, situation);
+  for (const name of reportsOnWrite ?? [])
+    checkPreviousWrite(name, { statement, traits }, situation);
   return setsFlag ? "skip" : "run";
 }
 
@@ -105,7 +106,8 @@ function checkUserVersion({ setsUserVersion }: Traits, { stepCount }: Situation)
  * The value is reset to 0 for each call, so the statement would silently store 0 instead of the ID
  * it expects.
  */
-function checkPreviousWrite(name: string, sql: string, situation: Situation): void {
+function checkPreviousWrite(name: string, inspected: Inspected, situation: Situation): void {
+  const { statement, traits } = inspected;
   const { place, hasInserted, knowsPreviousWrite } = situation;
   // total-changes.ts has already substituted every call that it can, so any that remain would
   // return the wrong count.
@@ -117,12 +119,14 @@ function checkPreviousWrite(name: string, sql: string, situation: Situation): vo
     );
   }
   if (knowsPreviousWrite) return;
+  // SQLite also reports the functions in a new column's default, although it doesn't call them yet.
+  if (traits.altersTable || (traits.createsTable && !traits.selects)) return;
   const mayHaveWritten = place === "transaction" || place === "migration";
   if (name === "last_insert_rowid" ? hasInserted : mayHaveWritten) return;
   // Inside a trigger, the function refers to the statement that fired the trigger, which is safe.
   // The authorizer can't tell a trigger from a common table expression, so check whether the call
   // appears in the statement's own text.
-  if (!new RegExp(`\\b${name}\\W*\\(`, "i").test(sql)) return;
+  if (!new RegExp(`\\b${name}\\W*\\(`, "i").test(statement.sourceSQL)) return;
   throw rejected(
     `\`${name}()\` refers to the connection's previous write, but connections are shared ` +
       "between callers",

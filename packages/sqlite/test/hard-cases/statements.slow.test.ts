@@ -173,6 +173,23 @@ describe("Connection state", () => {
     ]);
   });
 
+  it("a column's default may name the previous write, but a table's query may not", async () => {
+    const cluster = await VirtualCluster.start(schema);
+    const db = cluster.follower;
+
+    const calls = Promise.allSettled([
+      db.sql`create table a (id default (1 + last_insert_rowid()), count default (changes()))`,
+      db.sql`alter table a add column other default (last_insert_rowid())`,
+      db.sql`create table b as select last_insert_rowid() as id`,
+    ]);
+
+    expect(await cluster.settle(calls)).toMatchObject([
+      { status: "fulfilled" },
+      { status: "fulfilled" },
+      { reason: rejection("last_insert_rowid") },
+    ]);
+  });
+
   it("a script can use the rowid of an earlier statement that has committed", async () => {
     const cluster = await VirtualCluster.start(schema);
     const script = "insert into t values (7); insert into t values (last_insert_rowid())";
