@@ -39,7 +39,8 @@ catalog:
   better-sqlite3: 13.3.0
   close-with-grace: ^2.5.0
   commander: ^15.1.0
-  cron: 5.0.1
+  # `@OncePer` must use the same calendar as @nestjs/schedule, and version 5 handles DST differently.
+  cron: 4.4.0
   croner: 11.2.3
   drizzle-orm: 0.45.4
   express: 5.3.0
