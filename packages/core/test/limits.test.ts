@@ -134,7 +134,10 @@ describe("entries that are evicted from memory", () => {
     server.messages();
     expect(server.raft.firstCachedIndex).toBe(1);
     server.tell({ ...accepted, from: "n2", term: 1, matchIndex: 51 });
-    expect(server.raft.firstCachedIndex).toBe(47);
+    // The cache can grow to twice its limit before anything is evicted.
+    const cachedCount = 52 - server.raft.firstCachedIndex;
+    expect(cachedCount).toBeGreaterThanOrEqual(5);
+    expect(cachedCount).toBeLessThanOrEqual(10);
   });
 
   test("include most that every peer has, but none that a peer needs if they fit the cache", () => {

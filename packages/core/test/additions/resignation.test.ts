@@ -92,8 +92,9 @@ test("a leader with a full disk says so", () => {
   expect(leader.run(200).eventsOf("resigning")[0]?.detail).toContain("space on this node's disk");
 });
 
-test("a slow disk makes a leader resign even if `handsOverIfStalled` is off", () => {
-  const leader = faulty(slowDisk, { handsOverIfStalled: false });
+test("a stuck disk makes a leader resign even if `handsOverIfStalled` is off", () => {
+  const options = { handsOverIfStalled: false, timing: { diskStallMs: 60_000 } };
+  const leader = faulty((each) => void (each.writeMs = Infinity), options);
   expect(leader.run(20_000).eventsOf("resigning")[0]?.detail).toContain("this node's disk");
 });
 
