@@ -90,6 +90,14 @@ test.each(Object.entries(privateApps))("%s is only served to users", async (_nam
   expect(identify).toHaveBeenCalledTimes(2);
 });
 
+test("a mounted handler doesn't run for a stranger who is heading for a public fallback", async () => {
+  const handler = vi.fn<() => Response>(secret);
+  const { ask } = await start(new Hono().use(cors()).all("/old/*", mount(handler)).get("/*", page));
+  expect(await ask("GET /old/a")).toMatchObject({ status: 401 });
+  expect(handler).not.toHaveBeenCalled();
+  expect(await ask("GET /new")).toMatchObject({ status: 200, body: "public" });
+});
+
 test("every built-in route needs a user, except the health checks and the dashboard", async () => {
   const { send, service } = await start(new Hono().use("*", staticFiles));
   const lines = service.routes.map(({ method, path }) => `${method} ${path}`);
