@@ -48,9 +48,10 @@ const texts = translated(
     rejects: (id: string, cause: string) => `${id} is rejecting writes: ${cause}.`,
     toleratesNone: (hasTrouble: boolean) =>
       `Writes will block if one ${more(hasTrouble)}node fails.`,
+    // The leader can't see the links between its followers, which the next election would need.
     tolerates: (count: number, hasTrouble: boolean) =>
       `Writes will continue if ${count} ` +
-      `${more(hasTrouble)}${count > 1 ? "nodes fail" : "node fails"}.`,
+      `${more(hasTrouble)}${count > 1 ? "nodes fail" : "node fails"} and the rest are connected.`,
     noReport: (id: string) => `${id} is a follower and has no status for the other nodes.`,
   },
   {
@@ -80,7 +81,7 @@ const texts = translated(
     rejects: (id, cause) => `${id} 拒绝写入：${cause}。`,
     toleratesNone: (hasTrouble) => `只要${hasTrouble ? "再" : ""}有一个节点故障，写入就会等待。`,
     tolerates: (count, hasTrouble) =>
-      `即使${hasTrouble ? "再" : ""}有 ${count} 个节点故障，写入仍可继续。`,
+      `即使${hasTrouble ? "再" : ""}有 ${count} 个节点故障，只要其余节点互通，写入仍可继续。`,
     noReport: (id) => `${id} 是跟随者，没有其他节点的状态。`,
   },
 );

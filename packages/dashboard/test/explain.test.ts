@@ -16,7 +16,7 @@ import {
 } from "./statuses.ts";
 
 test.each([
-  ["n3 is the leader: Writes will continue if 1 node fails.", calm],
+  ["n3 is the leader: Writes will continue if 1 node fails and the rest are connected.", calm],
   ["n3 is the leader: n2 is unreachable. Writes will block if one more node fails.", degraded],
   ["n3 is the leader: n1 is a follower and has no status for the other nodes.", healthyFollower],
   [
