@@ -146,9 +146,8 @@ async function reissue(rotation: Rotation, fileName: string): Promise<void> {
     authority: next,
     validDays,
     identity,
-    // Node.js returns undefined for an empty subject, even though the property is typed as a
-    // string.
-    subject: certificate.subject && subjectOf(certificate).replace(/^CN=/, ""),
+    // An empty subject is either "" or undefined, depending on the version of Node.js.
+    subject: certificate.subject ? subjectOf(certificate).replace(/^CN=/, "") : undefined,
     hosts: hostsIn(certificate),
     isServer: identity !== undefined || permitsServer,
   });

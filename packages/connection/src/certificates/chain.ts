@@ -97,11 +97,11 @@ function endOf({ validTo }: X509Certificate): number {
 
 /**
  * Formats a certificate's subject or issuer on a single line. Node.js puts each component on its
- * own line and, despite its type definitions, returns undefined for an empty name.
+ * own line, and returns either "" or undefined for an empty name.
  */
 export function formatDistinguishedName(name: string | undefined): string {
   checkArgument(schema.optional(schema.string), "name", name);
-  return name?.replaceAll("\n", ", ") ?? "without a subject";
+  return name ? name.replaceAll("\n", ", ") : "without a subject";
 }
 
 function isIssuedBy(certificate: X509Certificate, issuer: X509Certificate): boolean {

@@ -75,7 +75,6 @@ const oddLines = [
   "POST /livez",
   "OPTIONS /v1/status",
   "GET /livez/../v1/status",
-  "GET /livez/%2e%2e/v1/status",
   "GET //livez",
   "GET /v1/status?/livez",
   "GET /v1/status?access_token=admin",
@@ -94,6 +93,12 @@ test.each([...routes.map(lineOf), ...oddLines])(
     );
   },
 );
+
+test("an encoded dot segment is refused without revealing anything", async () => {
+  const response = await send(request("GET /livez/%2e%2e/v1/status"));
+  expect(response).toMatch(/^HTTP\/1.1 400 .*"code":"QUORATE_REQUEST_INVALID"/s);
+  expect(response).not.toMatch(/private-|raft-/i);
+});
 
 test.each(["http://private-host", "http://127.0.0.1", "https://other.example"])(
   "a page of %s gets the same 401 as any client without a token, also for its preflight",
