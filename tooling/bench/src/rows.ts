@@ -57,11 +57,6 @@ const keyRows: readonly Row[] = [
     against: ["etcd", "write-etcd"],
   },
   {
-    title: "Durable writes, 256 in flight on 1 connection",
-    of: "connections-1",
-    against: ["etcd", "connections-1-etcd"],
-  },
-  {
     title: "Durable writes, 256 connections",
     of: "connections-256",
     against: ["etcd", "connections-256-etcd"],
@@ -101,7 +96,6 @@ const keyRows: readonly Row[] = [
     of: "connections-256-servers-cpu",
     against: ["Redis, WAIT 1", "connections-256-redis-wait-servers-cpu"],
   },
-  { title: "Batches of 100 writes, 32 in flight", of: "batch", against: ["unbatched", "write"] },
   { title: "512 KiB writes, 8 in flight", of: "large", against: ["etcd", "large-etcd"] },
   { title: "Linearizable reads, 256 in flight", of: "read", against: ["etcd", "read-etcd"] },
   {
@@ -114,8 +108,6 @@ const keyRows: readonly Row[] = [
     of: "read-http",
     against: ["etcd", "read-http-etcd"],
   },
-  { title: "Writes with five nodes", of: "nodes-5", against: ["three nodes", "write"] },
-  { title: "Writes with seven nodes", of: "nodes-7", against: ["three nodes", "write"] },
   { title: "p50 write latency, cold start", of: "cold", against: ["etcd", "cold-etcd"] },
   { title: "p50 write latency, warmed up", of: "single-p50", against: ["etcd", "single-etcd-p50"] },
   { title: "p50 write latency, light load", of: "paced", against: ["etcd", "paced-etcd"] },
@@ -146,11 +138,6 @@ const keyRows: readonly Row[] = [
     title: "Failover time, busy leader frozen",
     of: "failover-busy-silent",
     against: ["etcd", "failover-busy-silent-etcd"],
-  },
-  {
-    title: "Failover time, idle leader killed",
-    of: "failover-idle-killed",
-    against: ["etcd", "failover-idle-killed-etcd"],
   },
   {
     title: "Failover time, idle leader frozen",

@@ -79,7 +79,7 @@ test("a run replaces every row of the earlier run of its kind, and none of the o
   ]);
 });
 
-test("`chart` selects both sides of every comparison with another system, and nothing else", () => {
+test("`chart` selects both sides of every published comparison with another system, and nothing else", () => {
   const all = [...libraryBenchmarks(), ...serviceBenchmarks(), ...sqliteBenchmarks()];
   const names = producersOf(all, chartedSeries()).map(({ name }) => name);
 
@@ -87,7 +87,10 @@ test("`chart` selects both sides of every comparison with another system, and no
   expect(names).toContain("sqlite-page-3-driver");
   expect(names.filter((name) => /plain|nats|million|starved/.test(name))).toEqual([]);
   const others = all.filter(({ name }) => /-(hashicorp|etcd|redis|postgres)$/.test(name));
-  expect(others.filter(({ name }) => !names.includes(name))).toEqual([]);
+  expect(others.map(({ name }) => name).filter((name) => !names.includes(name))).toEqual([
+    "service-connections-1-etcd",
+    "service-failover-idle-killed-etcd",
+  ]);
 });
 
 test("every row of the report names benchmarks that exist", () => {
