@@ -3,7 +3,7 @@ import assert from "node:assert";
 import { parseArgs } from "node:util";
 import { loadBenchmarks } from "./all-benchmarks.ts";
 import { type Benchmark, MIN_PUBLISHED_MS, producersOf, SAMPLE_LENGTH, select } from "./measure.ts";
-import { chartedSeries, reportedSeries } from "./rows.ts";
+import { chartedSeries, reportedSeries, simulatedSeries } from "./rows.ts";
 
 export interface Options {
   /** The benchmark names exactly as they were given on the command line. */
@@ -98,8 +98,7 @@ export async function readArguments(): Promise<Options> {
       assert(sampleMs >= MIN_PUBLISHED_MS, tooShort);
     }
 
-    // Delays are only worth their time in comparisons with other systems.
-    const published = hasDelays ? chartedSeries() : reportedSeries();
+    const published = hasDelays ? simulatedSeries() : reportedSeries();
     const selected = readme ? producersOf(known, published) : selectWithChart(known, names);
     const benchmarks = onlyQuorate ? selected.filter(measuresQuorateAlone) : selected;
     assert(

@@ -5,6 +5,7 @@ import { root } from "@quorate/repo/workspace";
 import { chartOf, roughRatio } from "./chart.ts";
 import type { Figure, Outcome } from "./figures.ts";
 import { describeRuns } from "./report.ts";
+import { readmeRows } from "./rows.ts";
 import { rowsOf, type Run, withRun } from "./runs.ts";
 
 /** Holds the runs that the documentation shows: one without delays, and one with them. */
@@ -15,19 +16,6 @@ const ratioCells = /(?<=\| )[\d.]+×[^|]*\| [\d.]+×[^|]*(?= \|$)/gm;
 type OutcomeLabels = Readonly<Record<Outcome, string>>;
 const english: OutcomeLabels = { win: " (win)", loss: " (loss)", tie: " (tie)" };
 const chinese: OutcomeLabels = { win: "（领先）", loss: "（落后）", tie: "（持平）" };
-
-/** The published title of each row in the README's table, in order. */
-const readmeRows = [
-  "Proposals, 256 in flight",
-  "Proposals, 1 in flight",
-  "Bulk load, 16 MiB in flight",
-  "Linearizable queries, 1 in flight",
-  "Durable writes, 256 in flight on 4 connections",
-  "Writes vs. Redis, 4 connections",
-  "Web workload, 48 clients, lease",
-  "Inserts, 1 client on the leader",
-  "Interactive TPC-B, 12 clients",
-];
 
 /** Replaces the published run of the same kind, and updates the documents that show them. */
 export function publish(run: Run): void {

@@ -247,6 +247,26 @@ export const sections = [
   { heading: "Small and large inputs", prefix: "", rows: sizeRows },
 ] as const;
 
+/** The published title of each row in the README's table, in order. */
+export const readmeRows: readonly string[] = [
+  "Proposals, 256 in flight",
+  "Proposals, 1 in flight",
+  "Bulk load, 16 MiB in flight",
+  "Linearizable queries, 1 in flight",
+  "Durable writes, 256 in flight on 4 connections",
+  "Writes vs. Redis, 4 connections",
+  "Web workload, 48 clients",
+  "Inserts, 1 client on the leader",
+  "Interactive TPC-B, 12 clients",
+];
+
+/** The rows that are also published with simulated delays, which make a run much slower. */
+const simulatedRows = [
+  ...readmeRows,
+  "Page loads (30 reads each), 1 client per node",
+  "Reads, 1 client on the leader",
+];
+
 /** Returns true if a baseline is a competing system, rather than another Quorate configuration. */
 export function isOtherSystem(label = ""): boolean {
   return /^(hashicorp|etcd|Redis|PostgreSQL)/.test(label);
@@ -255,6 +275,11 @@ export function isOtherSystem(label = ""): boolean {
 /** Returns the names of the series behind every row. */
 export function reportedSeries(): readonly string[] {
   return seriesOf(() => true);
+}
+
+/** Returns the names of the series that are published with simulated delays. */
+export function simulatedSeries(): readonly string[] {
+  return seriesOf(({ title }) => simulatedRows.includes(title));
 }
 
 /** Returns the names of the series that the chart shows: every comparison with another system. */

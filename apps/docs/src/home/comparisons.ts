@@ -17,7 +17,7 @@ const shownTitles = {
   "Peak memory per node, 256 in flight": "节点内存峰值，256 并发",
   "Writes vs. Redis, 4 connections": "写入对比 Redis，4 个连接",
   "Bulk load, 16 MiB in flight": "批量导入，16 MiB 在途",
-  "Web workload, 48 clients, lease": "Web 混合负载，48 个调用方",
+  "Web workload, 48 clients": "Web 混合负载，48 个调用方",
   "Interactive TPC-B, 12 clients": "TPC-B 交互式事务，12 个调用方",
 };
 

@@ -19,7 +19,7 @@ for (const width of [390, 1280]) {
         bars: [...cell.querySelectorAll(".bar")].filter((bar) => bar.clientWidth > 0).length,
       })),
     );
-    expect(cells.length).toBeGreaterThan(100);
+    expect(cells.length).toBeGreaterThan(50);
     expect(cells).toEqual(cells.map(() => ({ verdict: true, bars: 2 })));
   });
 }
