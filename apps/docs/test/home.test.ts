@@ -14,7 +14,7 @@ test.each([
   ["win", true],
   ["loss", false],
   ["tie", false],
-])("a %s counts as ahead: %s", (outcome, isAhead) => {
+] as const)("a %s counts as ahead: %s", (outcome, isAhead) => {
   const other = { label: "etcd", value: 100 };
   const figure = { title: "Latency", unit: "ms", value: 100, other, outcome };
   expect(compare(figure)).toMatchObject({ isAhead });

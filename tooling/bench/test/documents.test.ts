@@ -15,9 +15,9 @@ test.each(Object.entries(documentsOf(publishedRuns())))(
 
 test("the published results all come from one commit", () => {
   const [plain, delayed] = publishedRuns();
-  expect(plain.commit).toMatch(/^[\da-f]+$/);
+  expect(plain?.commit).toMatch(/^[\da-f]+$/);
   expect(publishedRuns()).toHaveLength(2);
-  expect(delayed.commit).toBe(plain.commit);
+  expect(delayed?.commit).toBe(plain?.commit);
 });
 
 const titles = ["Proposals, 1 in flight", "Proposals, 16 in flight"];

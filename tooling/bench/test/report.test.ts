@@ -50,10 +50,10 @@ test.each([
   expect(figures({ read: ours, "read-etcd": theirs }, unit)).toMatchObject([{ outcome }]);
 });
 
-const runOf = (commit: string, measured, hasDelays?: true) => ({
+const runOf = (commit: string, measured: Record<string, number[]>, hasDelays?: true) => ({
   commit,
   conditions: "in May",
-  hasDelays,
+  ...(hasDelays && { hasDelays }),
   figures: figures(measured),
 });
 
@@ -119,8 +119,8 @@ test("failed calls are summed, so that a single one shows", () => {
 test("the chart's wins point to the right and its losses to the left, whatever the unit", () => {
   const measured = { read: [4000], "read-etcd": [1000] };
   const runs = [
-    { figures: figures(measured) },
-    { figures: figures(measured, "ms"), hasDelays: true },
+    runOf("a", measured),
+    { ...runOf("a", {}, true), figures: figures(measured, "ms") },
   ];
   expect(chartOf(rowsOf(runs))).toMatch(
     /x="540" y="-10" width="38".*>4\.0× win<.*x="727" y="-10" width="38".*>4\.0× loss</,

@@ -1,16 +1,17 @@
 // Tests what a leader does when a peer needs an entry that's too large to send. Its log has an
 // empty entry at index 1, and the oversized one at index 2.
 import { describe, expect, test } from "vitest";
+import type { RaftEvent, RaftOptions } from "../../src/index.ts";
 import { sizeOf } from "../../src/state/log.ts";
 import { entryOf, LoneServer } from "../support/lone-server.ts";
 
 const large = new Uint8Array(2000);
 
 class Leader extends LoneServer {
-  events = [];
-  snapshotsNeeded = [];
+  events: RaftEvent[] = [];
+  snapshotsNeeded: string[] = [];
 
-  constructor({ limits, ...options } = {}) {
+  constructor({ limits, ...options }: Partial<RaftOptions> & { members?: string[] } = {}) {
     super({ limits: { maxAppendBytes: 1000, ...limits }, fitsInMessage: () => false, ...options });
     this.win();
     this.raft.propose(large);

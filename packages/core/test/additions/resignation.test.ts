@@ -55,7 +55,10 @@ describe("a resigning leader", () => {
   test("tells the next leader that it has failed", () => {
     const report = reportAt(faulty(deadAppendLane).run(9000), 400_000);
     expect(report).toMatchObject({ unfitReason: "failedAsLeader" });
-    expect(report.lagMs).toBeGreaterThan(4000);
+    expect(report).toHaveProperty(
+      "lagMs",
+      expect.toSatisfy((ms: number) => ms > 4000),
+    );
   });
 
   test.each([
@@ -179,7 +182,7 @@ describe("a leader stays", () => {
   test("for longer if its followers are forwarding large calls", () => {
     const resignedAt = (sendingBytes: number) => {
       const leader = faulty((each) => each.setFollowers({ appendMs: Infinity, sendingBytes }));
-      return resignationsOf(leader)[0]?.atMs;
+      return resignationsOf(leader)[0]?.atMs ?? Number.NaN;
     };
     expect(resignedAt(500_000) - resignedAt(0)).toBeGreaterThan(3500);
   });

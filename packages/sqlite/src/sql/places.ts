@@ -64,8 +64,9 @@ export function checkPlace({ statement, traits }: Inspected, situation: Situatio
     );
   }
   checkUserVersion(traits, situation);
-  for (const name of reportsOnWrite ?? [])
+  for (const name of reportsOnWrite ?? []) {
     checkPreviousWrite(name, { statement, traits }, situation);
+  }
   return setsFlag ? "skip" : "run";
 }
 
