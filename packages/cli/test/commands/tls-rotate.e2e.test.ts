@@ -90,10 +90,7 @@ test("a certificate without a subject is replaced by one without a subject", asy
   writeFileSync(file, forge.pki.certificateToPem(nameless));
   expect(await rotate(everywhere("tls"))).toMatchObject({ exitCode: 0 });
   const now = certificate("tls/n1.pem");
-  expect([now.subject, now.subjectAltName]).toEqual([
-    undefined,
-    certificate("old/n1.pem").subjectAltName,
-  ]);
+  expect([now.subject, now.subjectAltName]).toEqual(["", certificate("old/n1.pem").subjectAltName]);
   expect(now.verify(certificate("tls/ca.pem").publicKey)).toBe(true);
   // RFC 5280 4.2.1.6.
   expect(forge.pki.certificateFromPem(String(now)).getExtension("subjectAltName")).toMatchObject({
