@@ -2,6 +2,7 @@
 
 import { connect } from "@quorate/client";
 import { cors } from "hono/cors";
+import { methodOverride } from "hono/method-override";
 import { mount } from "hono/mount";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { Hono, publicRoute, requireRole } from "../../src/http/index.ts";
@@ -90,12 +91,50 @@ test.each(Object.entries(privateApps))("%s is only served to users", async (_nam
   expect(identify).toHaveBeenCalledTimes(2);
 });
 
-test("a mounted handler doesn't run for a stranger who is heading for a public fallback", async () => {
+test("middleware for part of a public fallback doesn't run for a stranger", async () => {
   const handler = vi.fn<() => Response>(secret);
-  const { ask } = await start(new Hono().use(cors()).all("/old/*", mount(handler)).get("/*", page));
+  const routes = new Hono().use(cors()).use("/old/*", async (_c, _next) => handler());
+  const { ask } = await start(routes.get("/*", page));
   expect(await ask("GET /old/a")).toMatchObject({ status: 401 });
   expect(handler).not.toHaveBeenCalled();
   expect(await ask("GET /new")).toMatchObject({ status: 200, body: "public" });
+});
+
+test.each([
+  ["/old/*", "/*", "GET /old/a"],
+  ["/old/*", "/old/*", "GET /old/a"],
+  ["/old/*", "/:a/:b", "GET /old/a"],
+  ["/*", "/login", "POST /login"],
+  ["/old/*", "/login", "OPTIONS /old/a"],
+])("an app at %s before a public %s doesn't get a stranger's %s", async (path, open, line) => {
+  const handler = vi.fn<() => Response>(secret);
+  const mounted = new Hono().all(path, mount(handler)).onError((error) => Promise.reject(error));
+  const { ask } = await start(new Hono().route("/", mounted).on(["GET", "POST"], open, page));
+  const refusal = await ask(line, { "access-control-request-method": "POST" });
+  expect(refusal).toMatchObject({ status: 401 });
+  expect(handler).not.toHaveBeenCalled();
+  expect(await ask(line, session)).toMatchObject({ status: 200, body: "private" });
+});
+
+test("public routes and CORS middleware work if they come before a mounted app", async () => {
+  const routes = new Hono().use(cors()).post("/login", page).all("/*", mount(secret));
+  const { ask } = await start(routes);
+  expect(await ask("POST /login")).toMatchObject({ status: 200, body: "public" });
+  expect(await ask("OPTIONS /a", preflight)).toMatchObject({ status: 204 });
+});
+
+test("a stranger can't override the method of a public route to reach a private one", async () => {
+  const handler = vi.fn<() => Response>(secret);
+  const routes = new Hono().post("/login", page);
+  routes.use(methodOverride({ app: routes, query: "_method" })).use(cors());
+  routes.get("/users", handler).post("/users", page).get("/about", page);
+  const { ask } = await start(routes);
+  expect(await ask("POST /users?_method=GET")).toMatchObject({ status: 401 });
+  expect(handler).not.toHaveBeenCalled();
+  expect(await ask("POST /users?_method=GET", session)).toMatchObject({ body: "private" });
+  expect(await ask("POST /login")).toMatchObject({ body: "public" });
+  expect(await ask("GET /about")).toMatchObject({ body: "public" });
+  expect(await ask("OPTIONS /users", preflight)).toMatchObject({ status: 204 });
 });
 
 test("every built-in route needs a user, except the health checks and the dashboard", async () => {
@@ -129,7 +168,7 @@ test.each(["GET /livez", "GET /readyz", "GET /"])("%s doesn't run `identify`", a
   expect(identify).not.toHaveBeenCalled();
 });
 
-test.each(["GET /readyz", "GET /", "OPTIONS /a"])(
+test.each(["GET /readyz", "GET /"])(
   "%s doesn't give a stranger the response of a handler that's mounted at the root",
   async (line) => {
     const { ask } = await start(new Hono().all("/*", mount(secret)));
@@ -137,6 +176,11 @@ test.each(["GET /readyz", "GET /", "OPTIONS /a"])(
     expect([status, body === "private"]).toEqual([200, false]);
   },
 );
+
+test("a preflight doesn't return the body of middleware that responds", async () => {
+  const { ask } = await start(new Hono().use(async (_c, _next) => secret()));
+  expect(await ask("OPTIONS /a", preflight)).toMatchObject({ status: 200, body: "" });
+});
 
 test("the application's own health check doesn't need a user", async () => {
   const { ask } = await start(new Hono().get("/readyz", (c) => c.text("warming up", 503)));

@@ -120,7 +120,8 @@ function checkPreviousWrite(name: string, inspected: Inspected, situation: Situa
     );
   }
   if (knowsPreviousWrite) return;
-  // SQLite also reports the functions in a new column's default, although it doesn't call them yet.
+  // SQLite also reports the functions in a table's defaults and checks. Like a trigger's, they're
+  // only called by later writes.
   if (traits.altersTable || (traits.createsTable && !traits.selects)) return;
   const mayHaveWritten = place === "transaction" || place === "migration";
   if (name === "last_insert_rowid" ? hasInserted : mayHaveWritten) return;
