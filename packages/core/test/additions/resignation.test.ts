@@ -55,10 +55,7 @@ describe("a resigning leader", () => {
   test("tells the next leader that it has failed", () => {
     const report = reportAt(faulty(deadAppendLane).run(9000), 400_000);
     expect(report).toMatchObject({ unfitReason: "failedAsLeader" });
-    expect(report).toHaveProperty(
-      "lagMs",
-      expect.toSatisfy((ms: number) => ms > 4000),
-    );
+    expect(report?.type === "heartbeatResponse" && report.lagMs).toBeGreaterThan(4000);
   });
 
   test.each([
