@@ -92,11 +92,14 @@ test("a leader with a full disk says so", () => {
   expect(leader.run(200).eventsOf("resigning")[0]?.detail).toContain("space on this node's disk");
 });
 
-test("a stuck disk makes a leader resign even if `handsOverIfStalled` is off", () => {
-  const options = { handsOverIfStalled: false, timing: { diskStallMs: 60_000 } };
-  const leader = faulty((each) => void (each.writeMs = Infinity), options);
-  expect(leader.run(20_000).eventsOf("resigning")[0]?.detail).toContain("this node's disk");
-});
+test.each([300, 1000, Infinity])(
+  "a leader resigns if its writes take %d ms, even if `handsOverIfStalled` is off",
+  (writeMs) => {
+    const options = { handsOverIfStalled: false, timing: { diskStallMs: 60_000 } };
+    const leader = faulty((each) => void (each.writeMs = writeMs), options);
+    expect(leader.run(20_000).eventsOf("resigning")[0]?.detail).toContain("this node's disk");
+  },
+);
 
 describe("a leader that steps down without resigning", () => {
   test("is unfit for 100 election timeouts if it lost its quorum", () => {

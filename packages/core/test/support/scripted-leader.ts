@@ -29,6 +29,7 @@ export class ScriptedLeader {
   /** The size of the command that's proposed every 100 ms, or 0 for no commands. */
   commandBytes = 10;
   #now = 1000;
+  #flush = { startsAt: 0, endsAt: 0 };
   #scheduled: { readonly at: number; readonly run: () => void }[] = [];
 
   constructor({ voters: count = 3, preferred, ...options }: Script = {}) {
@@ -72,11 +73,20 @@ export class ScriptedLeader {
   #perform(): void {
     const { write, committed, messages, events } = this.raft.ready(this.#now);
     this.events.push(...events.map((event) => ({ ...event, atMs: this.#now - 1000 })));
-    if (write) this.#after(this.writeMs, () => this.raft.persisted(write.sequence, this.#now));
+    if (write) this.#write(write.sequence);
     const last = committed.at(-1);
     if (last) this.#after(this.applyMs, () => this.raft.applied(last.index));
     this.sent.push(...messages);
     for (const message of messages) this.#respond(message);
+  }
+
+  /** Like a real store, this runs one flush at a time, and groups the writes that have to wait. */
+  #write(sequence: number): void {
+    if (this.#now > this.#flush.startsAt) {
+      const startsAt = Math.max(this.#flush.endsAt, this.#now);
+      this.#flush = { startsAt, endsAt: startsAt + this.writeMs };
+    }
+    this.#after(this.#flush.endsAt - this.#now, () => this.raft.persisted(sequence, this.#now));
   }
 
   #respond(request: Message): void {
