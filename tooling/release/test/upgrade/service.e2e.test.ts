@@ -1,7 +1,7 @@
 // Upgrades the counter service from the previous release by following docs/operate/upgrade.md, and
 // then rolls it back. The client and the operator's CLI stay on the previous release throughout.
 
-import { writeFileSync } from "node:fs";
+import { globSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { findFreePorts } from "@quorate/testkit/ports";
 import { run } from "@quorate/testkit/processes";
@@ -13,11 +13,11 @@ import { NodeProcess } from "./node-process.ts";
 import { installPreviousRelease, presentRelease, type Release } from "./releases.ts";
 import { waitFor } from "./wait-for.ts";
 
-async function prepare() {
+async function prepare(keys: object = {}) {
   const previous = await installPreviousRelease();
   const directory = temporaryDirectory();
   const members = await threeMembers();
-  const config = writeConfig(directory, members);
+  const config = writeConfig(directory, members, keys);
   const cluster = new Cluster({
     members,
     cli: previous.counter,
@@ -48,7 +48,8 @@ test("the service is upgraded and rolled back under load without failing a call"
 });
 
 test("the service is rolled back after every node is killed during a bulk load", async () => {
-  const { previous, present, members, cluster } = await prepare();
+  const snapshots = { everyEntries: 20, retainEntries: 0 };
+  const { previous, present, directory, members, cluster } = await prepare({ snapshots });
   const urlOf = (key: number) => `http://${members[key % 3]?.http}/v1/registers/bulk-${key}`;
   const valueOf = (key: number) => `${key} `.padEnd(400_000, String(key));
 
@@ -67,12 +68,13 @@ test("the service is rolled back after every node is killed during a bulk load",
       }
     };
     const writers = Promise.allSettled(Array.from({ length: 16 }, write));
-    // This is enough to fill several log segments.
-    await waitFor("100 large writes", () => {
+    await waitFor("100 large writes and a reused segment", () => {
       if (acknowledged.length < 100) throw new Error(`only ${acknowledged.length} succeeded`);
+      if (!hasReusedSegment(directory)) throw new Error("no segment has been reused");
     });
     await cluster.kill();
     await writers;
+    expect(hasReusedSegment(directory)).toBe(true);
 
     await cluster.start(previous);
     for (const key of acknowledged) {
@@ -82,7 +84,16 @@ test("the service is rolled back after every node is killed during a bulk load",
   });
 });
 
-function writeConfig(directory: string, members: readonly Member[]): string {
+/**
+ * A reused segment contains old data where the previous release only ever wrote zeros. Nodes only
+ * reuse segments if the disk has 4 GiB of free space.
+ */
+function hasReusedSegment(directory: string): boolean {
+  const segments = globSync(join(directory, "**/segment-*.log"));
+  return segments.some((path) => readFileSync(path).toString("latin1", 52, 56) === "USED");
+}
+
+function writeConfig(directory: string, members: readonly Member[], keys: object): string {
   const addresses = members.map(({ id, peer, http, port }) => [
     id,
     { peer, http, client: `127.0.0.1:${port}` },
@@ -91,7 +102,7 @@ function writeConfig(directory: string, members: readonly Member[]): string {
   const path = join(directory, "cluster.json");
   writeFileSync(
     path,
-    JSON.stringify({ ...settings, data, members: Object.fromEntries(addresses) }),
+    JSON.stringify({ ...settings, ...keys, data, members: Object.fromEntries(addresses) }),
   );
   return path;
 }
