@@ -15,8 +15,8 @@ test.each([
   ["loss", false],
   ["tie", false],
 ] as const)("a %s counts as ahead: %s", (outcome, isAhead) => {
-  const other = { label: "etcd", value: 100 };
-  const figure = { title: "Latency", unit: "ms", value: 100, other, outcome };
+  const other = { label: "etcd", value: 100, isOtherSystem: true };
+  const figure = { title: "Latency", unit: "ms", isRate: false, value: 100, other, outcome };
   expect(compare(figure)).toMatchObject({ isAhead });
 });
 

@@ -1,6 +1,5 @@
 // Draws the chart in the README, which shows every comparison with another system as a ratio.
-import { type Figure, isRate } from "./figures.ts";
-import { isOtherSystem } from "./rows.ts";
+import type { Figure } from "./figures.ts";
 
 /** One workload's results on a single host, and with simulated delays. Either may be missing. */
 export interface ChartRow {
@@ -30,9 +29,9 @@ const columns = [
 ] as const;
 
 export function chartOf(rows: readonly ChartRow[]): string {
-  const shown = rows.filter((row) => isOtherSystem(anyFigureOf(row)?.other?.label));
+  const shown = rows.filter((row) => anyFigureOf(row)?.other?.isOtherSystem);
   const { rates = [], costs = [] } = Object.groupBy(shown, (row) =>
-    isRate(anyFigureOf(row)?.unit ?? "") ? "rates" : "costs",
+    anyFigureOf(row)?.isRate ? "rates" : "costs",
   );
   const lines = [
     `<text x="16">Each bar is Quorate's result divided by the other system's, on a logarithmic ` +
@@ -70,9 +69,9 @@ function lineOf(row: ChartRow, at: number): string {
 }
 
 function barOf(figure: Figure | undefined, x: number): string {
-  const { ratio, outcome, unit = "" } = figure ?? {};
+  const { ratio, outcome, isRate } = figure ?? {};
   if (ratio === undefined || outcome === undefined) return "";
-  const isBetter = ratio > 1 === isRate(unit);
+  const isBetter = ratio > 1 === isRate;
   const doublings = Math.abs(Math.log2(ratio));
   const width = Math.min(MAX_BAR_WIDTH, Math.max(1, Math.round(PIXELS_PER_DOUBLING * doublings)));
   const left = isBetter ? x : x - width;

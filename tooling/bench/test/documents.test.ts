@@ -26,7 +26,7 @@ const runOf = (...ratios: number[]): Run => ({
   conditions: "May",
   figures: ratios.map((ratio, at) => {
     const outcome = ratio > 1 ? "win" : "loss";
-    return { title: titles[at] ?? "", unit: "/s", value: 1, ratio, outcome };
+    return { title: titles[at] ?? "", unit: "/s", isRate: true, value: 1, ratio, outcome };
   }),
 });
 const table = "| one | etcd | 1× | 1× |\n| many | etcd | 1× (tie) | 1× (tie) |\n";

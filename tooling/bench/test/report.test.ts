@@ -29,8 +29,9 @@ test("a figure compares the medians of two series", () => {
     {
       title: "Linearizable reads, 256 in flight",
       unit: "/s",
+      isRate: true,
       value: 40,
-      other: { label: "etcd", value: 10 },
+      other: { label: "etcd", value: 10, isOtherSystem: true },
       ratio: 4,
       outcome: "win",
     },

@@ -24,8 +24,9 @@ const shownTitles = {
 const figureSchema = v.object({
   title: v.string(),
   unit: v.string(),
+  isRate: v.boolean(),
   value: v.number(),
-  other: v.optional(v.object({ label: v.string(), value: v.number() })),
+  other: v.optional(v.object({ label: v.string(), value: v.number(), isOtherSystem: v.boolean() })),
   outcome: v.optional(v.picklist(["win", "loss", "tie"])),
 });
 const runsSchema = v.array(
@@ -66,10 +67,8 @@ export function shownComparisons(): (Comparison & { readonly chineseTitle: strin
  * Converts a benchmark result to a comparison, or returns undefined if it only measures Quorate.
  */
 export function compare(figure: v.InferOutput<typeof figureSchema>): Comparison | undefined {
-  const { title, unit, value, other, outcome } = figure;
-  const otherSystem = /^(hashicorp|etcd|Redis|PostgreSQL)/;
-  if (other === undefined || !otherSystem.test(other.label)) return undefined;
-  const isRate = unit.endsWith("/s");
+  const { title, unit, isRate, value, other, outcome } = figure;
+  if (!other?.isOtherSystem) return undefined;
   const isAhead = outcome === "win";
   return { title, unit, bars: [{ label: "Quorate", value }, other], isRate, isAhead };
 }
