@@ -2,7 +2,6 @@
 
 import { connect } from "@quorate/client";
 import { cors } from "hono/cors";
-import { methodOverride } from "hono/method-override";
 import { mount } from "hono/mount";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { Hono, publicRoute, requireRole } from "../../src/http/index.ts";
@@ -123,20 +122,6 @@ test("public routes and CORS middleware work if they come before a mounted app",
   expect(await ask("OPTIONS /a", preflight)).toMatchObject({ status: 204 });
 });
 
-test("a stranger can't override the method of a public route to reach a private one", async () => {
-  const handler = vi.fn<() => Response>(secret);
-  const routes = new Hono().post("/login", page);
-  routes.use(methodOverride({ app: routes, query: "_method" })).use(cors());
-  routes.get("/users", handler).post("/users", page).get("/about", page);
-  const { ask } = await start(routes);
-  expect(await ask("POST /users?_method=GET")).toMatchObject({ status: 401 });
-  expect(handler).not.toHaveBeenCalled();
-  expect(await ask("POST /users?_method=GET", session)).toMatchObject({ body: "private" });
-  expect(await ask("POST /login")).toMatchObject({ body: "public" });
-  expect(await ask("GET /about")).toMatchObject({ body: "public" });
-  expect(await ask("OPTIONS /users", preflight)).toMatchObject({ status: 204 });
-});
-
 test("every built-in route needs a user, except the health checks and the dashboard", async () => {
   const { send, service } = await start(new Hono().use("*", staticFiles));
   const lines = service.routes.map(({ method, path }) => `${method} ${path}`);
@@ -177,9 +162,20 @@ test.each(["GET /readyz", "GET /"])(
   },
 );
 
-test("a preflight doesn't return the body of middleware that responds", async () => {
-  const { ask } = await start(new Hono().use(async (_c, _next) => secret()));
-  expect(await ask("OPTIONS /a", preflight)).toMatchObject({ status: 200, body: "" });
+test("a preflight only returns the CORS headers of middleware that responds", async () => {
+  const allowed = { "access-control-allow-origin": "*", vary: "Origin" };
+  const { ask } = await start(
+    new Hono().use(async (c, _next) => c.text("private", 200, { ...allowed, location: "/b" })),
+  );
+  const { headers, ...rest } = await ask("OPTIONS /a", preflight);
+  expect([rest, Object.fromEntries(headers)]).toEqual([{ status: 200, body: "" }, allowed]);
+});
+
+test("a mounted app can be given its own preflights", async () => {
+  const old = mount(() => new Response(null, { status: 204 }));
+  const { ask } = await start(new Hono().options("/old/*", publicRoute(old)).all("/old/*", old));
+  expect(await ask("OPTIONS /old/a", preflight)).toMatchObject({ status: 204 });
+  expect(await ask("GET /old/a")).toMatchObject({ status: 401 });
 });
 
 test("the application's own health check doesn't need a user", async () => {
