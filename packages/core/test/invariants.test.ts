@@ -63,7 +63,7 @@ const brokenStates: readonly [string, (broken: Server) => void, RegExp][] = [
   [
     "has compacted entries that it hasn't applied",
     (broken) => broken.log.rebase({ index: 3, term: 2 }),
-    /compacted up to index 3/,
+    /compacted up to index 3, .* applied up to index 2/,
   ],
   [
     "has more on disk than in its log",

@@ -17,10 +17,11 @@ test.each([
   expect(reportAt(server, 0)).toStrictEqual(report);
 });
 
-test("lag fades over 20 seconds, and isn't replaced by a shorter wait", () => {
+test("lag fades over 20 seconds, and is only replaced by a longer wait", () => {
   const server = bareServer();
   server.fitness.onWait(0, 2000);
   server.fitness.onWait(100, 50);
+  server.fitness.onWait(10_000, 1500);
   const reports = [10_000, 20_000].map((now) => reportAt(server, now));
   expect(reports).toStrictEqual([{ lagMs: 1500 }, {}]);
 });

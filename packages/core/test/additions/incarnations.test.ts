@@ -51,7 +51,7 @@ describe("a voter's response from an unexpected store", () => {
     const server = leader();
     server.now += 1;
     server.tell(echo("n2"), "n2 b");
-    expect(server.raft.explain()).toMatch(/"n2" .* different store/);
+    expect(server.raft.explain()).toMatch(/"n2" .* different store .* until it is readmitted/);
     server.tell(echo("n2"), "n2 a");
     expect(server.raft.explain()).not.toContain("different store");
     expect(peerOf(server, "n2")?.mismatchedIncarnation).toBe("n2 b");

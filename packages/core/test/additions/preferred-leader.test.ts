@@ -63,11 +63,19 @@ test.each([
 test.each([
   [300, 0, 1],
   [600, 0, 0],
-  [600, 200, 1],
+  [600, 100, 1],
+  [610, 100, 0],
 ])("a voter that's %i ms away, when another is %i ms away, gets %i offers", (n2, n3, count) => {
   const leader = preferring({ heartbeatMs: n2 });
   leader.followers["n3"] = { heartbeatMs: n3 };
   expect(offersOf(leader.run(5000))).toHaveLength(count);
+});
+
+test("a distant voter is only compared with the voters that are still responding", () => {
+  const leader = preferring({ heartbeatMs: 600 }).run(2000);
+  expect(leader.raft.status().peers[0]).toMatchObject({ id: "n2", isFitToLead: false });
+  leader.followers["n3"] = { heartbeatMs: Infinity, appendMs: Infinity };
+  expect(leader.run(1000).raft.status().peers[0]).toMatchObject({ id: "n2", isFitToLead: true });
 });
 
 test("a voter that comes back has ten timeouts to measure its lag", () => {

@@ -35,6 +35,55 @@ describe("a leader resigns after five seconds, and says what it was waiting for"
   });
 });
 
+test.each([
+  [0, 6050],
+  [1699, 6150],
+  [1700, 6200],
+])(
+  "with a stuck `apply` and followers that lag %i ms, a leader resigns at %i ms",
+  (lagMs, atMs) => {
+    const leader = faulty(stuckApply);
+    leader.setFollowers({ lagMs });
+    expect(leader.run(6000, 50).eventsOf("resigning")[0]).toMatchObject({ atMs });
+  },
+);
+
+test("a stall shows in the status at once, but is only judged when a heartbeat is due", () => {
+  const leader = faulty(stuckApply).run(5010);
+  expect(leader.raft.status().stall).toEqual({ cause: "stateMachine", ms: 5000 });
+  expect(leader.run(100).eventsOf("resigning")).toMatchObject([{ atMs: 6050 }]);
+});
+
+test("a wait only counts if it's more than three times as long as the followers' lag", () => {
+  const leader = faulty((each) => each.setFollowers({ lagMs: 100 }));
+  leader.applyMs = 300;
+  leader.run(6000).applyMs = 400;
+  expect(leader.run(4000).eventsOf("resigning")).toEqual([]);
+  expect(leader.run(2000).eventsOf("resigning")).not.toEqual([]);
+});
+
+test.each([
+  [400, "state machine"],
+  [410, "heartbeats"],
+])(
+  "with lost heartbeats, and an `apply` that gets stuck %i ms later, the leader blames: %s",
+  (laterMs, cause) => {
+    const leader = faulty((each) => each.setFollowers({ heartbeatMs: Infinity }));
+    leader.run(laterMs).applyMs = Infinity;
+    leader.raft.propose(new Uint8Array(10));
+    expect(leader.run(6000).eventsOf("resigning")[0]?.detail).toContain(cause);
+  },
+);
+
+test.each([
+  [0, 2000],
+  [1000, 5000],
+])("if the followers lag %i ms, a leader with a stuck disk steps down at %i ms", (lagMs, atMs) => {
+  const leader = faulty((each) => each.setFollowers({ lagMs }));
+  leader.writeMs = Infinity;
+  expect(leader.run(5000).eventsOf("steppedDown")).toMatchObject([{ reason: "diskStalled", atMs }]);
+});
+
 describe("a resigning leader", () => {
   test("makes one offer, then steps down and sits out the election for five seconds", () => {
     const leader = faulty(deadAppendLane).run(9000);
@@ -145,6 +194,16 @@ test("a large backlog doesn't excuse a dead link for long", () => {
   expect(leader.run(15_000).eventsOf("resigning")).not.toEqual([]);
 });
 
+test("a leader is allowed no time for sending entries to a follower that's down", () => {
+  const leader = faulty((each) => each.setFollowers({ appendMs: Infinity }), { voters: 5 });
+  leader.commandBytes = 0;
+  leader.followers["n2"] = { appendMs: Infinity, heartbeatMs: Infinity };
+  leader.run(500).raft.propose(new Uint8Array(250_000));
+  // At 1 Mbit/s, each of the other three followers needs two seconds.
+  expect(leader.run(11_000).eventsOf("resigning")).toEqual([]);
+  expect(leader.run(1000).eventsOf("resigning")).not.toEqual([]);
+});
+
 describe("a leader stays", () => {
   const resignationsOf = (leader: ScriptedLeader) => leader.run(20_000).eventsOf("resigning");
 
@@ -212,8 +271,11 @@ describe("a leader stays", () => {
     expect(resignationsOf(leader)).toEqual([]);
   });
 
-  test("during an announced pause", () => {
-    const leader = faulty(deadAppendLane);
+  test.each<[string, Fault]>([
+    ["network", deadAppendLane],
+    ["disk", slowDisk],
+  ])("if it waits for its %s during an announced pause", (_, fault) => {
+    const leader = faulty(fault);
     leader.raft.expectPause(20_000, 0);
     expect(resignationsOf(leader)).toEqual([]);
   });

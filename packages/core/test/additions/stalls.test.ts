@@ -54,3 +54,13 @@ test.each([
   run(server, ms);
   expect([server.fitness.lagMs(server.now), server.stallTimer.stall]).toEqual([ms, stall]);
 });
+
+test.each([
+  [400, "stateMachine"],
+  [401, "disk"],
+])("if a write starts 200 ms into a wait of %i ms, the cause is: %s", (ms, cause) => {
+  const server = waitingToApply(200);
+  beginWrite(server);
+  run(server, ms - 200);
+  expect(server.stallTimer.wait).toEqual({ cause, ms });
+});

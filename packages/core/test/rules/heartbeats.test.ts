@@ -121,3 +121,9 @@ describe("a leader", () => {
     ]);
   });
 });
+
+test("a follower that's asked to probe its peers sends nothing", () => {
+  const server = following();
+  server.raft.probePeers(0);
+  expect(server.messages()).toEqual([]);
+});

@@ -1,0 +1,3 @@
+- reason: Comparing `undefined` with a number gives false, so the result would be undefined anyway.
+  mutants:
+    - "if (⟦lagMs === undefined → false⟧) return undefined;"
