@@ -107,6 +107,12 @@ test.each<[string, Partial<RaftOptions>, RegExp]>([
   expect(() => raftWith(options)).toThrow(RaftOptionsError);
 });
 
+test("an election timeout without any randomness is rejected, and the hint says why", () => {
+  expect(() => raftWith({ timing: { electionTimeoutMs: [150, 150] } })).toThrow(
+    expect.objectContaining({ hint: expect.stringMatching(/equal bounds .* split vote/) }),
+  );
+});
+
 test("status() and explain() can be called with a time later than the last input", () => {
   const server = new LoneServer();
   server.tell({ type: "heartbeatRequest", from: "n2", term: 1, commitIndex: 0, round: 1 });

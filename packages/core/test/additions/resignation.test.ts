@@ -163,6 +163,10 @@ describe("a leader that steps down without resigning", () => {
   test.each<[string, Fault]>([
     ["was suspended", ({ raft }) => raft.suspend()],
     ["handed over", ({ raft }) => void raft.transferLeadership("n2")],
+    [
+      "was demoted",
+      ({ raft }) => void raft.proposeConfiguration({ changes: [{ type: "demote", id: "n1" }] }),
+    ],
   ])("stays fit if it %s", (_, action) => {
     const report = reportAt(faulty(action).run(30), 2100);
     expect(report).toMatchObject({ type: "heartbeatResponse" });

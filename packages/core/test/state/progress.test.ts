@@ -132,3 +132,10 @@ describe("the server stops", () => {
     );
   });
 });
+
+test("an accepted probe resumes replication, even if the next entry is oversized", () => {
+  const progress = new Progress({ nextIndex: 2, now: 0, sinceRound: 0 });
+  progress.oversizedIndex = 2;
+  progress.onAccepted(1);
+  expect(progress.mode).toBe("replicate");
+});
