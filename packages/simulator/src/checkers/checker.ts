@@ -193,7 +193,11 @@ export function leaderLeaseMsOf({ settings }: ObservedNode): number {
 }
 
 export function isSameBytes(a: Uint8Array, b: Uint8Array): boolean {
-  return (
-    a === b || (a.byteLength === b.byteLength && a.every((byte, position) => byte === b[position]))
-  );
+  if (a === b) return true;
+  if (a.length !== b.length) return false;
+  // `every` is several times slower, which dominates runs with large commands.
+  for (let position = 0; position < a.length; position += 1) {
+    if (a[position] !== b[position]) return false;
+  }
+  return true;
 }

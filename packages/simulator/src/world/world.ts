@@ -104,10 +104,9 @@ export class World {
     this.#isStopped = false;
     await this.#settle();
     while (true) {
-      const event = this.#queue.at(-1);
+      const event = this.#nextEvent();
       if (event === undefined || event.atMs > untilMs) break;
       this.#queue.pop();
-      if (event.isCancelled) continue;
       this.nowMs = event.atMs;
       this.events += 1;
       this.#hopsDue += this.#hopsOfEvent;
@@ -124,8 +123,14 @@ export class World {
     this.nowMs = Math.max(this.nowMs, untilMs);
   }
 
+  /** Returns the next event that hasn't been cancelled, discarding any cancelled ones before it. */
+  #nextEvent(): ScheduledEvent | undefined {
+    while (this.#queue.at(-1)?.isCancelled) this.#queue.pop();
+    return this.#queue.at(-1);
+  }
+
   get #isBeforeLull(): boolean {
-    const next = this.#queue.findLast(({ isCancelled }) => !isCancelled);
+    const next = this.#nextEvent();
     return next !== undefined && next.atMs - this.nowMs > LULL.ms;
   }
 
