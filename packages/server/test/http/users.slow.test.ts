@@ -107,7 +107,9 @@ test.each([
   ["/old/*", "/login", "OPTIONS /old/a"],
 ])("an app at %s before a public %s doesn't get a stranger's %s", async (path, open, line) => {
   const handler = vi.fn<() => Response>(secret);
-  const mounted = new Hono().all(path, mount(handler)).onError((error) => Promise.reject(error));
+  const mounted = new Hono().all(path, mount(handler)).onError((error) => {
+    throw error;
+  });
   const { ask } = await start(new Hono().route("/", mounted).on(["GET", "POST"], open, page));
   const refusal = await ask(line, { "access-control-request-method": "POST" });
   expect(refusal).toMatchObject({ status: 401 });
