@@ -51,9 +51,12 @@ for (const [group, paths] of groupsOfPages) {
   browserTest(`tables fit any screen, and code fits a desktop: ${group}`, async () => {
     const page = await openPage("/guides/");
     const clipped: string[] = [];
+    const widths = [360, 1280, 1360];
     for (const path of paths) {
       await page.goto(`/${path}/`);
-      for (const width of [360, 1280, 1360]) {
+      // Start at the width where the previous page ended, which saves a layout.
+      widths.reverse();
+      for (const width of widths) {
         await page.setViewportSize({ width, height: 900 });
         const excess = await page
           .locator(width === 360 ? "html, main table" : `html, main table, ${code}`)
