@@ -8,6 +8,7 @@ import { isQuorateError } from "@quorate/contracts";
 import type { ServiceState } from "@quorate/counter";
 import { program } from "@quorate/counter/main";
 import { type Cluster, type Observer, prepareCluster } from "@quorate/demo/fixtures";
+import { byDepth } from "@quorate/repo/depth";
 import { onTestFinished } from "vitest";
 import { SECRET, soon } from "./instances.ts";
 
@@ -19,6 +20,8 @@ export type Step = Keys | ((id: string) => Keys);
 export type Naming = "members" | "peers";
 
 const COUNTERS = ["a", "b", "c"];
+/** Leaves some CPU for the node that's restarting. Deep runs measure pauses, so they write faster. */
+const PACE_MS = byDepth({ normal: 50, deep: 10 });
 /** Each step replaces these keys, so they're removed unless it sets them. */
 const STEP_KEYS = ["transport", "newTransport", "newCodec", "newPorts", "sendOn", "secret"];
 
@@ -161,8 +164,7 @@ export class Rollout {
     const { signal } = this.#stopped;
     while (!this.#isFinishing && !signal.aborted) {
       await this.#add(name, crypto.randomUUID());
-      // Limit the rate, to leave some CPU for the node that's restarting.
-      await delay(10);
+      await delay(PACE_MS);
     }
   }
 

@@ -18,10 +18,9 @@ const toNatsAndBack: readonly Transports[] = [
   { old: "nats", new: "tcp", sendOn: "new" },
   "tcp",
 ];
-const memberships = ["named", "discovered"] as const;
-const someMemberships = byDepth<readonly ("named" | "discovered")[]>({
+const memberships = byDepth<readonly ("named" | "discovered")[]>({
   normal: ["discovered"],
-  deep: memberships,
+  deep: ["named", "discovered"],
 });
 const timeout = 600_000;
 
@@ -56,7 +55,7 @@ test.for(memberships)(
   },
 );
 
-test.for(someMemberships)(
+test.for(memberships)(
   "%s members keep every acknowledged write if the leader is killed in the middle of each move",
   { timeout },
   async (membership, context) => {
@@ -88,7 +87,7 @@ test.for(someMemberships)(
   },
 );
 
-test.for(someMemberships)(
+test.for(memberships)(
   "%s members turn on a secret by moving to new ports, without failing a call",
   { timeout },
   async (membership) => {

@@ -1,12 +1,14 @@
 // The steps of the guides that depend on cluster ids, lists and addresses, over TCP and NATS.
 
 import { cpSync, readFileSync, rmSync } from "node:fs";
+import { byDepth } from "@quorate/repo/depth";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { describe, expect, onTestFailed, onTestFinished, test, vi } from "vitest";
 import { Site, until } from "../../src/service/site.ts";
 
 const timeout = 120_000;
 const three = ["n1", "n2", "n3"];
+const transports = byDepth({ normal: ["tcp"], deep: ["tcp", "nats"] });
 const passed = "2000-01-01T00:00Z";
 
 const backupGuide = new URL("../../../../docs/operate/backup.md", import.meta.url);
@@ -85,7 +87,7 @@ class Operator {
   }
 }
 
-describe.each(["tcp", "nats"])("over %s", { timeout }, (transport) => {
+describe.each(transports)("over %s", { timeout }, (transport) => {
   test("a node on the volume of another cluster of the same name stops, and rejoins with an empty disk", async () => {
     const operator = await Operator.create(transport);
     const { site } = operator;

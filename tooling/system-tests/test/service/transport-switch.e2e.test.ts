@@ -1,15 +1,17 @@
 // A cluster changes its transport under load, with a readiness check after every restart.
 // transport-switch.deep.test.ts covers more combinations, and measures the pauses.
 
+import { byDepth } from "@quorate/repo/depth";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { expect, test } from "vitest";
 import { soon } from "../../src/service/instances.ts";
-import { Rollout, stepsOf } from "../../src/service/rollout.ts";
+import { type Naming, Rollout, stepsOf } from "../../src/service/rollout.ts";
 
 const timeout = 600_000;
 const tcp = { type: "tcp" };
+const namings = byDepth<readonly Naming[]>({ normal: ["members"], deep: ["members", "peers"] });
 
-test.for(["members", "peers"] as const)(
+test.for(namings)(
   "with %s, no call fails while a cluster moves from TCP to NATS and back",
   { timeout },
   async (naming) => {
