@@ -83,6 +83,9 @@ export class ChaosDisk {
     const { snapshot } = this;
     if (snapshot !== undefined) {
       perform({ type: "compact", base: snapshot.position, doneAt: 0 }, this.#content);
+      // A received snapshot can reach the disk before its term does.
+      const { term } = snapshot.position;
+      if (this.#content.term < term) Object.assign(this.#content, { term, votedFor: undefined });
     }
     const { term, votedFor, base, entries } = this.#content;
     return {
