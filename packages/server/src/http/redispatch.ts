@@ -5,16 +5,21 @@
 import type { Hono } from "hono";
 import type { ServiceEnv } from "./context.ts";
 
-const redirectedApps = new WeakSet<Hono>();
+/** The apps that services have been given. Several nodes in one process may share an app. */
+const servedApps = new WeakSet<Hono>();
 
-/** Redirects `app.fetch`, but only when it's given the `c.env` of a request for this same app. */
+/** Makes sure that requests for this app can't be dispatched again without the service's checks. */
 export function redispatchThroughService(app: Hono): void {
-  if (redirectedApps.has(app)) return;
-  redirectedApps.add(app);
-  const { fetch } = app;
-  app.fetch = (request, env, ...rest) => {
+  if (!servedApps.has(app)) redirectFetch({ from: app, whenServing: app });
+  servedApps.add(app);
+}
+
+/** Redirects an app's `fetch` if it's given the `c.env` of a request for `whenServing`. */
+export function redirectFetch({ from, whenServing }: { from: Hono; whenServing: Hono }): void {
+  const { fetch } = from;
+  from.fetch = (request, env, ...rest) => {
     const bindings = env as ServiceEnv["Bindings"] | undefined;
-    if (bindings?.served?.app !== app) return fetch(request, env, ...rest);
+    if (bindings?.served?.app !== whenServing) return fetch(request, env, ...rest);
     return bindings.served.handle(request, bindings);
   };
 }

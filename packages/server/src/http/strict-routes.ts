@@ -4,6 +4,7 @@
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { type Context, Hono, type MiddlewareHandler } from "hono";
 import { scopeOf } from "./context.ts";
+import { redirectFetch } from "./redispatch.ts";
 import { hasBody, mayHaveBody } from "./requests/body.ts";
 import { describeInputs, findPlace } from "./requests/input-places.ts";
 import { requestError } from "./responses/problem.ts";
@@ -35,7 +36,9 @@ export function strictRoutes(routes: Routes): Hono {
     const first = entries.find(({ handler }) => declarationOf(handler).role === undefined);
     if (hasOperation && first !== undefined) first.handler = withChecks(first.handler, declared);
   }
-  return new Hono().route("/", copy);
+  const strict = new Hono().route("/", copy);
+  redirectFetch({ from: routes as Hono, whenServing: strict });
+  return strict;
 }
 
 /**

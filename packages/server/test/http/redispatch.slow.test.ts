@@ -4,7 +4,13 @@ import type { MiddlewareHandler } from "hono";
 import { except } from "hono/combine";
 import { methodOverride } from "hono/method-override";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { Hono, publicRoute, requireRole, type ServiceEnv } from "../../src/http/index.ts";
+import {
+  Hono,
+  publicRoute,
+  requireRole,
+  type ServiceEnv,
+  strictRoutes,
+} from "../../src/http/index.ts";
 import { type CallerDetails, hashToken, serve, type ServeOptions } from "../../src/index.ts";
 import { singleMember } from "../support/single-member.ts";
 
@@ -44,6 +50,17 @@ test.each<[string, (routes: Hono) => ServeOptions | undefined]>([
   expect(await post({})).toEqual({ status: 200, body: "public" });
   expect(await post({ _method: "DELETE" })).toMatchObject({ status: 401 });
   expect(remove).not.toHaveBeenCalled();
+  expect(await post({ _method: "DELETE" }, session)).toEqual({ status: 200, body: "private" });
+});
+
+test("the checks also apply if the service was given a strict copy of the app", async () => {
+  const routes = new Hono();
+  const page = publicRoute(() => new Response("public"));
+  routes.use(overrideOf(routes)).post("/posts", page);
+  routes.delete("/posts", (c) => c.text("private"));
+  const post = await start({ routes: strictRoutes(routes), authorize });
+
+  expect(await post({ _method: "DELETE" })).toMatchObject({ status: 401 });
   expect(await post({ _method: "DELETE" }, session)).toEqual({ status: 200, body: "private" });
 });
 
