@@ -114,8 +114,10 @@ describe.runIf(process.platform === "linux")("in a terminal", () => {
   });
 
   test("Ctrl-C ends the loop of the calling shell, and frees the lock", async () => {
+    // The typist mustn't be a child of the shell. If Ctrl-C arrives just as bash reaps a background
+    // job, bash exits without waiting for its foreground command.
     const output = await bash(
-      `(await started; printf '\\003' >&9) &
+      `( (await started; printf '\\003' >&9) & )
       for round in 1 2; do echo $round; $LOCK loop -c '${untilEnd}'; touch end; done`,
       inTerminal,
     );
