@@ -114,7 +114,8 @@ export class World {
       // Skip the `await` when we can. Most events don't settle any promises, and an `await` costs
       // as much as running an entire event.
       if (this.#hopsDue > 0) await this.#settle();
-      if (this.#isBeforeLull) {
+      const nextMs = this.#nextEvent()?.atMs ?? this.nowMs;
+      if (nextMs - this.nowMs > LULL.ms) {
         this.promisesSettled(LULL.hops);
         await this.#settle();
       }
@@ -127,11 +128,6 @@ export class World {
   #nextEvent(): ScheduledEvent | undefined {
     while (this.#queue.at(-1)?.isCancelled) this.#queue.pop();
     return this.#queue.at(-1);
-  }
-
-  get #isBeforeLull(): boolean {
-    const next = this.#nextEvent();
-    return next !== undefined && next.atMs - this.nowMs > LULL.ms;
   }
 
   async #settle(): Promise<void> {
