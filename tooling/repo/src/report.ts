@@ -52,6 +52,7 @@ interface Assertion {
   readonly status: string;
   readonly fullName: string;
   readonly title: string;
+  readonly failureMessages?: readonly string[];
   /** Vitest's report doesn't otherwise include the reason that a running test passes to `skip`. */
   readonly meta?: { readonly skipReason?: string };
 }
@@ -137,7 +138,7 @@ export function countReport(
     ...files.flatMap(({ name: file, assertionResults }) =>
       assertionResults
         .filter(isFailure)
-        .map(({ status, fullName, title }) => `${status}: ${fullName}${replay({ file, title })}`),
+        .map((test) => describeFailure(test) + replay({ file, title: test.title })),
     ),
     ...broken.map(
       ({ name: file, message = "" }) => `failed to run: ${file} ${message}${replay({ file })}`,
@@ -213,6 +214,12 @@ export function failure(problem: string): Result {
 
 export function describeCounts({ passed, failed, skips }: Result): string {
   return `${passed} passed, ${failed} failed, ${skips.length} skipped`;
+}
+
+/** Includes the first line of the error, because CI services may only show the end of the log. */
+function describeFailure({ status, fullName, failureMessages = [] }: Assertion): string {
+  const reasons = failureMessages.slice(0, 1).flatMap((message) => message.split("\n", 1));
+  return [status, fullName, ...reasons].join(": ");
 }
 
 function titleWithReason({ fullName, meta }: Assertion): string {

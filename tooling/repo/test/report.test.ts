@@ -41,6 +41,12 @@ test.each(["failed", "todo"])("a test that is %s counts as failed and is named",
   expect(result).toEqual({ passed: 1, failed: 1, problems: [`p: ${status}: second`], skips: [] });
 });
 
+test("a failure is reported with the first line of its error", () => {
+  const failed = { status: "failed", fullName: "a law", failureMessages: ["Error: no\n  at x"] };
+  const { problems } = countReport("p", report({ tests: [failed] }));
+  expect(problems).toEqual(["p: failed: a law: Error: no"]);
+});
+
 test("a skipped test is reported, and counts neither as passed nor as failed", () => {
   const fullName = "a law about size (skipped: it needs root)";
   const result = countReport("p", report({ tests: [passed, { status: "skipped", fullName }] }));
