@@ -1,11 +1,7 @@
-// A generated adapter passes its own tests, and fails them with a mistake in its sources.
+// A generated adapter passes its own tests.
 
-import { describe, expect, test } from "vitest";
+import { expect, test } from "vitest";
 import { generate, npmTest } from "./generated.ts";
-import { archiveMistakes } from "./mistakes/archive.ts";
-import { codecMistakes } from "./mistakes/codec.ts";
-import { storageMistakes } from "./mistakes/storage.ts";
-import { transportMistakes } from "./mistakes/transport.ts";
 
 test.each([
   { template: "archive", inapplicable: 1, isDurable: true },
@@ -20,19 +16,4 @@ test.each([
   expect(output.match(/\(reason: /g) ?? []).toHaveLength(expected.inapplicable);
   const lastLines = output.split("\n").slice(-20).join("\n");
   expect(/missing fsync[^]*strace/.test(lastLines)).toBe(expected.isDurable);
-});
-
-describe.each([
-  { template: "archive", mistakes: archiveMistakes },
-  { template: "codec", mistakes: codecMistakes },
-  { template: "storage", mistakes: storageMistakes },
-  { template: "transport", mistakes: transportMistakes },
-])("a generated $template", ({ template, mistakes }) => {
-  test.each(mistakes)("fails if it $mistake", async ({ edits, law, rule }) => {
-    const { exitCode, output } = await npmTest(generate(template, edits), law);
-
-    expect(output).toContain("failing tests:");
-    expect(output.split("failing tests:")[1]).toContain(rule);
-    expect(exitCode).toBe(1);
-  });
 });

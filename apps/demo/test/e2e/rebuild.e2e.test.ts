@@ -100,11 +100,8 @@ describe("flipped bits on two nodes of three", () => {
 });
 
 describe("a node whose directory was replaced by an outdated copy of its data", () => {
-  test.each([
-    ["file", "tcp"],
-    ["sqlite", "tcp+tls"],
-    ["file", "nats"],
-  ] as const)(
+  const storages = { tcp: "file", "tcp+tls": "sqlite", nats: "file" } as const;
+  test.each(transports.map((transport) => [storages[transport], transport] as const))(
     "stops before it votes, is rebuilt, and nothing is lost (%s, %s)",
     async (type, transport) => {
       const { cluster, observer, client } = await prepareCluster(3, transport);
