@@ -1,0 +1,87 @@
+// A handler can make several calls under one idempotency key, and each of them runs exactly once.
+
+import { QuorateError } from "@quorate/contracts";
+import { expect, test } from "vitest";
+import { callBatch, callersOf, Hono } from "../../src/http/index.ts";
+import { FakeService } from "../support/fake-service.ts";
+import { sampleState } from "../support/sample-state.ts";
+
+type Add = (name: string) => Promise<unknown>;
+
+const { call, read } = callersOf(sampleState);
+const ignore = () => "failed";
+
+/** `post` runs a handler with the same key every time, and `counts` returns `a` and `b`. */
+function setUp() {
+  let handler: (add: Add, addInBatch: Add) => Promise<unknown>;
+  const routes = new Hono()
+    .post("/", async (c) => {
+      const result = await handler(
+        (name) => call.counters.add({ name, by: 1 }, c),
+        (name) => callBatch(c, [{ path: "counters.add", input: { name, by: 1 } }]),
+      );
+      return c.json({ result });
+    })
+    .get("/counts", async (c) =>
+      c.json({ a: await read.counters.get("a", c), b: await read.counters.get("b", c) }),
+    );
+  const service = new FakeService({}, { state: sampleState, routes });
+  const post = (given: typeof handler, key = "k") => {
+    handler = given;
+    return service.request("POST", "/", { headers: { "idempotency-key": key } });
+  };
+  const counts = async () => (await service.request("GET", "/counts")).json;
+  /** Makes a call while the node can't take it. */
+  const failing = (making: () => Promise<unknown>) => {
+    const code = "QUORATE_TIMEOUT";
+    service.failure = new QuorateError({ code, message: "late", hint: "", outcome: "unknown" });
+    return making()
+      .catch(ignore)
+      .finally(() => (service.failure = undefined));
+  };
+  return { post, counts, failing };
+}
+
+test.each<[string, (add: Add, addInBatch: Add) => Promise<unknown>]>([
+  ["in turn", async (add) => [await add("a"), await add("b"), await add("a")]],
+  ["at once", (add) => Promise.all([add("a"), add("b"), add("a")])],
+  ["in batches", (add, inBatch) => Promise.all([inBatch("a"), add("b"), inBatch("a")])],
+])("calls that are made %s all run, and a retry replays them", async (_name, handler) => {
+  const { post, counts } = setUp();
+  const first = await post(handler);
+  const again = await post(handler);
+
+  expect([first.status, first.headers.get("idempotency-replayed")]).toEqual([200, null]);
+  expect([again.text, again.headers.get("idempotency-replayed")]).toEqual([first.text, "true"]);
+  expect(await counts()).toEqual({ a: 2, b: 1 });
+  await post(handler, "another");
+  expect(await counts()).toEqual({ a: 4, b: 2 });
+});
+
+test("a retry finishes a series of calls that was interrupted", async () => {
+  const { post, counts, failing } = setUp();
+  await post(async (add) => [await add("a"), await failing(() => add("b"))]);
+  expect(await counts()).toEqual({ a: 1 });
+
+  await post(async (add) => [await add("a"), await add("b")]);
+  expect(await counts()).toEqual({ a: 1, b: 1 });
+});
+
+test("a call that the handler repeated after a failure doesn't run again in a retry", async () => {
+  const { post, counts, failing } = setUp();
+  await post((add) => failing(() => add("a")).then(() => add("a")));
+
+  expect(await post((add) => add("a"))).toMatchObject({ json: { result: 1 } });
+  expect(await counts()).toEqual({ a: 1 });
+});
+
+test("a retry that makes its calls in another order repeats none of them", async () => {
+  const { post, counts } = setUp();
+  await post((add) => add("a"));
+
+  const swapped = await post((add) => Promise.all([add("b"), add("a")]));
+  expect(swapped).toMatchObject({ json: { code: "QUORATE_KEY_REUSED" } });
+  const caught = await post((add) => Promise.all([add("b").catch(ignore), add("a")]));
+  expect(caught).toMatchObject({ json: { result: ["failed", 1] } });
+  expect(await counts()).toEqual({ a: 1 });
+});
