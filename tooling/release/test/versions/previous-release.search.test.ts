@@ -8,7 +8,7 @@ import { root } from "@quorate/repo/workspace";
 import { run, start } from "@quorate/testkit/processes";
 import { expect, test } from "vitest";
 
-const seeds = byDepth({ normal: 16, deep: 300, deepest: 2000 });
+const seeds = byDepth({ normal: 25, deep: 300, deepest: 2000 });
 const deadlineMs = seeds * 30_000;
 
 test("`pnpm mix` with the previous release passes", async () => {
