@@ -33,7 +33,7 @@ function setUp() {
   const counts = async () => (await service.request("GET", "/counts")).json;
   /** Makes a call while the node can't take it. */
   const failing = (making: () => Promise<unknown>) => {
-    const code = "QUORATE_TIMEOUT";
+    const code = "QUORATE_PROPOSAL_TIMEOUT";
     service.failure = new QuorateError({ code, message: "late", hint: "", outcome: "unknown" });
     return making()
       .catch(ignore)
