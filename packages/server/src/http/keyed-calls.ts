@@ -5,25 +5,58 @@
 // retry therefore has to replay all the earlier calls, in order, before it can run a new one.
 
 import { hash } from "node:crypto";
-import type { CallResult } from "@quorate/state/protocol";
+import { isDeepStrictEqual } from "node:util";
+import { codeOf } from "@quorate/contracts";
+import { copyValue } from "@quorate/contracts/internal";
+import type { Call } from "@quorate/state";
+import type { CallBatch, CallResult } from "@quorate/state/protocol";
+
+type Submit = (call: Call | CallBatch, key: string) => Promise<CallResult>;
+
+type Progress = {
+  readonly position: number;
+  /** Set if the latest call failed. No other call may take its position, or it couldn't be retried. */
+  readonly failure?: { readonly error: unknown; readonly call?: Call | CallBatch };
+};
+
+/** A retry would get these errors too, so the call doesn't need a position. */
+const REFUSALS: readonly unknown[] = [
+  "QUORATE_FORBIDDEN",
+  "QUORATE_INPUT_INVALID",
+  "QUORATE_TOO_LARGE",
+];
 
 /** The calls that one request makes with an idempotency key. */
 export class KeyedCalls {
-  /** The next position for each key. There can be several keys if middleware changes the header. */
-  readonly #positions = new Map<string, Promise<number>>();
+  /** There can be several keys if middleware changes the header. */
+  readonly #progress = new Map<string, Promise<Progress>>();
 
-  /** Waits for the earlier calls with this key, and then passes this call's own key to `send`. */
-  async run(key: string, send: (key: string) => Promise<CallResult>): Promise<CallResult> {
-    const earlier = this.#positions.get(key);
-    const next = Promise.withResolvers<number>();
-    this.#positions.set(key, next.promise);
-    let position = earlier === undefined ? 0 : await earlier;
+  /**
+   * Waits for the earlier calls with this key, and then submits the call with its own key. Once a
+   * call has failed, the handler may repeat it, but any other call rejects with the same error.
+   */
+  async run(given: Call | CallBatch, key: string, submit: Submit): Promise<CallResult> {
+    const earlier = this.#progress.get(key);
+    // The handler could change the input while the call is waiting.
+    const call = earlier === undefined ? given : copyValue(given);
+    const next = Promise.withResolvers<Progress>();
+    this.#progress.set(key, next.promise);
+    const progress: Progress = earlier === undefined ? { position: 0 } : await earlier;
+    const { position, failure } = progress;
+    if (failure !== undefined && !isDeepStrictEqual(call, failure.call)) {
+      next.resolve({ position, failure: { error: failure.error } });
+      throw failure.error;
+    }
     try {
-      const result = await send(keyAt(key, position));
-      if (result.type !== "rejected" || result.code !== "QUORATE_KEY_REUSED") position += 1;
+      const result = await submit(call, keyAt(key, position));
+      const isTaken = result.type === "rejected" && result.code === "QUORATE_KEY_REUSED";
+      next.resolve({ position: isTaken ? position : position + 1 });
       return result;
-    } finally {
-      next.resolve(position);
+    } catch (error) {
+      next.resolve(
+        REFUSALS.includes(codeOf(error)) ? progress : { position, failure: { error, call } },
+      );
+      throw error;
     }
   }
 }
