@@ -1,5 +1,6 @@
 // Finds free loopback ports for tests. The demo has its own implementation, because it's published
 // and can't depend on this package.
+import { createSocket, type Socket } from "node:dgram";
 import { once } from "node:events";
 import { connect, createServer, type Server } from "node:net";
 
@@ -10,11 +11,11 @@ import { connect, createServer, type Server } from "node:net";
 const lowestPort = 15_000;
 const highestPort = 31_999;
 /**
- * Recently returned ports, oldest first. We avoid handing these out again because they may only
- * look free until their node starts listening.
+ * A port looks free whenever its node isn't running. To stop any process from handing it out again,
+ * we claim it by holding the UDP port with the same number. These are our claims, oldest first.
  */
-let recentPorts: readonly number[] = [];
-const maxRecentPorts = 2000;
+const claims: Socket[] = [];
+const maxClaims = 500;
 
 /**
  * Returns `count` distinct free ports on 127.0.0.1. Each port is tested by listening on it, and
@@ -26,15 +27,23 @@ export async function findFreePorts(count: number): Promise<readonly number[]> {
     for (let tries = 0; held.size < count; tries += 1) {
       if (tries > count * 100) throw new Error("couldn't find a free loopback port");
       const port = lowestPort + Math.floor(Math.random() * (highestPort - lowestPort + 1));
-      if (recentPorts.includes(port)) continue;
+      if (!(await tryClaim(port))) continue;
       const server = await tryListen(port);
       if (server !== undefined) held.set(port, server);
     }
-    recentPorts = [...recentPorts, ...held.keys()].slice(-maxRecentPorts);
     return [...held.keys()];
   } finally {
     await Promise.all([...held.values()].map((server) => server[Symbol.asyncDispose]()));
   }
+}
+
+async function tryClaim(port: number): Promise<boolean> {
+  const socket = createSocket("udp4").bind({ port, address: "127.0.0.1", exclusive: true });
+  const isFree = await once(socket, "listening").catch(() => false);
+  if (isFree) claims.push(socket.unref());
+  else socket.close();
+  if (claims.length > maxClaims) claims.shift()?.close();
+  return Boolean(isFree);
 }
 
 async function tryListen(port: number): Promise<Server | undefined> {
