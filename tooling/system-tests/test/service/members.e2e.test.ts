@@ -126,6 +126,17 @@ async function diagnosis(cluster: Cluster, id: string, text: string): Promise<st
   });
 }
 
+/**
+ * Waits for the writes that are in flight. If two leaders in a row left while retrying one of them,
+ * the next would suspect it of being a poison command and delay it for 30 seconds.
+ */
+async function finishOpenWrites(ledger: Ledger): Promise<void> {
+  const { open } = ledger;
+  await until({ what: "the open writes to finish", withinMs: 20_000 }, () =>
+    ledger.open.some((write) => open.includes(write)) ? undefined : true,
+  );
+}
+
 test.each(transports)(
   "over %s, a cluster grows under load and loses all its initial voters, but no acknowledged write",
   {
@@ -154,6 +165,7 @@ test.each(transports)(
       await cluster.kill(id, "SIGTERM");
       cluster.configure(id, { bootstrapUntil: passed });
       await cluster.start(id);
+      await finishOpenWrites(ledger);
     }
     await add(running, "n6");
     // n2 is a follower when it is removed. It learns of its removal from the nodes that it
@@ -164,12 +176,14 @@ test.each(transports)(
       ["n3", "n3"],
     ] as const) {
       await lead(running, leader);
+      await finishOpenWrites(ledger);
       await remove(running, next);
       expect(await diagnosis(cluster, next, `"${next}" was removed from the cluster`)).toContain(
         "Stop this node",
       );
       expect(cluster.process(next)?.output).toContain('"msg":"removed"');
       await cluster.kill(next);
+      await finishOpenWrites(ledger);
     }
     const { acknowledged } = ledger;
     await until({ what: "50 more writes", withinMs: 20_000 }, () =>
