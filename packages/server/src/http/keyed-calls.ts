@@ -4,12 +4,12 @@
 // The calls run one at a time, and the position only advances once a call has its own result. A
 // retry therefore has to replay all the earlier calls, in order, before it can run a new one.
 
-import { hash } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
-import { codeOf } from "@quorate/contracts";
+import { isQuorateError } from "@quorate/contracts";
 import { copyValue } from "@quorate/contracts/internal";
 import type { Call } from "@quorate/state";
 import type { CallBatch, CallResult } from "@quorate/state/protocol";
+import { derivedKey } from "../access/authorization.ts";
 
 type Submit = (call: Call | CallBatch, key: string) => Promise<CallResult>;
 
@@ -18,13 +18,6 @@ type Progress = {
   /** Set if the latest call failed. No other call may take its position, or it couldn't be retried. */
   readonly failure?: { readonly error: unknown; readonly call?: Call | CallBatch };
 };
-
-/** A retry would get these errors too, so the call doesn't need a position. */
-const REFUSALS: readonly unknown[] = [
-  "QUORATE_FORBIDDEN",
-  "QUORATE_INPUT_INVALID",
-  "QUORATE_TOO_LARGE",
-];
 
 /** The calls that one request makes with an idempotency key. */
 export class KeyedCalls {
@@ -53,15 +46,20 @@ export class KeyedCalls {
       next.resolve({ position: isTaken ? position : position + 1 });
       return result;
     } catch (error) {
-      next.resolve(
-        REFUSALS.includes(codeOf(error)) ? progress : { position, failure: { error, call } },
-      );
+      next.resolve(isRefusal(error) ? progress : { position, failure: { error, call } });
       throw error;
     }
   }
 }
 
+/** A retry would be refused too, so such a call doesn't need a position. */
+function isRefusal(error: unknown): boolean {
+  if (!isQuorateError(error) || error.retryable) return false;
+  // A call is aborted because its client left, which says nothing about the call itself.
+  return error.outcome === "none" && error.code !== "QUORATE_ABORTED";
+}
+
 /** The first call keeps the client's key, so that it can also be retried with `@quorate/client`. */
 function keyAt(key: string, position: number): string {
-  return position === 0 ? key : hash("sha256", JSON.stringify([key, position]), "base64url");
+  return position === 0 ? key : derivedKey(key, position);
 }

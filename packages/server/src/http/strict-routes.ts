@@ -2,9 +2,9 @@
 // for example, `PUT …?ifAbsent=true` would overwrite the value it was meant to protect.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { type Context, Hono, type MiddlewareHandler } from "hono";
+import type { Context, MiddlewareHandler } from "hono";
 import { scopeOf } from "./context.ts";
-import { redirectFetch } from "./redispatch.ts";
+import { guardDispatches, Hono } from "./redispatch.ts";
 import { hasBody, mayHaveBody } from "./requests/body.ts";
 import { describeInputs, findPlace } from "./requests/input-places.ts";
 import { requestError } from "./responses/problem.ts";
@@ -37,7 +37,7 @@ export function strictRoutes(routes: Routes): Hono {
     if (hasOperation && first !== undefined) first.handler = withChecks(first.handler, declared);
   }
   const strict = new Hono().route("/", copy);
-  redirectFetch({ from: routes as Hono, whenServing: strict });
+  guardDispatches(routes as Hono, strict);
   return strict;
 }
 

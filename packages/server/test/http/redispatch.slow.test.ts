@@ -1,11 +1,13 @@
 // A request that middleware sends back to the application's app gets the same checks as a new one.
 
-import type { MiddlewareHandler } from "hono";
+import { Hono as PlainHono, type MiddlewareHandler } from "hono";
 import { except } from "hono/combine";
 import { methodOverride } from "hono/method-override";
+import { mount } from "hono/mount";
 import { expect, onTestFinished, test, vi } from "vitest";
 import {
   Hono,
+  operation,
   publicRoute,
   requireRole,
   type ServiceEnv,
@@ -21,6 +23,11 @@ const authorize = {
   allow: () => true,
 };
 const overrideOf = (app: Hono) => methodOverride({ app });
+const removal = operation({ summary: "Remove the posts", kind: "write", responses: { 200: null } });
+
+function rethrow(error: Error): never {
+  throw error;
+}
 
 async function start(options: ServeOptions) {
   const service = await serve(await singleMember(), { http: 0, ...options });
@@ -53,15 +60,54 @@ test.each<[string, (routes: Hono) => ServeOptions | undefined]>([
   expect(await post({ _method: "DELETE" }, session)).toEqual({ status: 200, body: "private" });
 });
 
-test("the checks also apply if the service was given a strict copy of the app", async () => {
-  const routes = new Hono();
+/** Each layout passes `fill` the app that has the routes, and returns the app to serve. */
+const layouts: Record<string, (fill: (app: Hono, path?: string) => Hono) => Hono> = {
+  "a strict copy": (fill) => strictRoutes(fill(new Hono())),
+  "a nested app": (fill) => new Hono().route("/", fill(new Hono())),
+  "a nested app with `onError`": (fill) => new Hono().route("/", fill(new Hono()).onError(rethrow)),
+  "a nested app with a base path": (fill) =>
+    new Hono().route("/", fill(new Hono().basePath("/posts"), "/")),
+  "a strict app that's nested twice": (fill) =>
+    new Hono().route("/", new Hono().route("/", strictRoutes(fill(new Hono())))),
+  "a base path of the served app": (fill) => {
+    const routes = new Hono();
+    fill(routes.basePath("/posts"), "/");
+    return routes;
+  },
+  "an app that's imported from Hono": (fill) => fill(new PlainHono()),
+  "a strict copy of Hono's app": (fill) => strictRoutes(fill(new PlainHono())),
+  "Hono's app inside ours": (fill) => new Hono().route("/", fill(new PlainHono())),
+};
+
+test.each(Object.entries(layouts))("the checks also apply to %s", async (_name, layout) => {
+  const remove = vi.fn<() => Response>(() => new Response("private"));
   const page = publicRoute(() => new Response("public"));
-  routes.use(overrideOf(routes)).post("/posts", page);
-  routes.delete("/posts", (c) => c.text("private"));
-  const post = await start({ routes: strictRoutes(routes), authorize });
+  const routes = layout((app, path = "/posts") =>
+    app.use(overrideOf(app)).post(path, page).delete(path, removal, remove),
+  );
+  const post = await start({ routes, authorize });
 
   expect(await post({ _method: "DELETE" })).toMatchObject({ status: 401 });
+  expect(remove).not.toHaveBeenCalled();
   expect(await post({ _method: "DELETE" }, session)).toEqual({ status: 200, body: "private" });
+});
+
+test("a mounted app handles its own requests, even if it's also nested elsewhere", async () => {
+  const shared: MiddlewareHandler = (_c, next) => next();
+  const old = new Hono().use(shared).post("/posts", (c) => c.text("old"));
+  const routes = new Hono().use(shared).route("/v2", old).all("/*", mount(old.fetch));
+  const post = await start({ routes });
+
+  expect(await post({})).toEqual({ status: 200, body: "old" });
+});
+
+test("a strict route rejects the other fields of an overridden form", async () => {
+  const routes = new Hono();
+  routes.use(overrideOf(routes)).delete("/posts", removal, (c) => c.text("removed"));
+  const post = await start({ routes: strictRoutes(routes) });
+
+  expect(await post({ _method: "DELETE", ifUnread: "true" })).toMatchObject({ status: 400 });
+  expect(await post({ _method: "DELETE" })).toEqual({ status: 200, body: "removed" });
 });
 
 test("an overridden request needs the role for its new method, and keeps its caller", async () => {

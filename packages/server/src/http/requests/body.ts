@@ -107,8 +107,8 @@ export function mayHaveBody(c: Context<ServiceEnv>): boolean {
   if (c.req.header("transfer-encoding") !== undefined) return true;
   const length = c.req.header("content-length");
   if (length !== undefined) return Number(length) > 0;
-  // A request passed directly to `handle` can have a body even if neither header is set.
-  return c.env?.incoming === undefined && c.req.raw.body !== null;
+  // A request that didn't come straight from the listener can have a body without either header.
+  return c.env?.request !== c.req.raw && c.req.raw.body !== null;
 }
 
 /**
