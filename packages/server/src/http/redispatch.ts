@@ -5,8 +5,17 @@
 import { type Env, Hono as PlainHono, type Schema } from "hono";
 import type { HonoOptions } from "hono/hono-base";
 import type { BlankEnv, BlankSchema } from "hono/types";
+import { findTargetHandler } from "hono/utils/handler";
 import { getPath } from "hono/utils/url";
-import type { ServiceEnv } from "./context.ts";
+import type { Served, ServiceEnv } from "./context.ts";
+import type { Routes } from "./route-list.ts";
+
+const MAX_DEPTH = 8;
+const ENDLESS =
+  "a request keeps being dispatched again on one of the service's own apps; to call the app " +
+  "directly, do so without `c.env`";
+
+const guardedApps = new WeakSet<PlainHono>();
 
 /** Hono's app, except that dispatching a request on it again can't skip the service's checks. */
 export class Hono<
@@ -21,28 +30,36 @@ export class Hono<
   }
 }
 
-/** Maps each guarded app to the apps that a service may be given in its place, including itself. */
-const standIns = new WeakMap<PlainHono, WeakSet<object>>();
-
 /** Guards an app, along with any that are later derived from it or nested in it, and returns it. */
-export function guardDispatches(app: PlainHono, standIn: PlainHono = app): PlainHono {
-  if (standIns.get(app)?.add(standIn) !== undefined) return app;
-  const servedAs = new WeakSet<object>([app, standIn]);
-  standIns.set(app, servedAs);
+export function guardDispatches(app: PlainHono): PlainHono {
+  if (guardedApps.has(app)) return app;
+  guardedApps.add(app);
   const { fetch, basePath, route } = app;
   return Object.assign(app, {
-    fetch: (request: Request, env?: ServiceEnv["Bindings"], context?: never) => {
+    fetch(this: unknown, request: Request, env?: ServiceEnv["Bindings"], context?: never) {
       const served = env?.served;
+      // `mount` calls `fetch` as a plain function, and a mounted app has already been checked.
       const needsChecks =
-        served && (servedAs.has(served.app) || isOverride(request, served.request));
-      return needsChecks ? served.handle(request, { ...env }) : fetch(request, env, context);
+        served !== undefined &&
+        (served.app === app || (this === app && repeatsOnPart(served, app, request)));
+      if (!needsChecks) return fetch(request, env, context);
+      if (served.depth >= MAX_DEPTH) throw new Error(ENDLESS);
+      return served.handle(request, { ...env });
     },
     basePath: (path: string) => guardDispatches(basePath.call(app, path) as PlainHono),
     route: (path: string, nested: PlainHono) => route.call(app, path, guardDispatches(nested)),
   });
 }
 
-/** Other requests are for an app that's mounted or called directly, so they must stay with it. */
-function isOverride(request: Request, original: Request): boolean {
-  return request.method !== original.method && getPath(request) === getPath(original);
+/**
+ * Returns true if a new request for the current path is sent to a part of the served app. Hono
+ * copies a nested app's routes, so their handlers are all that links it to its parent.
+ */
+function repeatsOnPart(served: Served, app: PlainHono, request: Request): boolean {
+  if (request === served.request || getPath(request) !== getPath(served.request)) return false;
+  return !handlersOf(app).isDisjointFrom(handlersOf(served.app));
+}
+
+function handlersOf({ routes }: Routes): ReadonlySet<unknown> {
+  return new Set(routes.map(({ handler }) => findTargetHandler(handler)));
 }

@@ -36,9 +36,8 @@ export function strictRoutes(routes: Routes): Hono {
     const first = entries.find(({ handler }) => declarationOf(handler).role === undefined);
     if (hasOperation && first !== undefined) first.handler = withChecks(first.handler, declared);
   }
-  const strict = new Hono().route("/", copy);
-  guardDispatches(routes as Hono, strict);
-  return strict;
+  guardDispatches(routes as Hono);
+  return new Hono().route("/", copy);
 }
 
 /**

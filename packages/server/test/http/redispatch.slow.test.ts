@@ -76,6 +76,8 @@ const layouts: Record<string, (fill: (app: Hono, path?: string) => Hono) => Hono
   },
   "an app that's imported from Hono": (fill) => fill(new PlainHono()),
   "a strict copy of Hono's app": (fill) => strictRoutes(fill(new PlainHono())),
+  "our app inside Hono's": (fill) => new PlainHono().route("/", fill(new Hono())),
+  "an app that's nested at a prefix": (fill) => new Hono().route("/posts", fill(new Hono(), "/")),
   "Hono's app inside ours": (fill) => new Hono().route("/", fill(new PlainHono())),
 };
 
@@ -99,6 +101,43 @@ test("a mounted app handles its own requests, even if it's also nested elsewhere
   const post = await start({ routes });
 
   expect(await post({})).toEqual({ status: 200, body: "old" });
+});
+
+test("an override to the same method can't reach another route of a nested app", async () => {
+  const posts = new Hono();
+  const page = publicRoute(() => new Response("public"));
+  posts.use(overrideOf(posts)).post("/", page);
+  posts.post("/:id", (c) => c.text("private"));
+  const post = await start({ routes: new Hono().route("/posts", posts), authorize });
+
+  expect(await post({ _method: "POST" })).toEqual({ status: 200, body: "public" });
+});
+
+test("a handler can make requests to an unrelated app, or pass its own to a nested one", async () => {
+  const other = new Hono().all("/posts", (c) => c.text(c.req.method));
+  const nested = new Hono().post("/posts", (c) => c.text("nested"));
+  const routes = new Hono().route("/v2", nested).all("/posts", async (c) => {
+    const responses = [
+      await other.request("/posts", { method: "GET" }, c.env),
+      await other.request("/posts", { method: "PUT" }, c.env),
+      await nested.fetch(c.req.raw, c.env),
+    ];
+    return c.json(await Promise.all(responses.map((response) => response.text())));
+  });
+  const post = await start({ routes });
+
+  expect(await post({})).toEqual({ status: 200, body: '["GET","PUT","nested"]' });
+});
+
+test("a request that keeps coming back fails, instead of blocking the node", async () => {
+  const nested = new Hono().post("/posts", (c) => c.text("nested"));
+  const routes = new Hono().route("/v2", nested);
+  routes.post("/posts", (c) => nested.request("/posts", { method: "POST" }, c.env));
+  const onDefect = vi.fn<(error: unknown) => void>();
+  const post = await start({ routes, onDefect });
+
+  expect(await post({})).toMatchObject({ status: 500 });
+  expect(onDefect.mock.calls.join()).toContain("without `c.env`");
 });
 
 test("a strict route rejects the other fields of an overridden form", async () => {
