@@ -34,7 +34,9 @@ export class Hono<
 export function guardDispatches(app: PlainHono): PlainHono {
   if (guardedApps.has(app)) return app;
   guardedApps.add(app);
-  const { fetch, basePath, route } = app;
+  const { fetch } = app;
+  const basePath = app.basePath.bind(app);
+  const route = app.route.bind(app);
   return Object.assign(app, {
     fetch(this: unknown, request: Request, env?: ServiceEnv["Bindings"], context?: never) {
       const served = env?.served;
@@ -46,8 +48,8 @@ export function guardDispatches(app: PlainHono): PlainHono {
       if (served.depth >= MAX_DEPTH) throw new Error(ENDLESS);
       return served.handle(request, { ...env });
     },
-    basePath: (path: string) => guardDispatches(basePath.call(app, path) as PlainHono),
-    route: (path: string, nested: PlainHono) => route.call(app, path, guardDispatches(nested)),
+    basePath: (path: string) => guardDispatches(basePath(path) as PlainHono),
+    route: (path: string, nested: PlainHono) => route(path, guardDispatches(nested)),
   });
 }
 

@@ -12,6 +12,7 @@ import { sampleState } from "../support/sample-state.ts";
 type Add = (input: string | { name: string; by: number }) => Promise<unknown>;
 
 const { call, read } = callersOf(sampleState);
+const timedOut = new QuorateError({ code: "QUORATE_PROPOSAL_TIMEOUT", message: "late" });
 const ignore = () => "failed";
 
 /** `post` runs a handler with the same key every time, and `counts` returns `a` and `b`. */
@@ -40,9 +41,8 @@ function setUp(allow?: (name: string) => boolean | Promise<boolean>) {
   };
   const counts = async () => (await service.request("GET", "/counts")).json;
   /** Makes a call while the node can't take it. */
-  const failing = (making: () => Promise<unknown>) => {
-    const code = "QUORATE_PROPOSAL_TIMEOUT";
-    service.failure = new QuorateError({ code, message: "late", hint: "", outcome: "unknown" });
+  const failing = (making: () => Promise<unknown>, failure = timedOut) => {
+    service.failure = failure;
     return making()
       .catch(ignore)
       .finally(() => (service.failure = undefined));
@@ -146,4 +146,15 @@ test("a call keeps its input if the handler changes it while the call is waiting
     return Promise.all(calls);
   });
   expect(await counts()).toEqual({ a: 1, b: 1 });
+});
+
+test.each([
+  ["QUORATE_TOO_LARGE", { b: 1 }],
+  ["QUORATE_BUSY", {}],
+  ["QUORATE_ABORTED", {}],
+] as const)("if a call has no effect because of %s, the next one leaves %j", async (code, left) => {
+  const { post, counts, failing } = setUp();
+  const failure = new QuorateError({ code, message: "no", outcome: "none" });
+  await post((add) => failing(() => add("a"), failure).then(() => add("b")));
+  expect(await counts()).toEqual(left);
 });
