@@ -15,7 +15,7 @@ const highestPort = 31_999;
  * we claim it by holding the UDP port with the same number. These are our claims, oldest first.
  */
 const claims: Socket[] = [];
-const maxClaims = 500;
+const maxClaims = 2000;
 
 /**
  * Returns `count` distinct free ports on 127.0.0.1. Each port is tested by listening on it, and
