@@ -16,6 +16,8 @@ const ENDLESS =
   "directly, do so without `c.env`";
 
 const guardedApps = new WeakSet<PlainHono>();
+/** Maps a copy of an app to its original. */
+const originals = new WeakMap<Routes, PlainHono>();
 
 /** Hono's app, except that dispatching a request on it again can't skip the service's checks. */
 export class Hono<
@@ -43,7 +45,7 @@ export function guardDispatches(app: PlainHono): PlainHono {
       // `mount` calls `fetch` as a plain function, and a mounted app has already been checked.
       const needsChecks =
         served !== undefined &&
-        (served.app === app || (this === app && repeatsOnPart(served, app, request)));
+        (isServed(served, app) || (this === app && repeatsOnPart(served, app, request)));
       if (!needsChecks) return fetch(request, env, context);
       if (served.depth >= MAX_DEPTH) throw new Error(ENDLESS);
       return served.handle(request, { ...env });
@@ -51,6 +53,16 @@ export function guardDispatches(app: PlainHono): PlainHono {
     basePath: (path: string) => guardDispatches(basePath(path) as PlainHono),
     route: (path: string, nested: PlainHono) => route(path, guardDispatches(nested)),
   });
+}
+
+/** Guards `original` as if it were being served whenever `copy` is, and returns the copy. */
+export function guardOriginal(original: PlainHono, copy: Hono): Hono {
+  originals.set(copy, guardDispatches(original));
+  return copy;
+}
+
+function isServed(served: Served, app: PlainHono): boolean {
+  return served.app === app || originals.get(served.app) === app;
 }
 
 /**

@@ -4,7 +4,7 @@
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { Context, MiddlewareHandler } from "hono";
 import { scopeOf } from "./context.ts";
-import { guardDispatches, Hono } from "./redispatch.ts";
+import { guardOriginal, Hono } from "./redispatch.ts";
 import { hasBody, mayHaveBody } from "./requests/body.ts";
 import { describeInputs, findPlace } from "./requests/input-places.ts";
 import { requestError } from "./responses/problem.ts";
@@ -36,8 +36,7 @@ export function strictRoutes(routes: Routes): Hono {
     const first = entries.find(({ handler }) => declarationOf(handler).role === undefined);
     if (hasOperation && first !== undefined) first.handler = withChecks(first.handler, declared);
   }
-  guardDispatches(routes as Hono);
-  return new Hono().route("/", copy);
+  return guardOriginal(routes as Hono, new Hono().route("/", copy));
 }
 
 /**

@@ -178,3 +178,17 @@ test("an app that two nodes serve uses each one's checks, and still works by its
   expect(await postToClosedNode({ _method: "DELETE" })).toMatchObject({ status: 401 });
   expect(await routes.request("/posts", { method: "DELETE" })).toHaveProperty("status", 200);
 });
+
+test.each([
+  ["the served app", (routes: Hono) => routes],
+  ["the original of a strict copy", strictRoutes],
+])("a request for another path of %s gets the checks too", async (_name, served) => {
+  const routes = new Hono().get("/drafts", (c) => c.text("private"));
+  routes.post(
+    "/posts",
+    publicRoute((c) => routes.request("/drafts", {}, c.env as object)),
+  );
+  const post = await start({ routes: served(routes), authorize });
+
+  expect(await post({})).toMatchObject({ status: 401 });
+});
