@@ -1,6 +1,6 @@
 // Helpers for writing an application's Hono routes, along with the types of the built-in responses.
 
-export { Hono } from "./redispatch.ts";
+export { Hono } from "hono";
 
 export {
   respond,

@@ -2,9 +2,9 @@
 // for example, `PUT …?ifAbsent=true` would overwrite the value it was meant to protect.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import type { Context, MiddlewareHandler } from "hono";
+import { type Context, Hono, type MiddlewareHandler } from "hono";
 import { scopeOf } from "./context.ts";
-import { guardOriginal, Hono } from "./redispatch.ts";
+import { noteOriginal } from "./redispatch.ts";
 import { hasBody, mayHaveBody } from "./requests/body.ts";
 import { describeInputs, findPlace } from "./requests/input-places.ts";
 import { requestError } from "./responses/problem.ts";
@@ -36,7 +36,9 @@ export function strictRoutes(routes: Routes): Hono {
     const first = entries.find(({ handler }) => declarationOf(handler).role === undefined);
     if (hasOperation && first !== undefined) first.handler = withChecks(first.handler, declared);
   }
-  return guardOriginal(routes as Hono, new Hono().route("/", copy));
+  const strict = new Hono().route("/", copy);
+  noteOriginal(strict, routes as Hono);
+  return strict;
 }
 
 /**

@@ -25,6 +25,11 @@ const authorize = {
 const overrideOf = (app: Hono) => methodOverride({ app });
 const removal = operation({ summary: "Remove the posts", kind: "write", responses: { 200: null } });
 
+const addId: MiddlewareHandler = (c, next) => {
+  c.req.raw = new Request(`${c.req.url}/1`, c.req.raw.clone());
+  return next();
+};
+
 function rethrow(error: Error): never {
   throw error;
 }
@@ -78,6 +83,8 @@ const layouts: Record<string, (fill: (app: Hono, path?: string) => Hono) => Hono
   "a strict copy of Hono's app": (fill) => strictRoutes(fill(new PlainHono())),
   "our app inside Hono's": (fill) => new PlainHono().route("/", fill(new Hono())),
   "an app that's nested at a prefix": (fill) => new Hono().route("/posts", fill(new Hono(), "/")),
+  "Hono's app inside another": (fill) =>
+    new PlainHono().route("/posts", fill(new PlainHono(), "/")),
   "Hono's app inside ours": (fill) => new Hono().route("/", fill(new PlainHono())),
 };
 
@@ -129,10 +136,49 @@ test("a handler can make requests to an unrelated app, or pass its own to a nest
   expect(await post({})).toEqual({ status: 200, body: '["GET","PUT","nested"]' });
 });
 
+test("a handler runs once if it repeats its request on a nested app", async () => {
+  const nested = new Hono().post("/posts", (c) => c.text("nested"));
+  const write = vi.fn<() => void>();
+  const routes = new Hono().route("/v2", nested).post("/posts", (c) => {
+    write();
+    return nested.request("/posts", { method: "POST" }, c.env);
+  });
+  const post = await start({ routes });
+
+  expect(await post({})).toEqual({ status: 200, body: "nested" });
+  expect(write).toHaveBeenCalledOnce();
+});
+
+test("an app isn't treated as nested just because it shares middleware", async () => {
+  const shared: MiddlewareHandler = (_c, next) => next();
+  const other = new Hono().use(shared).post("/posts", (c) => c.text("other"));
+  const routes = new Hono().use(shared);
+  routes.use(async (c, _next) => other.request("/posts", { method: "POST" }, c.env));
+  const post = await start({ routes });
+
+  expect(await post({})).toEqual({ status: 200, body: "other" });
+});
+
+test.each<[string, (app: Hono) => MiddlewareHandler[]]>([
+  ["is wrapped in other middleware", (app) => [except("/api/*", overrideOf(app))]],
+  ["follows a rewrite of the path", (app) => [addId, overrideOf(app)]],
+])("a nested `methodOverride` that %s gets the checks", async (_name, middlewareOf) => {
+  const posts = new Hono();
+  const remove = vi.fn<() => Response>(() => new Response("private"));
+  const page = publicRoute(() => new Response("public"));
+  posts.use(...middlewareOf(posts)).post("/posts", page);
+  posts.delete("/posts/:id?", remove);
+  const post = await start({ routes: new Hono().route("/", posts), authorize });
+
+  expect(await post({ _method: "DELETE" })).toMatchObject({ status: 401 });
+  expect(remove).not.toHaveBeenCalled();
+  expect(await post({ _method: "DELETE" }, session)).toEqual({ status: 200, body: "private" });
+});
+
 test("a request that keeps coming back fails, instead of blocking the node", async () => {
   const nested = new Hono().post("/posts", (c) => c.text("nested"));
   const routes = new Hono().route("/v2", nested);
-  routes.post("/posts", (c) => nested.request("/posts", { method: "POST" }, c.env));
+  routes.use(async (c, _next) => nested.request("/posts", { method: "POST" }, c.env));
   const onDefect = vi.fn<(error: unknown) => void>();
   const post = await start({ routes, onDefect });
 
