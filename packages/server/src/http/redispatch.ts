@@ -2,7 +2,7 @@
 // on one of the application's apps. Those have none of our checks, so the request could reach any
 // of their routes. We therefore send these requests through the service again.
 
-import type { Context } from "hono";
+import type { Context, ExecutionContext } from "hono";
 import type { HonoBase } from "hono/hono-base";
 import { matchedRoutes } from "hono/route";
 import { findTargetHandler, isMiddleware } from "hono/utils/handler";
@@ -13,12 +13,39 @@ import type { Served, ServiceEnv } from "./context.ts";
 const MAX_DEPTH = 8;
 const ENDLESS =
   "a request keeps being dispatched again on one of the service's own apps; to call the app " +
-  "directly, do so without `c.env`";
+  "directly, do so without `c.env` or `c.executionCtx`";
 
 /** Several nodes in one process may share an app. */
 const guardedApps = new WeakSet<HonoBase>();
 /** Maps a copy of an app to its original. */
 const originals = new WeakMap<object, HonoBase>();
+
+/**
+ * A request's `c.executionCtx`. `methodOverride` passes this on as well as `c.env`, so it still
+ * identifies the request if middleware has replaced `c.env`.
+ */
+export class Execution implements ExecutionContext {
+  readonly props = {};
+  readonly #bindings: ServiceEnv["Bindings"];
+  readonly #onDefect: (error: unknown) => void;
+
+  constructor(bindings: ServiceEnv["Bindings"], onDefect: (error: unknown) => void) {
+    this.#bindings = bindings;
+    this.#onDefect = onDefect;
+  }
+
+  static bindingsOf(execution: unknown): ServiceEnv["Bindings"] | undefined {
+    return execution instanceof Execution ? execution.#bindings : undefined;
+  }
+
+  /** Node.js keeps running the work after the response anyway, so we only report its failure. */
+  waitUntil(work: Promise<unknown>): void {
+    Promise.resolve(work).catch(this.#onDefect);
+  }
+
+  /** Does nothing, because there's no origin server to pass the request to. */
+  passThroughOnException(): void {}
+}
 
 /** Makes sure that a request can't skip the checks on an app or its parts, and returns them all. */
 export function guardParts(app: HonoBase): ReadonlySet<HonoBase> {
@@ -35,11 +62,12 @@ export function noteOriginal(copy: HonoBase, original: HonoBase): void {
 function guard(app: HonoBase): void {
   guardedApps.add(app);
   const { fetch } = app;
-  app.fetch = (request, env, ...rest) => {
-    const bindings = env as ServiceEnv["Bindings"] | undefined;
+  app.fetch = (request, env, execution) => {
+    const given = env as ServiceEnv["Bindings"] | undefined;
+    const bindings = given?.served === undefined ? Execution.bindingsOf(execution) : given;
     const served = bindings?.served;
     if (served === undefined || !needsChecks(served, app, request)) {
-      return fetch(request, env, ...rest);
+      return fetch(request, env, execution);
     }
     if (served.depth >= MAX_DEPTH) throw new Error(ENDLESS);
     return served.handle(request, { ...bindings });

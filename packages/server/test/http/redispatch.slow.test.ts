@@ -1,7 +1,7 @@
 // A request that middleware sends back to the application's app gets the same checks as a new one.
 
 import { Hono as PlainHono, type MiddlewareHandler } from "hono";
-import { except } from "hono/combine";
+import { every, except } from "hono/combine";
 import { methodOverride } from "hono/method-override";
 import { mount } from "hono/mount";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -30,6 +30,17 @@ const addId: MiddlewareHandler = (c, next) => {
   return next();
 };
 
+class Settings {
+  get region() {
+    return "eu";
+  }
+}
+
+const replaceEnv: MiddlewareHandler = (c, next) => {
+  c.env = Object.freeze(new Settings());
+  return next();
+};
+
 function rethrow(error: Error): never {
   throw error;
 }
@@ -44,13 +55,26 @@ async function start(options: ServeOptions) {
   };
 }
 
-const use = (routes: Hono, middleware: MiddlewareHandler) => void routes.use(middleware);
+const use = (routes: Hono, ...middleware: MiddlewareHandler[]) => void routes.use(...middleware);
 
 test.each<[string, (routes: Hono) => ServeOptions | undefined]>([
   ["as it is", (routes) => use(routes, overrideOf(routes))],
   ["in other middleware", (routes) => use(routes, except("/api/*", overrideOf(routes)))],
   ["in `publicRoute`", (routes) => use(routes, publicRoute(overrideOf(routes)))],
   ["before authentication", (routes) => ({ beforeAuthentication: [overrideOf(routes)] })],
+  ["after `c.env` is replaced", (routes) => use(routes, replaceEnv, overrideOf(routes))],
+  [
+    "after `c.env` is replaced before authentication",
+    (routes) => ({ beforeAuthentication: [replaceEnv], routes: routes.use(overrideOf(routes)) }),
+  ],
+  [
+    "combined with a replacement of `c.env`",
+    (routes) => use(routes, every(replaceEnv, overrideOf(routes))),
+  ],
+  [
+    "before authentication, after `c.env` is replaced",
+    (routes) => ({ beforeAuthentication: [replaceEnv, overrideOf(routes)] }),
+  ],
 ])("`methodOverride` %s only lets users reach a private route", async (_name, addOverride) => {
   const routes = new Hono();
   const options = addOverride(routes);
@@ -195,9 +219,12 @@ test("a strict route rejects the other fields of an overridden form", async () =
   expect(await post({ _method: "DELETE" })).toEqual({ status: 200, body: "removed" });
 });
 
-test("an overridden request needs the role for its new method, and keeps its caller", async () => {
+test.each([
+  ["and keeps its caller", []],
+  ["even if `c.env` is replaced", [replaceEnv]],
+])("an overridden request needs the role for its new method, %s", async (_name, first) => {
   const routes = new Hono<ServiceEnv>();
-  routes.use(methodOverride({ app: routes }));
+  routes.use(...first, methodOverride({ app: routes }));
   routes.post("/posts", requireRole("read"), (c) => c.text("found"));
   routes.delete("/posts", (c) => c.text(c.var.caller.name));
   const tokens = [
@@ -210,6 +237,36 @@ test("an overridden request needs the role for its new method, and keeps its cal
     post({ _method: "DELETE" }, { authorization: `Bearer ${token}` });
   expect(await remove("r")).toMatchObject({ status: 403 });
   expect(await remove("w")).toEqual({ status: 200, body: "writer" });
+});
+
+test("replacing `c.env` hides neither the client's address nor the new values", async () => {
+  const routes = new Hono<{ Bindings: { region: string } }>();
+  routes.post("/posts", (c) => c.text(c.env.region));
+  const identify = vi.fn<(caller: CallerDetails) => { id: string }>(() => ({ id: "ann" }));
+  const beforeAuthentication = [replaceEnv];
+  const post = await start({ routes, beforeAuthentication, authorize: { ...authorize, identify } });
+
+  expect(await post({})).toEqual({ status: 200, body: "eu" });
+  expect(identify.mock.calls[0]?.[0].address).toContain("127.0.0.1");
+});
+
+test("built-in responses don't depend on `c.env`", async () => {
+  const post = await start({ beforeAuthentication: [replaceEnv] });
+
+  expect(await post({})).toMatchObject({ status: 404 });
+});
+
+test("a failure of the work that's passed to `waitUntil` is reported", async () => {
+  const failure = new Error("the mail wasn't sent");
+  const routes = new Hono().post("/posts", (c) => {
+    c.executionCtx.waitUntil(Promise.reject(failure));
+    return c.text("posted");
+  });
+  const onDefect = vi.fn<(error: unknown) => void>();
+  const post = await start({ routes, onDefect });
+
+  expect(await post({})).toEqual({ status: 200, body: "posted" });
+  expect(onDefect).toHaveBeenCalledExactlyOnceWith(failure);
 });
 
 test("an app that two nodes serve uses each one's checks, and still works by itself", async () => {

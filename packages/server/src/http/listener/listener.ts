@@ -1,7 +1,7 @@
 // A node's HTTP server. It sets socket timeouts and limits, responds to errors that happen before
 // routing, and handles graceful shutdown.
 
-import { createServer, type Server } from "node:http";
+import { createServer, type IncomingMessage, type Server } from "node:http";
 import { createServer as createHttpsServer } from "node:https";
 import type { Socket } from "node:net";
 
@@ -17,6 +17,10 @@ import { Connections } from "./connections.ts";
 import { earlyProblem, sendProblem } from "../responses/early-problems.ts";
 import { defaultHttpLimits, type HttpLimits } from "./limits.ts";
 import { stopGracefully } from "./graceful-stop.ts";
+import { withKnownBody } from "./request-body.ts";
+
+const CREDENTIALS =
+  "The URL can't contain a user name or password. Send a token in the Authorization header.";
 
 /** Serves a request, like a Hono app's `fetch`. Must not reject. */
 export type HttpHandler = (
@@ -117,6 +121,13 @@ export async function listenHttp(options: ListenOptions): Promise<HttpListener> 
   };
 }
 
+/** `Request` rejects these URLs. Only a request that's meant for a proxy starts with a scheme. */
+function hasCredentials({ url = "/" }: IncomingMessage): boolean {
+  if (url.startsWith("/")) return false;
+  const { username, password } = new URL(url);
+  return username !== "" || password !== "";
+}
+
 function requestListener(
   { handler, onDefect }: ListenOptions,
   tls: Pick<PortTls<never>, "remoteOf"> | undefined,
@@ -125,13 +136,15 @@ function requestListener(
   // is an instance of the override, and the adapter would try to send it. A clone is always a
   // native `Response`.
   const alreadySent = RESPONSE_ALREADY_SENT.clone();
-  const handle: Parameters<typeof getRequestListener>[0] = async (request, bindings) => {
+  const handle: Parameters<typeof getRequestListener>[0] = async (received, bindings) => {
     // The bindings type also covers HTTP/2, which this server doesn't use.
     const { incoming, outgoing } = bindings as HttpBindings;
     const { headers, httpVersion, socket } = incoming;
     if (headers.host === undefined && httpVersion !== "1.0") {
       return earlyProblem("QUORATE_REQUEST_INVALID", "The request is missing the Host header.");
     }
+    if (hasCredentials(incoming)) return earlyProblem("QUORATE_REQUEST_INVALID", CREDENTIALS);
+    const request = withKnownBody(received, headers);
     const remote = tls?.remoteOf(socket) ?? { address: addressOf(socket) };
     const env: ServiceEnv["Bindings"] = { incoming, outgoing, remote, request };
     const response = await handler(request, env);

@@ -6,7 +6,7 @@ import type { Context } from "hono";
 import * as v from "valibot";
 import { findInexactNumber } from "../../json/exact-numbers.ts";
 import { isDeeperThan, type JsonValue, maxNesting, whyUnstorable } from "../../json/json-value.ts";
-import { findScope, rejectIfClientLeft, scopeOf, type ServiceEnv } from "../context.ts";
+import { bindingsOf, findScope, rejectIfClientLeft, scopeOf } from "../context.ts";
 import { requestError } from "../responses/problem.ts";
 
 type NumberOptions = { readonly allowsInfinity?: boolean };
@@ -103,12 +103,12 @@ export async function readBody(
 }
 
 /** Returns false if the request definitely has no body. This is much cheaper than `hasBody`. */
-export function mayHaveBody(c: Context<ServiceEnv>): boolean {
+export function mayHaveBody(c: Context): boolean {
   if (c.req.header("transfer-encoding") !== undefined) return true;
   const length = c.req.header("content-length");
   if (length !== undefined) return Number(length) > 0;
   // A request that didn't come straight from the listener can have a body without either header.
-  return c.env?.request !== c.req.raw && c.req.raw.body !== null;
+  return bindingsOf(c).request !== c.req.raw && c.req.raw.body !== null;
 }
 
 /**
@@ -187,8 +187,8 @@ function keepForHono(c: Context, text: string): void {
  * If the whole body has already arrived, reads it straight from the Node.js buffer to avoid a
  * stream and a copy.
  */
-function takeArrivedBody(c: Context<ServiceEnv>, length: number): Uint8Array | undefined {
-  const { incoming, request } = c.env ?? {};
+function takeArrivedBody(c: Context, length: number): Uint8Array | undefined {
+  const { incoming, request } = bindingsOf(c);
   if (request !== c.req.raw || incoming?.complete !== true) return undefined;
   if (request.bodyUsed || incoming.readableLength !== length) return undefined;
   // `Request` never has a body for GET or HEAD. Match that, so the result doesn't depend on when

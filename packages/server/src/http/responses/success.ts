@@ -3,7 +3,7 @@
 import type { Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { clusterHeaderOf } from "../../node/expected-cluster.ts";
-import type { ResponseDetails, ServiceEnv } from "../context.ts";
+import { bindingsOf, type ResponseDetails } from "../context.ts";
 import { jsonLine } from "./format.ts";
 
 type HeaderValues = Readonly<Record<string, string>>;
@@ -71,8 +71,7 @@ export function sendJson(
 ): Response {
   const text = jsonLine(body);
   const response = c.body(text, status, headers);
-  const env: ServiceEnv["Bindings"] = c.env;
-  env.latestText = { response, text };
+  bindingsOf(c).latestText = { response, text };
   return response;
 }
 

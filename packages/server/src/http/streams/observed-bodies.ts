@@ -1,7 +1,7 @@
 // Wraps request and response bodies in order to count their bytes or end them early.
 
 import type { Context } from "hono";
-import type { ServiceEnv } from "../context.ts";
+import { bindingsOf } from "../context.ts";
 
 type Observer = {
   readonly onBytes?: (bytes: Uint8Array) => void;
@@ -16,10 +16,17 @@ const methodsWithoutBody = ["GET", "HEAD", "TRACE"];
 /** Calls `onBytes` for each chunk of the request body as a downstream handler reads it. */
 export function observeRequestBody(c: Context, onBytes: (bytes: Uint8Array) => void): void {
   const request = c.req.raw;
+  if (mayCarryBody(request) && !request.bodyUsed) c.req.raw = observedRequest(request, { onBytes });
+}
+
+export function mayCarryBody({ method }: Request): boolean {
+  return !methodsWithoutBody.includes(method);
+}
+
+export function observedRequest(request: Request, observer: Observer): Request {
   const { url, method, headers, signal } = request;
-  if (methodsWithoutBody.includes(method) || request.bodyUsed) return;
-  const body = observedBody(request, { onBytes });
-  c.req.raw = new Request(url, { method, headers, signal, body, duplex: "half" });
+  const body = observedBody(request, observer);
+  return new Request(url, { method, headers, signal, body, duplex: "half" });
 }
 
 export function observedResponse(response: Response, observer: Observer): Response {
@@ -57,8 +64,8 @@ export function endingWithRequest(
  * Calls `onEnd` once the response has been sent or the client has disconnected. This only works for
  * requests that arrive through the node's own listener.
  */
-export function onRequestEnd(c: Context<ServiceEnv>, onEnd: () => void): void {
-  const outgoing = c.env?.outgoing;
+export function onRequestEnd(c: Context, onEnd: () => void): void {
+  const { outgoing } = bindingsOf(c);
   if (outgoing?.destroyed === true) onEnd();
   else outgoing?.once("close", onEnd);
 }
