@@ -17,7 +17,7 @@ test.each([
 ] as const)("a %s counts as ahead: %s", (outcome, isAhead) => {
   const other = { label: "etcd", value: 100, isOtherSystem: true };
   const figure = { title: "Latency", unit: "ms", isRate: false, value: 100, other, outcome };
-  expect(compare(figure)).toMatchObject({ isAhead });
+  expect(compare(figure)).toMatchObject({ isAhead, isTie: outcome === "tie" });
 });
 
 test("the shown benchmarks include some that Quorate loses", () => {

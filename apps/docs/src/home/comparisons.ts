@@ -41,6 +41,7 @@ export interface Comparison {
   /** True if higher values are better. */
   readonly isRate: boolean;
   readonly isAhead: boolean;
+  readonly isTie: boolean;
 }
 
 /** Returns every published comparison with another system, except those with simulated delays. */
@@ -70,5 +71,6 @@ export function compare(figure: v.InferOutput<typeof figureSchema>): Comparison 
   const { title, unit, isRate, value, other, outcome } = figure;
   if (!other?.isOtherSystem) return undefined;
   const isAhead = outcome === "win";
-  return { title, unit, bars: [{ label: "Quorate", value }, other], isRate, isAhead };
+  const isTie = outcome === "tie";
+  return { title, unit, bars: [{ label: "Quorate", value }, other], isRate, isAhead, isTie };
 }
