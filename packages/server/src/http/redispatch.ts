@@ -2,7 +2,7 @@
 // on one of the application's apps. Those have none of our checks, so the request could reach any
 // of their routes. We therefore send these requests through the service again.
 
-import type { Context, ExecutionContext } from "hono";
+import type { Context } from "hono";
 import type { HonoBase } from "hono/hono-base";
 import { matchedRoutes } from "hono/route";
 import { findTargetHandler, isMiddleware } from "hono/utils/handler";
@@ -20,33 +20,6 @@ const guardedApps = new WeakSet<HonoBase>();
 /** Maps a copy of an app to its original. */
 const originals = new WeakMap<object, HonoBase>();
 
-/**
- * A request's `c.executionCtx`. `methodOverride` passes this on as well as `c.env`, so it still
- * identifies the request if middleware has replaced `c.env`.
- */
-export class Execution implements ExecutionContext {
-  readonly props = {};
-  readonly #bindings: ServiceEnv["Bindings"];
-  readonly #onDefect: (error: unknown) => void;
-
-  constructor(bindings: ServiceEnv["Bindings"], onDefect: (error: unknown) => void) {
-    this.#bindings = bindings;
-    this.#onDefect = onDefect;
-  }
-
-  static bindingsOf(execution: unknown): ServiceEnv["Bindings"] | undefined {
-    return execution instanceof Execution ? execution.#bindings : undefined;
-  }
-
-  /** Node.js keeps running the work after the response anyway, so we only report its failure. */
-  waitUntil(work: Promise<unknown>): void {
-    Promise.resolve(work).catch(this.#onDefect);
-  }
-
-  /** Does nothing, because there's no origin server to pass the request to. */
-  passThroughOnException(): void {}
-}
-
 /** Makes sure that a request can't skip the checks on an app or its parts, and returns them all. */
 export function guardParts(app: HonoBase): ReadonlySet<HonoBase> {
   const parts = partsOf(app);
@@ -63,8 +36,7 @@ function guard(app: HonoBase): void {
   guardedApps.add(app);
   const { fetch } = app;
   app.fetch = (request, env, execution) => {
-    const given = env as ServiceEnv["Bindings"] | undefined;
-    const bindings = given?.served === undefined ? Execution.bindingsOf(execution) : given;
+    const bindings = [env, execution].find(isBindings);
     const served = bindings?.served;
     if (served === undefined || !needsChecks(served, app, request)) {
       return fetch(request, env, execution);
@@ -72,6 +44,10 @@ function guard(app: HonoBase): void {
     if (served.depth >= MAX_DEPTH) throw new Error(ENDLESS);
     return served.handle(request, { ...bindings });
   };
+}
+
+function isBindings(value: unknown): value is ServiceEnv["Bindings"] {
+  return (value as ServiceEnv["Bindings"] | undefined)?.served !== undefined;
 }
 
 function needsChecks(served: Served, app: HonoBase, request: Request): boolean {

@@ -256,19 +256,6 @@ test("built-in responses don't depend on `c.env`", async () => {
   expect(await post({})).toMatchObject({ status: 404 });
 });
 
-test("a failure of the work that's passed to `waitUntil` is reported", async () => {
-  const failure = new Error("the mail wasn't sent");
-  const routes = new Hono().post("/posts", (c) => {
-    c.executionCtx.waitUntil(Promise.reject(failure));
-    return c.text("posted");
-  });
-  const onDefect = vi.fn<(error: unknown) => void>();
-  const post = await start({ routes, onDefect });
-
-  expect(await post({})).toEqual({ status: 200, body: "posted" });
-  expect(onDefect).toHaveBeenCalledExactlyOnceWith(failure);
-});
-
 test("an app that two nodes serve uses each one's checks, and still works by itself", async () => {
   const routes = new Hono();
   const page = publicRoute(() => new Response("public"));

@@ -144,7 +144,7 @@ function requestListener(
       return earlyProblem("QUORATE_REQUEST_INVALID", "The request is missing the Host header.");
     }
     if (hasCredentials(incoming)) return earlyProblem("QUORATE_REQUEST_INVALID", CREDENTIALS);
-    const request = withKnownBody(received, headers);
+    const request = withKnownBody(received, incoming);
     const remote = tls?.remoteOf(socket) ?? { address: addressOf(socket) };
     const env: ServiceEnv["Bindings"] = { incoming, outgoing, remote, request };
     const response = await handler(request, env);
