@@ -44,8 +44,9 @@ test("a chunked body that was discarded with the response doesn't look empty", a
   });
   const send = await start({ routes });
 
-  const reading = expect(late.promise).rejects.toThrow("no longer available");
-  await Promise.all([send(chunked, "short"), reading]);
+  const [response, reading] = await Promise.allSettled([send(chunked, "short"), late.promise]);
+  expect(response).toMatchObject({ value: { status: 202 } });
+  expect(reading).toMatchObject({ reason: { message: expect.stringContaining("no longer") } });
 });
 
 test("a URL that contains a password is the client's mistake", async () => {
