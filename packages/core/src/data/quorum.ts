@@ -27,7 +27,8 @@ export function reachedByMajority(
 /** Assumes that values are never negative, which holds for indexes, rounds and timestamps. */
 function reachedBy(voters: readonly NodeId[], valueOf: (voter: NodeId) => number): number {
   // This is a hot path, and with so few voters it's faster to count than to sort.
-  const values = voters.map(valueOf);
+  const values: number[] = [];
+  for (const voter of voters) values.push(valueOf(voter));
   let largest = 0;
   for (const value of values) {
     let count = 0;
