@@ -5,7 +5,7 @@ import { request as httpRequest, type RequestOptions } from "node:http";
 import { text } from "node:stream/consumers";
 import { bodyLimit } from "hono/body-limit";
 import { expect, onTestFinished, test, vi } from "vitest";
-import { Hono, type ServiceEnv } from "../../src/http/index.ts";
+import { Hono } from "../../src/http/index.ts";
 import { serve, type ServeOptions } from "../../src/index.ts";
 import { singleMember } from "../support/single-member.ts";
 
@@ -34,19 +34,6 @@ test.each<[string, ServeOptions]>([
   expect(await send(chunked)).toEqual({ status: 200, body: "got " });
   expect(await send(chunked, "short")).toEqual({ status: 200, body: "got short" });
   expect(await send(chunked, "far too long")).toMatchObject({ status: 413 });
-});
-
-test("a chunked body that was discarded with the response doesn't look empty", async () => {
-  const late = Promise.withResolvers<string>();
-  const routes = new Hono<ServiceEnv>().post("/echo", (c) => {
-    c.env.incoming?.once("close", () => late.resolve(c.req.text()));
-    return c.body(null, 202);
-  });
-  const send = await start({ routes });
-
-  const [response, reading] = await Promise.allSettled([send(chunked, "short"), late.promise]);
-  expect(response).toMatchObject({ value: { status: 202 } });
-  expect(reading).toMatchObject({ reason: { message: expect.stringContaining("no longer") } });
 });
 
 test("a URL that contains a password is the client's mistake", async () => {

@@ -1,7 +1,7 @@
 // A node's HTTP server. It sets socket timeouts and limits, responds to errors that happen before
 // routing, and handles graceful shutdown.
 
-import { createServer, type IncomingMessage, type Server } from "node:http";
+import { createServer, type Server } from "node:http";
 import { createServer as createHttpsServer } from "node:https";
 import type { Socket } from "node:net";
 
@@ -19,6 +19,8 @@ import { defaultHttpLimits, type HttpLimits } from "./limits.ts";
 import { stopGracefully } from "./graceful-stop.ts";
 import { withKnownBody } from "./request-body.ts";
 
+/** The adapter accepts these URLs, but `Request` doesn't. */
+const URL_WITH_USER = /^https?:\/\/[^/]*@/;
 const CREDENTIALS =
   "The URL can't contain a user name or password. Send a token in the Authorization header.";
 
@@ -121,13 +123,6 @@ export async function listenHttp(options: ListenOptions): Promise<HttpListener> 
   };
 }
 
-/** `Request` rejects these URLs. Only a request that's meant for a proxy starts with a scheme. */
-function hasCredentials({ url = "/" }: IncomingMessage): boolean {
-  if (url.startsWith("/")) return false;
-  const { username, password } = new URL(url);
-  return username !== "" || password !== "";
-}
-
 function requestListener(
   { handler, onDefect }: ListenOptions,
   tls: Pick<PortTls<never>, "remoteOf"> | undefined,
@@ -143,8 +138,9 @@ function requestListener(
     if (headers.host === undefined && httpVersion !== "1.0") {
       return earlyProblem("QUORATE_REQUEST_INVALID", "The request is missing the Host header.");
     }
-    if (hasCredentials(incoming)) return earlyProblem("QUORATE_REQUEST_INVALID", CREDENTIALS);
-    const request = withKnownBody(received, incoming);
+    if (URL_WITH_USER.test(received.url))
+      return earlyProblem("QUORATE_REQUEST_INVALID", CREDENTIALS);
+    const request = withKnownBody(received, { incoming, outgoing });
     const remote = tls?.remoteOf(socket) ?? { address: addressOf(socket) };
     const env: ServiceEnv["Bindings"] = { incoming, outgoing, remote, request };
     const response = await handler(request, env);

@@ -1,26 +1,60 @@
-// Prepares requests that don't have a Content-Length. Middleware such as Hono's `bodyLimit` reads
-// their body and then calls `new Request(c.req.raw)`, which throws for the lightweight requests of
-// Hono's Node.js adapter. Other requests stay lightweight, because a native one is slow to create.
+// Makes the lightweight requests of Hono's Node.js adapter tell the truth about their bodies. By
+// themselves, they return an empty stream for a body that doesn't exist, and for one that's gone.
 
-import type { IncomingMessage } from "node:http";
+import type { HttpBindings } from "@hono/node-server";
 import { mayCarryBody, observedRequest } from "../streams/observed-bodies.ts";
 
-/** Returns a native request if the body is chunked, and otherwise `request` itself. */
-export function withKnownBody(request: Request, incoming: IncomingMessage): Request {
-  const { headers } = incoming;
-  if (headers["content-length"] !== undefined || !mayCarryBody(request)) return request;
-  if (headers["transfer-encoding"] !== undefined) {
-    return observedRequest(request, { onStart: () => checkIsUnread(incoming) });
+const UNAVAILABLE =
+  "the request body is no longer available, because it has already been read, the response has " +
+  "been sent or the client has disconnected; read the body once, before responding";
+
+const unavailable = (): TypeError => new TypeError(UNAVAILABLE);
+const rejecting = { value: (): Promise<never> => Promise.reject(unavailable()) };
+const unavailableBody: PropertyDescriptorMap = {
+  arrayBuffer: rejecting,
+  blob: rejecting,
+  bytes: rejecting,
+  formData: rejecting,
+  json: rejecting,
+  text: rejecting,
+  body: { get: () => new ReadableStream({ start: (stream) => stream.error(unavailable()) }) },
+  bodyUsed: { value: true },
+  clone: {
+    value(): never {
+      throw unavailable();
+    },
+  },
+};
+let prototypeWithoutBody: object | undefined;
+
+/** Returns the request to pass to the app. Its body can either be read in full, or fails. */
+export function withKnownBody(request: Request, { incoming, outgoing }: HttpBindings): Request {
+  if (!mayCarryBody(request)) return request;
+  const isChunked = incoming.headers["transfer-encoding"] !== undefined;
+  const length = incoming.headers["content-length"];
+  if (length === "0") return request;
+  if (length === undefined && !isChunked) {
+    return Object.defineProperty(request, "body", { value: null });
   }
-  // Without either header there's no body, although the adapter would return an empty stream.
-  return Object.defineProperty(request, "body", { value: null });
+
+  const withdrawIfUnread = (): void => {
+    if (incoming.readableFlowing === null) withdrawBody(request);
+  };
+  // Node.js discards an unread body in its own `finish` listener.
+  outgoing.prependListener("finish", withdrawIfUnread);
+  outgoing.on("close", () => incoming.complete || withdrawIfUnread());
+
+  // Hono's `bodyLimit` copies a chunked request with `new Request`, which only accepts a native
+  // one. Other requests stay lightweight, because a native one is slow to create.
+  return isChunked ? observedRequest(request, {}) : request;
 }
 
-/** The adapter would return an empty stream for a body that's gone, or one that never ends. */
-function checkIsUnread({ readableDidRead, destroyed, complete }: IncomingMessage): void {
-  if (!readableDidRead && (complete || !destroyed)) return;
-  throw new TypeError(
-    "the request body is no longer available, because the response has been sent or the client " +
-      "has disconnected; read the body before responding",
-  );
+/** Makes any later attempt to read the body of a lightweight request fail. */
+export function withdrawBody(request: Request): void {
+  // This happens for most writes, and is several times faster than defining each property.
+  const prototype: object = (prototypeWithoutBody ??= Object.create(
+    Object.getPrototypeOf(request),
+    unavailableBody,
+  ));
+  Object.setPrototypeOf(request, prototype);
 }

@@ -7,6 +7,7 @@ import * as v from "valibot";
 import { findInexactNumber } from "../../json/exact-numbers.ts";
 import { isDeeperThan, type JsonValue, maxNesting, whyUnstorable } from "../../json/json-value.ts";
 import { bindingsOf, findScope, rejectIfClientLeft, scopeOf } from "../context.ts";
+import { withdrawBody } from "../listener/request-body.ts";
 import { requestError } from "../responses/problem.ts";
 
 type NumberOptions = { readonly allowsInfinity?: boolean };
@@ -194,7 +195,9 @@ function takeArrivedBody(c: Context, length: number): Uint8Array | undefined {
   // `Request` never has a body for GET or HEAD. Match that, so the result doesn't depend on when
   // the bytes arrive.
   if (request.method === "GET" || request.method === "HEAD") return undefined;
-  return length === 0 ? new Uint8Array(0) : incoming.read(length);
+  if (length === 0) return new Uint8Array(0);
+  withdrawBody(request);
+  return incoming.read(length);
 }
 
 /** Returns undefined as soon as the body exceeds `maxBytes`, without reading the rest. */

@@ -4,8 +4,6 @@ import type { Context } from "hono";
 import { bindingsOf } from "../context.ts";
 
 type Observer = {
-  /** Called before the first read. If it throws, the body fails. */
-  readonly onStart?: () => void;
   readonly onBytes?: (bytes: Uint8Array) => void;
   /** Called before each chunk is forwarded. Return true to drop the chunk and end the body. */
   readonly mustEnd?: () => boolean;
@@ -75,7 +73,7 @@ export function onRequestEnd(c: Context, onEnd: () => void): void {
 /** Only reads from the original body on demand, so that nothing is buffered for a slow client. */
 function observedBody(
   message: Request | Response,
-  { onStart, onBytes, mustEnd, onEnd }: Observer,
+  { onBytes, mustEnd, onEnd }: Observer,
 ): ReadableStream<Uint8Array> {
   let reader: ReadableStreamDefaultReader<Uint8Array> | undefined;
   const cancel = async (): Promise<void> => {
@@ -83,7 +81,6 @@ function observedBody(
     await (reader ?? message.body)?.cancel();
   };
   const pull = async (controller: ReadableStreamDefaultController<Uint8Array>): Promise<void> => {
-    if (reader === undefined) onStart?.();
     reader ??= message.body?.getReader();
     // If the read fails, `cancel` notifies the observer and then rejects with the same error.
     const chunk = await reader?.read().catch(cancel);

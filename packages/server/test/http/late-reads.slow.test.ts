@@ -1,0 +1,124 @@
+// However and whenever a handler reads a request's body, it gets all of it or an error.
+
+import { once } from "node:events";
+import { connect } from "node:net";
+import type { Context } from "hono";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { Hono, readJson, type ServiceEnv } from "../../src/http/index.ts";
+import { hashToken, serve } from "../../src/index.ts";
+import { singleMember } from "../support/single-member.ts";
+
+const UNAVAILABLE = /no longer available.*before responding/;
+const tokens = [
+  { name: "plain", role: "write", hash: hashToken("plain") },
+  { name: "metered", role: "write", hash: hashToken("metered"), limits: { bytesPerSecond: 1e9 } },
+] as const;
+
+const readers: [string, (c: Context) => Promise<unknown>][] = [
+  ["text", async (c) => c.req.raw.text()],
+  ["bytes", async (c) => Buffer.from(await c.req.raw.bytes()).toString()],
+  ["body", async (c) => new Response(c.req.raw.body).text()],
+  ["clone", async (c) => c.req.raw.clone().text()],
+];
+
+const framings = {
+  sized: (body: string) => `content-length: ${body.length}\r\n\r\n${body}`,
+  chunked: (body: string) =>
+    `transfer-encoding: chunked\r\n\r\n${body.length.toString(16)}\r\n${body}\r\n0\r\n\r\n`,
+};
+
+/** Sends a request in a single write, so that it has all arrived by the time the handler runs. */
+async function send(token: string, framed: string, handler: (c: Context<ServiceEnv>) => unknown) {
+  const routes = new Hono<ServiceEnv>().post("/", async (c) => {
+    await handler(c);
+    return c.body(null, 202);
+  });
+  const service = await serve(await singleMember(), { http: 0, routes, access: { tokens } });
+  const { hostname, port } = new URL(service.url);
+  const socket = connect(Number(port), hostname).resume();
+  onTestFinished(async () => {
+    socket.destroy();
+    await service.close();
+  });
+  const headers = `host: localhost\r\nauthorization: Bearer ${token}\r\ncontent-type: application/json`;
+  socket.write(`POST / HTTP/1.1\r\n${headers}\r\n${framed}`);
+  return socket;
+}
+
+function outcome() {
+  const { promise, resolve } = Promise.withResolvers<PromiseSettledResult<unknown>>();
+  const settle = (reading: Promise<unknown>) =>
+    void Promise.allSettled([reading]).then(([result]) => resolve(result));
+  return { result: promise, settle };
+}
+
+describe.each([
+  ["sized", "plain"],
+  ["sized", "metered"],
+  ["chunked", "plain"],
+  ["chunked", "metered"],
+] as const)("a %s body from a %s client", (framing, token) => {
+  const framed = framings[framing]('"hello"');
+
+  describe.each(readers)("read with `%s`", (_name, read) => {
+    test("is whole if the handler starts to read it and responds straight away", async () => {
+      const { result, settle } = outcome();
+      await send(token, framed, (c) => settle(read(c)));
+
+      expect(await result).toEqual({ status: "fulfilled", value: '"hello"' });
+    });
+
+    test.each(["finish", "close"])("fails after the response's `%s` event", async (event) => {
+      const { result, settle } = outcome();
+      await send(token, framed, (c) => c.env.outgoing?.once(event, () => settle(read(c))));
+
+      expect(await result).toMatchObject({
+        reason: { message: expect.stringMatching(UNAVAILABLE) },
+      });
+    });
+
+    test("fails after the client has abandoned the upload", async () => {
+      const { result, settle } = outcome();
+      const started = Promise.withResolvers<void>();
+      const socket = await send(token, framed.slice(0, -3), async (c) => {
+        started.resolve();
+        await once(c.env.outgoing!, "close");
+        settle(read(c));
+      });
+      await started.promise;
+      socket.destroy();
+
+      expect(await result).toMatchObject({
+        reason: { message: expect.stringMatching(UNAVAILABLE) },
+      });
+    });
+
+    test("fails after `readJson` has consumed it", async () => {
+      const { result, settle } = outcome();
+      await send(token, framed, async (c) => {
+        await readJson(c);
+        settle(read(c));
+      });
+
+      expect(await result).toMatchObject({ reason: expect.any(TypeError) });
+    });
+  });
+});
+
+test("a handler that has begun to read a body can finish after it has responded", async () => {
+  const pieces = 8000;
+  const framed = `transfer-encoding: chunked\r\n\r\n${"a\r\n0123456789\r\n".repeat(pieces)}0\r\n\r\n`;
+  const { result, settle } = outcome();
+  await send("plain", framed, async (c) => {
+    const reader = c.req.raw.body!.getReader();
+    const first = await reader.read();
+    reader.releaseLock();
+    const readRest = async () => {
+      await once(c.env.outgoing!, "close");
+      return Buffer.concat([first.value, ...(await Array.fromAsync(c.req.raw.body!))]).length;
+    };
+    settle(readRest());
+  });
+
+  expect(await result).toEqual({ status: "fulfilled", value: pieces * 10 });
+});
