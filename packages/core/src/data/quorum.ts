@@ -26,7 +26,8 @@ export function reachedByMajority(
 
 /** Assumes that values are never negative, which holds for indexes, rounds and timestamps. */
 function reachedBy(voters: readonly NodeId[], valueOf: (voter: NodeId) => number): number {
-  // This is a hot path, and with so few voters it's faster to count than to sort.
+  // This is a hot path, and with so few voters it's faster to count than to sort. A loop is also
+  // measurably faster than `map` here.
   const values: number[] = [];
   for (const voter of voters) values.push(valueOf(voter));
   let largest = 0;
