@@ -65,10 +65,7 @@ test("no property fails in many short runs with busy clients and all kinds of fa
 test("no property fails in long runs", async () => {
   const seeds = byDepth({ normal: 1, deep: 50, deepest: 150 });
   const long = ["--duration-ms", String(5 * MINUTE_MS), "--think-ms", "4000"];
-  // The first seed would be run twice, which the short runs already do to check determinism.
-  const reruns = isDeep ? [] : ["--rerun=0"];
-  const first = `--first=${moveSeed(2_000_000)}`;
-  const totals = await run(first, `--seeds=${seeds}`, ...long, ...reruns);
+  const totals = await run(`--first=${moveSeed(2_000_000)}`, `--seeds=${seeds}`, ...long);
   expect(totals.seeds).toBe(seeds);
   expect(totals.simulatedMs).toBeGreaterThan(seeds * 5 * MINUTE_MS);
 });

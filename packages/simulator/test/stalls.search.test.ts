@@ -37,16 +37,6 @@ const faults: readonly Omit<Stall, "members">[] = [
   { of: "bandwidth", isIntermittent: true, deadlineMs: 30_000 },
 ];
 
-/**
- * Odd and even seeds differ in whether the leader is preferred. Normal runs try both when only the
- * leader stalls, but take turns in the other cases, which deep runs cover in full.
- */
-function seedsFor(fault: (typeof faults)[number], members: Stall["members"]): readonly number[] {
-  if (members === "leader" || byDepth({ normal: false, deep: true })) return seeds;
-  const turn = faults.indexOf(fault) + (members === "follower" ? 1 : 0);
-  return seeds.filter((seed) => (seed + turn) % 2 === 0);
-}
-
 describe.each(faults)("%j", (fault) => {
   test.each<[string, Stall["members"]]>([
     ["a healthy node takes over from the leader", "leader"],
@@ -54,9 +44,7 @@ describe.each(faults)("%j", (fault) => {
     ["a follower doesn't affect the others", "follower"],
     ["leadership settles if every node is affected", "all"],
   ])("%s", async (_title, members) => {
-    for (const seed of seedsFor(fault, members)) {
-      expectLinearizable(await simulateStall({ ...fault, members }, seed));
-    }
+    for (const seed of seeds) expectLinearizable(await simulateStall({ ...fault, members }, seed));
   });
 });
 
