@@ -9,6 +9,9 @@ import { findTargetHandler, isMiddleware } from "hono/utils/handler";
 import { getPath } from "hono/utils/url";
 import { partsOf } from "./app-parts.ts";
 import type { Served, ServiceEnv } from "./context.ts";
+import { interceptCopies, markAsKnown } from "./unknown-parts.ts";
+
+type ServedBindings = ServiceEnv["Bindings"] & { readonly served: Served };
 
 const MAX_DEPTH = 8;
 const ENDLESS =
@@ -23,7 +26,10 @@ const originals = new WeakMap<object, HonoBase>();
 /** Makes sure that a request can't skip the checks on an app or its parts, and returns them all. */
 export function guardParts(app: HonoBase): ReadonlySet<HonoBase> {
   const parts = partsOf(app);
-  for (const part of parts) if (!guardedApps.has(part)) guard(part);
+  for (const part of parts) {
+    if (!guardedApps.has(part)) guard(part);
+    interceptCopies(part, checkUnknownPart);
+  }
   return parts;
 }
 
@@ -34,30 +40,48 @@ export function noteOriginal(copy: HonoBase, original: HonoBase): void {
 
 function guard(app: HonoBase): void {
   guardedApps.add(app);
+  markAsKnown(app);
   const { fetch } = app;
   app.fetch = (request, env, execution) => {
     const bindings = [env, execution].find(isBindings);
-    const served = bindings?.served;
-    if (served === undefined || !needsChecks(served, app, request)) {
-      return fetch(request, env, execution);
-    }
-    if (served.depth >= MAX_DEPTH) throw new Error(ENDLESS);
-    return served.handle(request, { ...bindings });
+    return bindings !== undefined && needsChecks(bindings.served, app, request)
+      ? serveAgain(request, bindings)
+      : fetch(request, env, execution);
   };
 }
 
-function isBindings(value: unknown): value is ServiceEnv["Bindings"] {
+function checkUnknownPart(c: Context): Response | Promise<Response> | undefined {
+  const bindings = [c.env, executionOf(c)].find(isBindings);
+  if (bindings === undefined || !isRepeat(bindings.served, c.req.raw)) return undefined;
+  return serveAgain(c.req.raw, bindings);
+}
+
+function executionOf(c: Context): unknown {
+  try {
+    return c.executionCtx;
+  } catch {
+    return undefined;
+  }
+}
+
+function serveAgain(request: Request, bindings: ServedBindings): Response | Promise<Response> {
+  if (bindings.served.depth >= MAX_DEPTH) throw new Error(ENDLESS);
+  return bindings.served.handle(request, { ...bindings });
+}
+
+function isBindings(value: unknown): value is ServedBindings {
   return (value as ServiceEnv["Bindings"] | undefined)?.served !== undefined;
 }
 
 function needsChecks(served: Served, app: HonoBase, request: Request): boolean {
   if (served.app === app || originals.get(served.app) === app) return true;
   // A part has its own paths, so other requests for it would end up at the wrong route.
-  return served.parts.has(app) && served.context !== undefined && isRepeat(served.context, request);
+  return served.parts.has(app) && isRepeat(served, request);
 }
 
 /** Returns true if middleware is replacing the current request with another for the same path. */
-function isRepeat(c: Context, request: Request): boolean {
+function isRepeat({ context: c }: Served, request: Request): boolean {
+  if (c === undefined) return false;
   const running = matchedRoutes(c)[c.req.routeIndex];
   if (running === undefined || !isMiddleware(findTargetHandler(running.handler))) return false;
   return request !== c.req.raw && getPath(request) === getPath(c.req.raw);

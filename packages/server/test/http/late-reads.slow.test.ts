@@ -3,7 +3,7 @@
 import { once } from "node:events";
 import { connect } from "node:net";
 import type { Context } from "hono";
-import { describe, expect, onTestFinished, test } from "vitest";
+import { afterAll, describe, expect, onTestFinished, test } from "vitest";
 import { Hono, readJson, type ServiceEnv } from "../../src/http/index.ts";
 import { hashToken, serve } from "../../src/index.ts";
 import { singleMember } from "../support/single-member.ts";
@@ -18,6 +18,7 @@ const readers: [string, (c: Context) => Promise<unknown>][] = [
   ["text", async (c) => c.req.raw.text()],
   ["bytes", async (c) => Buffer.from(await c.req.raw.bytes()).toString()],
   ["body", async (c) => new Response(c.req.raw.body).text()],
+  ["for await", async (c) => Buffer.concat(await Array.fromAsync(c.req.raw.body!)).toString()],
   ["clone", async (c) => c.req.raw.clone().text()],
 ];
 
@@ -27,19 +28,22 @@ const framings = {
     `transfer-encoding: chunked\r\n\r\n${body.length.toString(16)}\r\n${body}\r\n0\r\n\r\n`,
 };
 
+type Handler = (c: Context<ServiceEnv>) => unknown;
+
+let currentHandler: Handler;
+const routes = new Hono<ServiceEnv>().post("/", async (c) => {
+  await currentHandler(c);
+  return c.body(null, 202);
+});
+const service = await serve(await singleMember(), { http: 0, routes, access: { tokens } });
+afterAll(() => service.close());
+
 /** Sends a request in a single write, so that it has all arrived by the time the handler runs. */
-async function send(token: string, framed: string, handler: (c: Context<ServiceEnv>) => unknown) {
-  const routes = new Hono<ServiceEnv>().post("/", async (c) => {
-    await handler(c);
-    return c.body(null, 202);
-  });
-  const service = await serve(await singleMember(), { http: 0, routes, access: { tokens } });
+async function send(token: string, framed: string, handler: Handler) {
+  currentHandler = handler;
   const { hostname, port } = new URL(service.url);
   const socket = connect(Number(port), hostname).resume();
-  onTestFinished(async () => {
-    socket.destroy();
-    await service.close();
-  });
+  onTestFinished(() => void socket.destroy());
   const headers = `host: localhost\r\nauthorization: Bearer ${token}\r\ncontent-type: application/json`;
   socket.write(`POST / HTTP/1.1\r\n${headers}\r\n${framed}`);
   return socket;
@@ -86,6 +90,17 @@ describe.each([
         settle(read(c));
       });
       await started.promise;
+      socket.destroy();
+
+      expect(await result).toMatchObject({
+        reason: { message: expect.stringMatching(UNAVAILABLE) },
+      });
+    });
+
+    test("fails if the upload is abandoned after the response", async () => {
+      const { result, settle } = outcome();
+      const socket = await send(token, framed.slice(0, -3), (c) => settle(read(c)));
+      await once(socket, "data");
       socket.destroy();
 
       expect(await result).toMatchObject({

@@ -1,12 +1,14 @@
 // Makes the lightweight requests of Hono's Node.js adapter tell the truth about their bodies. By
 // themselves, they return an empty stream for a body that doesn't exist, and for one that's gone.
 
+import type { IncomingMessage } from "node:http";
 import type { HttpBindings } from "@hono/node-server";
 import { mayCarryBody, observedRequest } from "../streams/observed-bodies.ts";
 
 const UNAVAILABLE =
   "the request body is no longer available, because it has already been read, the response has " +
-  "been sent or the client has disconnected; read the body once, before responding";
+  "been sent or the client has disconnected; finish reading before responding, and use " +
+  "`c.req.text()` or a similar method if you need the body more than once";
 
 const unavailable = (): TypeError => new TypeError(UNAVAILABLE);
 const rejecting = { value: (): Promise<never> => Promise.reject(unavailable()) };
@@ -37,12 +39,14 @@ export function withKnownBody(request: Request, { incoming, outgoing }: HttpBind
     return Object.defineProperty(request, "body", { value: null });
   }
 
-  const withdrawIfUnread = (): void => {
-    if (incoming.readableFlowing === null) withdrawBody(request);
-  };
-  // Node.js discards an unread body in its own `finish` listener.
-  outgoing.prependListener("finish", withdrawIfUnread);
-  outgoing.on("close", () => incoming.complete || withdrawIfUnread());
+  // Node.js discards an unread body in its own `finish` listener, so ours has to come first.
+  outgoing.prependListener("finish", () => {
+    if (isUnread(incoming)) withdrawBody(request);
+    else if (!incoming.complete) failIfAbandoned(incoming);
+  });
+  outgoing.on("close", () => {
+    if (!incoming.complete && isUnread(incoming)) withdrawBody(request);
+  });
 
   // Hono's `bodyLimit` copies a chunked request with `new Request`, which only accepts a native
   // one. Other requests stay lightweight, because a native one is slow to create.
@@ -57,4 +61,18 @@ export function withdrawBody(request: Request): void {
     unavailableBody,
   ));
   Object.setPrototypeOf(request, prototype);
+}
+
+function isUnread({ readableFlowing }: IncomingMessage): boolean {
+  return readableFlowing === null;
+}
+
+/** Once it has sent the response, Node.js lets a read wait forever if the connection closes. */
+function failIfAbandoned(incoming: IncomingMessage): void {
+  const { socket } = incoming;
+  const fail = (): void => {
+    if (!incoming.complete) incoming.destroy(unavailable());
+  };
+  socket.once("close", fail);
+  incoming.once("end", () => socket.off("close", fail));
 }

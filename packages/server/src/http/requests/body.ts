@@ -207,9 +207,11 @@ async function readStream({ body }: Request, maxBytes: number): Promise<Uint8Arr
   for await (const chunk of body ?? []) {
     chunks.push(chunk);
     sizeBytes += chunk.length;
-    if (sizeBytes > maxBytes) return undefined;
+    if (sizeBytes > maxBytes) break;
   }
-  return Buffer.concat(chunks);
+  // Lock the stream again, as `Request.text` leaves it. Otherwise it would look like an empty body.
+  body?.getReader();
+  return sizeBytes > maxBytes ? undefined : Buffer.concat(chunks);
 }
 
 function decodeUtf8(bytes: Uint8Array): string {
