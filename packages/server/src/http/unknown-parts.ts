@@ -9,6 +9,7 @@ import { findTargetHandler } from "hono/utils/handler";
 import { isRoute } from "./route-list.ts";
 
 type Matches = Result<[Handler, HonoBase["routes"][number]]>;
+type Router = { match: (this: Router, method: string, path: string) => Matches };
 /** Returns a response in the app's place, or undefined to let the app handle the request. */
 type Interceptor = (c: Context) => Response | Promise<Response> | undefined;
 
@@ -26,7 +27,7 @@ export function markAsKnown(app: HonoBase): void {
   knownRouters.add(app.router);
 }
 
-const routers: { match(method: string, path: string): Matches } = SmartRouter.prototype;
+const routers: Router = SmartRouter.prototype;
 const { match: firstMatch } = routers;
 
 // A router only uses this method once, because `firstMatch` gives it a `match` of its own.
@@ -34,7 +35,7 @@ routers.match = function (method, path) {
   const matches = firstMatch.call(this, method, path);
   if (knownRouters.has(this)) return matches;
   const { match } = this;
-  this.match = (...request) => intercepted(match(...request));
+  this.match = (...request) => intercepted(match.apply(this, request));
   return intercepted(matches);
 };
 

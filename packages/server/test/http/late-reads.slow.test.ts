@@ -18,7 +18,7 @@ const readers: [string, (c: Context) => Promise<unknown>][] = [
   ["text", async (c) => c.req.raw.text()],
   ["bytes", async (c) => Buffer.from(await c.req.raw.bytes()).toString()],
   ["body", async (c) => new Response(c.req.raw.body).text()],
-  ["for await", async (c) => Buffer.concat(await Array.fromAsync(c.req.raw.body!)).toString()],
+  ["for await", async (c) => Buffer.concat(await Array.fromAsync(c.req.raw.body ?? [])).toString()],
   ["clone", async (c) => c.req.raw.clone().text()],
 ];
 
@@ -48,6 +48,9 @@ async function send(token: string, framed: string, handler: Handler) {
   socket.write(`POST / HTTP/1.1\r\n${headers}\r\n${framed}`);
   return socket;
 }
+
+const closed = (c: Context<ServiceEnv>) =>
+  new Promise((resolve) => c.env.outgoing?.once("close", resolve));
 
 function outcome() {
   const { promise, resolve } = Promise.withResolvers<PromiseSettledResult<unknown>>();
@@ -86,7 +89,7 @@ describe.each([
       const started = Promise.withResolvers<void>();
       const socket = await send(token, framed.slice(0, -3), async (c) => {
         started.resolve();
-        await once(c.env.outgoing!, "close");
+        await closed(c);
         settle(read(c));
       });
       await started.promise;
@@ -125,12 +128,13 @@ test("a handler that has begun to read a body can finish after it has responded"
   const framed = `transfer-encoding: chunked\r\n\r\n${"a\r\n0123456789\r\n".repeat(pieces)}0\r\n\r\n`;
   const { result, settle } = outcome();
   await send("plain", framed, async (c) => {
-    const reader = c.req.raw.body!.getReader();
+    const body = c.req.raw.body ?? new ReadableStream();
+    const reader = body.getReader();
     const first = await reader.read();
     reader.releaseLock();
     const readRest = async () => {
-      await once(c.env.outgoing!, "close");
-      return Buffer.concat([first.value, ...(await Array.fromAsync(c.req.raw.body!))]).length;
+      await closed(c);
+      return Buffer.concat([first.value, ...(await Array.fromAsync(body))]).length;
     };
     settle(readRest());
   });
