@@ -138,8 +138,9 @@ function requestListener(
     if (headers.host === undefined && httpVersion !== "1.0") {
       return earlyProblem("QUORATE_REQUEST_INVALID", "The request is missing the Host header.");
     }
-    if (URL_WITH_USER.test(received.url))
+    if (URL_WITH_USER.test(received.url)) {
       return earlyProblem("QUORATE_REQUEST_INVALID", CREDENTIALS);
+    }
     const request = withKnownBody(received, { incoming, outgoing });
     const remote = tls?.remoteOf(socket) ?? { address: addressOf(socket) };
     const env: ServiceEnv["Bindings"] = { incoming, outgoing, remote, request };
