@@ -1,9 +1,10 @@
-// However and whenever a handler reads a request's body, it gets all of it or an error.
+// However and whenever a handler reads a request's body, it never mistakes part of it for all.
 
 import { once } from "node:events";
 import { connect } from "node:net";
+import { setImmediate } from "node:timers/promises";
 import type { Context } from "hono";
-import { afterAll, describe, expect, onTestFinished, test } from "vitest";
+import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { Hono, readJson, type ServiceEnv } from "../../src/http/index.ts";
 import { hashToken, serve } from "../../src/index.ts";
 import { singleMember } from "../support/single-member.ts";
@@ -100,17 +101,6 @@ describe.each([
       });
     });
 
-    test("fails if the upload is abandoned after the response", async () => {
-      const { result, settle } = outcome();
-      const socket = await send(token, framed.slice(0, -3), (c) => settle(read(c)));
-      await once(socket, "data");
-      socket.destroy();
-
-      expect(await result).toMatchObject({
-        reason: { message: expect.stringMatching(UNAVAILABLE) },
-      });
-    });
-
     test("fails after `readJson` has consumed it", async () => {
       const { result, settle } = outcome();
       await send(token, framed, async (c) => {
@@ -140,4 +130,19 @@ test("a handler that has begun to read a body can finish after it has responded"
   });
 
   expect(await result).toEqual({ status: "fulfilled", value: pieces * 10 });
+});
+
+test("a client can't cause an unhandled rejection by abandoning its upload after the response", async () => {
+  const onFailure = vi.fn<() => void>();
+  const disconnected = Promise.withResolvers();
+  const socket = await send("plain", framings.sized('"hello"').slice(0, -3), (c) => {
+    c.req.text().catch(onFailure);
+    c.env.incoming?.socket.once("close", disconnected.resolve);
+  });
+  await once(socket, "data");
+  socket.destroy();
+  await disconnected.promise;
+  await setImmediate();
+
+  expect(onFailure).not.toHaveBeenCalled();
 });

@@ -1,7 +1,6 @@
 // Makes the lightweight requests of Hono's Node.js adapter tell the truth about their bodies. By
 // themselves, they return an empty stream for a body that doesn't exist, and for one that's gone.
 
-import type { IncomingMessage } from "node:http";
 import type { HttpBindings } from "@hono/node-server";
 import { mayCarryBody, observedRequest } from "../streams/observed-bodies.ts";
 
@@ -29,7 +28,7 @@ const unavailableBody: PropertyDescriptorMap = {
 };
 let prototypeWithoutBody: object | undefined;
 
-/** Returns the request to pass to the app. Its body can either be read in full, or fails. */
+/** Returns the request to pass to the app. Its body never ends early without an error. */
 export function withKnownBody(request: Request, { incoming, outgoing }: HttpBindings): Request {
   if (!mayCarryBody(request)) return request;
   const isChunked = incoming.headers["transfer-encoding"] !== undefined;
@@ -39,13 +38,15 @@ export function withKnownBody(request: Request, { incoming, outgoing }: HttpBind
     return Object.defineProperty(request, "body", { value: null });
   }
 
+  // Leave a read that has begun alone. Failing it would let any client end the process, if the
+  // handler has responded and no longer awaits it.
+  const withdrawIfUnread = (): void => {
+    if (incoming.readableFlowing === null) withdrawBody(request);
+  };
   // Node.js discards an unread body in its own `finish` listener, so ours has to come first.
-  outgoing.prependListener("finish", () => {
-    if (isUnread(incoming)) withdrawBody(request);
-    else if (!incoming.complete) failIfAbandoned(incoming);
-  });
+  outgoing.prependListener("finish", withdrawIfUnread);
   outgoing.on("close", () => {
-    if (!incoming.complete && isUnread(incoming)) withdrawBody(request);
+    if (!incoming.complete) withdrawIfUnread();
   });
 
   // Hono's `bodyLimit` copies a chunked request with `new Request`, which only accepts a native
@@ -61,18 +62,4 @@ export function withdrawBody(request: Request): void {
     unavailableBody,
   ));
   Object.setPrototypeOf(request, prototype);
-}
-
-function isUnread({ readableFlowing }: IncomingMessage): boolean {
-  return readableFlowing === null;
-}
-
-/** Once it has sent the response, Node.js lets a read wait forever if the connection closes. */
-function failIfAbandoned(incoming: IncomingMessage): void {
-  const { socket } = incoming;
-  const fail = (): void => {
-    if (!incoming.complete) incoming.destroy(unavailable());
-  };
-  socket.once("close", fail);
-  incoming.once("end", () => socket.off("close", fail));
 }
