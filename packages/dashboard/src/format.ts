@@ -1,4 +1,4 @@
-// Formats numbers, durations, sizes and lists.
+// Formats numbers, durations and lists.
 
 import { language } from "./language.ts";
 
@@ -19,17 +19,6 @@ export function formatCount(
 export function formatDuration(ms: number): string {
   if (ms < 2000) return `${Math.round(ms)} ms`;
   return ms < 120_000 ? `${(ms / 1000).toFixed(1)} s` : `${formatNumber(ms / 60_000)} min`;
-}
-
-/** Formats a byte count to about three significant digits, in units from B to TiB. */
-export function formatSize(bytes: number): string {
-  const units = ["B", "KiB", "MiB", "GiB", "TiB"];
-  const power = Math.max(
-    0,
-    units.findLastIndex((_unit, at) => bytes >= 1024 ** at),
-  );
-  const amount = bytes / 1024 ** power;
-  return `${amount.toFixed(power > 0 && amount < 100 ? 1 : 0)} ${units[power]}`;
 }
 
 /** Joins names as in "n1, n2 and n3". */

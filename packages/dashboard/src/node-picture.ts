@@ -2,7 +2,8 @@
 // member, so followers relay the leader's view. A member is shown as `unknown` if neither node has
 // any information about it.
 
-import { formatCount, formatSize } from "./format.ts";
+import { bytesText } from "@quorate/contracts/internal";
+import { formatCount } from "./format.ts";
 import type { History } from "./history.ts";
 import { translated } from "./language.ts";
 import { conditionsOf } from "./node-conditions.ts";
@@ -168,7 +169,7 @@ function titleOf(status: NodeStatus): string {
   const { cluster, clusterId, members, database } = status;
   const isMember = outsiderOf(status) === undefined;
   const parts = [cluster, isMember ? texts().nodes(members.length) : texts().notAMember];
-  if (database !== undefined) parts.push(texts().database(formatSize(database.sizeBytes)));
+  if (database !== undefined) parts.push(texts().database(bytesText(database.sizeBytes)));
   if (database?.activeNodeId !== undefined) parts.push(texts().activeNode(database.activeNodeId));
   if (clusterId !== null) parts.push(`ID ${clusterId}`);
   return parts.join(" · ");

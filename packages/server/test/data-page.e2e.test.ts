@@ -85,7 +85,7 @@ browserTest("the longest key can be a prefix", async () => {
   await expectRow(/tea/);
   await page.getByLabel("Prefix").fill(key);
   await page.getByRole("row", { name: /tea/ }).waitFor({ state: "detached" });
-  await expectRow(/7 1 B/);
+  await expectRow(/7 1 byte/);
 });
 
 browserTest("the next page can follow a long key", async () => {

@@ -4,7 +4,7 @@ const UNITS = ["KiB", "MiB", "GiB", "TiB"];
 
 /** Formats a size in the largest unit that fits, such as "512 bytes" or "5.0 GiB". */
 export function bytesText(bytes: number): string {
-  let text = `${bytes} bytes`;
+  let text = bytes === 1 ? "1 byte" : `${bytes} bytes`;
   let amount = bytes;
   for (const unit of UNITS) {
     // Compare the rounded amount, so that we never print "1024.0 KiB".

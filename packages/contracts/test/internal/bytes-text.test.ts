@@ -5,6 +5,7 @@ import { bytesText } from "../../src/internal/bytes-text.ts";
 
 test.each([
   [0, "0 bytes"],
+  [1, "1 byte"],
   [1023, "1023 bytes"],
   [1024, "1.0 KiB"],
   [2 ** 20 - 1, "1.0 MiB"],

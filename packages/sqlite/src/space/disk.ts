@@ -3,6 +3,7 @@
 
 import { statfsSync } from "node:fs";
 import { QuorateError } from "@quorate/contracts";
+import { bytesText } from "@quorate/contracts/internal";
 
 export type Space = {
   readonly freeBytes: number;
@@ -61,10 +62,9 @@ export function noSpace(shortage: Shortage): QuorateError {
 }
 
 export function describeShortage({ work, place, sizeBytes, freeBytes }: Shortage): string {
-  const needed = Math.ceil(sizeBytes / MiB);
-  const free = Math.max(0, Math.floor(freeBytes / MiB));
+  const free = Math.max(0, Math.floor(freeBytes));
   return (
-    `${work} needs ${needed} MiB of free space, but the disk for ` +
-    `"${place}" only has ${free} MiB`
+    `${work} needs ${bytesText(sizeBytes)} of free space, but the disk for "${place}" ` +
+    `only has ${bytesText(free)}, which is ${bytesText(Math.ceil(sizeBytes - free))} too little`
   );
 }

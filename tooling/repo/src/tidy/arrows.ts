@@ -126,7 +126,7 @@ const table: Readonly<Record<string, Arrows>> = {
   },
   // The dashboard bundles its libraries into the page.
   "packages/dashboard": {
-    mayImport: [],
+    mayImport: ["contracts"],
     bundles: ["preact", "rolldown"],
   },
   "apps/docs": {

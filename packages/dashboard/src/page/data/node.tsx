@@ -1,7 +1,8 @@
 // The Node tab, which shows this node's version, disk usage, quotas and certificates.
 
+import { bytesText } from "@quorate/contracts/internal";
 import type { ComponentChildren, JSX } from "preact";
-import { formatCount, formatNumber, formatSize } from "../../format.ts";
+import { formatCount, formatNumber } from "../../format.ts";
 import { translated } from "../../language.ts";
 import { Failure, formatDate } from "./parts.tsx";
 import { useJson } from "./use-json.ts";
@@ -90,8 +91,8 @@ export function NodeFacts(): JSX.Element {
         {usage && (
           <Group title={texts().quotas}>
             <Fact name={texts().keys}>{formatNumber(usage.keys)}</Fact>
-            <Share name={texts().state} {...usage.stateBytes} format={formatSize} />
-            <Share name={texts().results} {...usage.resultBytes} format={formatSize} />
+            <Share name={texts().state} {...usage.stateBytes} format={bytesText} />
+            <Share name={texts().results} {...usage.resultBytes} format={bytesText} />
             <Share name={texts().sessions} {...usage.sessions} format={formatNumber} />
           </Group>
         )}
@@ -104,14 +105,14 @@ export function NodeFacts(): JSX.Element {
 function Disk({ disk, database }: { disk: Usage["disk"]; database: Status["database"] }) {
   return (
     <Group title={texts().disk} note={disk === undefined && texts().noDisk}>
-      {disk && <Fact name={texts().files}>{formatSize(disk.dataBytes)}</Fact>}
-      {database && <Fact name={texts().database}>{formatSize(database.sizeBytes)}</Fact>}
+      {disk && <Fact name={texts().files}>{bytesText(disk.dataBytes)}</Fact>}
+      {database && <Fact name={texts().database}>{bytesText(database.sizeBytes)}</Fact>}
       {disk && (
         <Share
           name={texts().fileSystem}
           used={disk.totalBytes - disk.freeBytes}
           limit={disk.totalBytes}
-          format={formatSize}
+          format={bytesText}
         />
       )}
     </Group>

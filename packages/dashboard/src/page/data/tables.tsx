@@ -1,8 +1,9 @@
 // The Tables tab, which shows the keys and values in any of the state's tables.
 
+import { bytesText } from "@quorate/contracts/internal";
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { formatCount, formatDuration, formatNumber, formatSize } from "../../format.ts";
+import { formatCount, formatDuration, formatNumber } from "../../format.ts";
 import { translated } from "../../language.ts";
 import { type Freshness, Listing } from "./listing.tsx";
 import { Failure } from "./parts.tsx";
@@ -88,7 +89,7 @@ function cellsOf(table: string, row: Row) {
   return [
     <Folded key={key} text={key === "" ? '""' : key} />,
     isWhole ? <Folded text={preview} /> : <LongValue table={table} row={row} />,
-    formatSize(sizeBytes),
+    bytesText(sizeBytes),
     remainingMs === undefined ? "" : formatDuration(remainingMs),
   ];
 }
