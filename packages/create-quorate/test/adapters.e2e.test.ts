@@ -1,12 +1,16 @@
 // A generated adapter passes its own tests.
 
+import { byDepth } from "@quorate/repo/depth";
 import { expect, test } from "vitest";
 import { generate, npmTest } from "./generated.ts";
+
+/** Its tests take a minute. The system tests run a whole service on it for every change. */
+const storage = { template: "storage", inapplicable: 6, isDurable: true };
 
 test.each([
   { template: "archive", inapplicable: 1, isDurable: true },
   { template: "codec", inapplicable: 0, isDurable: false },
-  { template: "storage", inapplicable: 6, isDurable: true },
+  ...byDepth({ normal: [], deep: [storage] }),
   { template: "transport", inapplicable: 8, isDurable: false },
 ])("a generated $template passes its tests, and says what they leave out", async (expected) => {
   const { exitCode, output } = await npmTest(generate(expected.template));

@@ -1,6 +1,7 @@
 // Runs the demo as users do. Checks its exit codes and its last line, and that no process is left.
 import { spawn } from "node:child_process";
 import { fileURLToPath } from "node:url";
+import { byDepth } from "@quorate/repo/depth";
 import { getProgram } from "@quorate/testkit/programs";
 import { skipWithoutS3Server } from "@quorate/testkit/s3-server";
 import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
@@ -81,7 +82,7 @@ describe("the demo", () => {
     expect(said.stderr).toContain("PASSED");
   });
 
-  test.each(["tcp", "nats"] as const)(
+  test.each(byDepth({ normal: ["nats"], deep: ["tcp", "nats"] }))(
     "proves the same over %s on a bad network, with the leader cut off",
     async (transport) => {
       const faults = ["--network", "bad", "--partitions", "1", "--kills", "1"];

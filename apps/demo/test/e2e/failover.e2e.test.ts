@@ -1,12 +1,11 @@
 // The leader of a cluster of real processes is killed or paused. Every acknowledged write must
 // remain, and take effect exactly once.
-import { byDepth } from "@quorate/repo/depth";
 import { describe, expect, test } from "vitest";
 import { Ledger } from "../../src/ledger.ts";
 import { proveReplicas } from "../../src/replicas.ts";
 import { until } from "../../src/wait.ts";
 import { Workload } from "../../src/workload.ts";
-import { ask, others, startCluster, transports } from "./harness.ts";
+import { ask, deepTransports, others, startCluster, transports } from "./harness.ts";
 
 describe.each(transports)("over %s, when the leader is killed", (transport) => {
   test("a retry with the same Idempotency-Key gets the first response from the next leader and has no second effect", async () => {
@@ -44,7 +43,7 @@ describe.each(transports)("over %s, when the leader is asked to end", (transport
   });
 });
 
-describe.each(transports)("over %s, when nodes are killed under load", (transport) => {
+describe.each(deepTransports)("over %s, when nodes are killed under load", (transport) => {
   test("any two keep acknowledging writes, and nothing is lost even if all three die at once", async () => {
     const { cluster, observer } = await startCluster(3, transport);
     const ledger = new Ledger();
@@ -56,11 +55,8 @@ describe.each(transports)("over %s, when nodes are killed under load", (transpor
     };
     const leader = await observer.leader();
     for (const id of [...others(cluster, leader.id), leader.id]) {
-      // A client needs seconds to give up on a paused node.
-      if (byDepth({ normal: false, deep: true })) {
-        cluster.pause(id);
-        await moreWrites(`writes while ${id} is paused`);
-      }
+      cluster.pause(id);
+      await moreWrites(`writes while ${id} is paused`);
       await cluster.kill(id);
       await moreWrites(`writes while ${id} is dead`);
       await cluster.start(id);

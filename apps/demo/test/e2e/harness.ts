@@ -34,6 +34,12 @@ export const transports: readonly TransportName[] = byDepth({
   deep: allTransports,
 });
 
+/** For scenarios that the system tests also cover, so that only a deep run needs to repeat them. */
+export const deepTransports: readonly TransportName[] = byDepth({
+  normal: [],
+  deep: allTransports,
+});
+
 /** Registers the function that stops a cluster. By default, it runs when the test finishes. */
 type Defer = (close: () => Promise<void>) => void;
 

@@ -13,8 +13,9 @@ const memberships = byDepth<readonly ("named" | "discovered")[]>({
   normal: ["named"],
   deep: ["named", "discovered"],
 });
+const carriers = byDepth({ normal: ["TCP"], deep: ["TCP", "NATS"] });
 const layouts = memberships.flatMap((membership) =>
-  ["TCP", "NATS"].map((transport) => ({ transport, membership })),
+  carriers.map((transport) => ({ transport, membership })),
 );
 
 test.for(layouts)(

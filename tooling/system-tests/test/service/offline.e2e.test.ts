@@ -12,6 +12,7 @@ import {
 import { join } from "node:path";
 import { ask, type Cluster, prepareCluster, quorate } from "@quorate/demo/fixtures";
 import { until } from "@quorate/demo/wait";
+import { byDepth } from "@quorate/repo/depth";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";
 
@@ -50,7 +51,7 @@ async function add(url: string, key: string): Promise<Readonly<Record<string, un
   });
 }
 
-test.each(["file", "sqlite"] as const)(
+test.each(byDepth({ normal: ["file"], deep: ["file", "sqlite"] }))(
   "a survivor goes on alone in a new cluster that rejects the old nodes and grows again (%s)",
   { timeout },
   async (type) => {

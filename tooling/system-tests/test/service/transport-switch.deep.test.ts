@@ -19,6 +19,22 @@ function thereAndBack({ url }: NatsServer) {
 }
 
 test.for(namings)(
+  "with %s, no call fails while a cluster moves from TCP to NATS and back",
+  { timeout },
+  async (naming) => {
+    await using broker = await NatsServer.start();
+    const nats = { type: "nats", servers: [broker.url] };
+    const rollout = await Rollout.start(naming);
+    for (const step of stepsOf(tcp, nats)) await rollout.roll(step);
+    expect(await rollout.transports()).toEqual(["nats", "nats", "nats"]);
+    for (const step of stepsOf(nats, tcp)) await rollout.roll(step);
+    expect(await rollout.transports()).toEqual(Array(3).fill(expect.stringMatching(/^tcp\S*$/)));
+    await rollout.verify();
+    expect(rollout.failures).toEqual([]);
+  },
+);
+
+test.for(namings)(
   "with %s, killing the leader in every step loses nothing",
   { timeout },
   async (naming) => {

@@ -1,31 +1,13 @@
 // A cluster changes its transport under load, with a readiness check after every restart.
-// transport-switch.deep.test.ts covers more combinations, and measures the pauses.
+// transport-switch.deep.test.ts also moves it back, covers more combinations, and measures pauses.
 
-import { byDepth } from "@quorate/repo/depth";
 import { NatsServer } from "@quorate/transport-nats/test-server";
 import { expect, test } from "vitest";
 import { soon } from "../../src/service/instances.ts";
-import { type Naming, Rollout, stepsOf } from "../../src/service/rollout.ts";
+import { Rollout, stepsOf } from "../../src/service/rollout.ts";
 
 const timeout = 600_000;
 const tcp = { type: "tcp" };
-const namings = byDepth<readonly Naming[]>({ normal: ["members"], deep: ["members", "peers"] });
-
-test.for(namings)(
-  "with %s, no call fails while a cluster moves from TCP to NATS and back",
-  { timeout },
-  async (naming) => {
-    await using broker = await NatsServer.start();
-    const nats = { type: "nats", servers: [broker.url] };
-    const rollout = await Rollout.start(naming);
-    for (const step of stepsOf(tcp, nats)) await rollout.roll(step);
-    expect(await rollout.transports()).toEqual(["nats", "nats", "nats"]);
-    for (const step of stepsOf(nats, tcp)) await rollout.roll(step);
-    expect(await rollout.transports()).toEqual(Array(3).fill(expect.stringMatching(/^tcp\S*$/)));
-    await rollout.verify();
-    expect(rollout.failures).toEqual([]);
-  },
-);
 
 test("mistakes stop the rollout, and a killed leader loses nothing", { timeout }, async () => {
   await using broker = await NatsServer.start();
