@@ -1,5 +1,5 @@
 # This image runs nodes, backups and CLI commands. To build it:
-#   docker build --build-arg VERSION=0.2.2 --tag quorate:0.2.2 .
+#   docker build --build-arg VERSION=0.2.3 --tag quorate:0.2.3 .
 FROM node:26-slim
 ARG VERSION=latest
 # The S3 adapter is versioned separately, so install the latest version that the service supports.

@@ -3,7 +3,7 @@
 name: quorate
 
 x-container: &container
-  build: { context: .., args: { VERSION: "0.2.2" } }
+  build: { context: .., args: { VERSION: "0.2.3" } }
   # Run as the user who owns the keys and the data directory.
   user: ${OWNER:?see docs/deploy/compose.md in the Quorate repository}
   init: true
