@@ -2,6 +2,7 @@
 
 import { once } from "node:events";
 import { connect } from "node:net";
+import { buffer, text } from "node:stream/consumers";
 import { setImmediate } from "node:timers/promises";
 import type { Context } from "hono";
 import { afterAll, describe, expect, onTestFinished, test, vi } from "vitest";
@@ -19,7 +20,7 @@ const readers: [string, (c: Context) => Promise<unknown>][] = [
   ["text", async (c) => c.req.raw.text()],
   ["bytes", async (c) => Buffer.from(await c.req.raw.bytes()).toString()],
   ["body", async (c) => new Response(c.req.raw.body).text()],
-  ["for await", async (c) => Buffer.concat(await Array.fromAsync(c.req.raw.body ?? [])).toString()],
+  ["for await", async (c) => text(c.req.raw.body ?? new ReadableStream())],
   ["clone", async (c) => c.req.raw.clone().text()],
 ];
 
@@ -42,7 +43,7 @@ afterAll(() => service.close());
 /** Sends a request in a single write, so that it has all arrived by the time the handler runs. */
 async function send(token: string, framed: string, handler: Handler) {
   currentHandler = handler;
-  const { hostname, port } = new URL(service.url);
+  const { hostname, port } = new URL(String(service.url));
   const socket = connect(Number(port), hostname).resume();
   onTestFinished(() => void socket.destroy());
   const headers = `host: localhost\r\nauthorization: Bearer ${token}\r\ncontent-type: application/json`;
@@ -124,7 +125,7 @@ test("a handler that has begun to read a body can finish after it has responded"
     reader.releaseLock();
     const readRest = async () => {
       await closed(c);
-      return Buffer.concat([first.value, ...(await Array.fromAsync(body))]).length;
+      return Buffer.concat([first.value, await buffer(body)]).length;
     };
     settle(readRest());
   });
