@@ -26,7 +26,6 @@ test("dependents of an incompatible version are incompatible, even with their ow
   expect(new Set(Object.values(versions))).toEqual(new Set(["0.2.0"]));
   expect([...ours.keys()].filter((name) => !(name in versions))).toEqual([
     "@quorate/core",
-    "@quorate/dashboard",
     "@quorate/linearizability",
   ]);
 });
