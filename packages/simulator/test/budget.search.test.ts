@@ -55,7 +55,7 @@ afterAll(() =>
 );
 
 test("no property fails in many short runs with busy clients and all kinds of faults", async () => {
-  const seeds = byDepth({ normal: 24, deep: 470, deepest: PINNED_SEEDS });
+  const seeds = byDepth({ normal: 50, deep: 470, deepest: PINNED_SEEDS });
   const totals = await run(`--first=${moveSeed(FIRST_SHORT_SEED)}`, `--seeds=${seeds}`);
   expect(totals.seeds).toBe(seeds);
   expect(totals.reruns).toBeGreaterThan(0);
@@ -63,7 +63,7 @@ test("no property fails in many short runs with busy clients and all kinds of fa
 });
 
 test("no property fails in long runs", async () => {
-  const seeds = byDepth({ normal: 1, deep: 50, deepest: 150 });
+  const seeds = byDepth({ normal: 2, deep: 50, deepest: 150 });
   const long = ["--duration-ms", String(5 * MINUTE_MS), "--think-ms", "4000"];
   const totals = await run(`--first=${moveSeed(2_000_000)}`, `--seeds=${seeds}`, ...long);
   expect(totals.seeds).toBe(seeds);
@@ -71,8 +71,8 @@ test("no property fails in long runs", async () => {
 });
 
 test(`the runs add up to ${isDeep ? "at least 500 seeds and five cluster-hours" : "a sample"}`, () => {
-  expect(all.seeds).toBeGreaterThan(byDepth({ normal: 24, deep: 500, deepest: 1_500 }));
+  expect(all.seeds).toBeGreaterThan(byDepth({ normal: 50, deep: 500, deepest: 1_500 }));
   expect(all.simulatedMs).toBeGreaterThan(
-    byDepth({ normal: 0.125, deep: 5, deepest: 15 }) * HOUR_MS,
+    byDepth({ normal: 0.25, deep: 5, deepest: 15 }) * HOUR_MS,
   );
 });

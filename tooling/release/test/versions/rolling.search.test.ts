@@ -6,7 +6,7 @@ import { registers, simulate, type SimulationResult } from "@quorate/simulator";
 import { describe, expect, test } from "vitest";
 import { buildsWithCommit } from "./committed.ts";
 
-const seeds = byDepth({ normal: 12, deep: 70, deepest: 200 });
+const seeds = byDepth({ normal: 30, deep: 70, deepest: 200 });
 const builds = await buildsWithCommit();
 
 function sumOf(
