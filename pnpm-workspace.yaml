@@ -8,10 +8,10 @@ packages:
 catalog:
   "@arethetypeswrong/cli": 0.18.6
   "@astrojs/starlight": 0.43.3
-  "@aws-sdk/client-s3": ^3.1203.0
+  "@aws-sdk/client-s3": ^3.1204.0
   "@hono/node-server": 2.2.0
   "@humanwhocodes/momoa": ^3.3.16
-  "@informalsystems/quint": 0.35.0
+  "@informalsystems/quint": 0.35.1
   "@libsql/client": 0.18.0
   "@libsql/kysely-libsql": 0.4.1
   "@nats-io/transport-node": ^3.5.0
@@ -33,7 +33,7 @@ catalog:
   "@valibot/to-json-schema": ^1.8.1
   "@vitest/coverage-v8": 5.1.2
   "@types/node-forge": ^1.3.14
-  age-encryption: ^0.3.1
+  age-encryption: ^0.4.0
   astro: 7.5.8
   axe-core: 4.14.2
   better-sqlite3: 13.3.0
@@ -47,19 +47,19 @@ catalog:
   express-rate-limit: 8.7.6
   fast-check: ^5.0.1
   fastify: 5.12.10
-  hono: ^5.0.9
+  hono: ^5.0.10
   ioredis: 6.2.0
   kysely: 0.29.10
   leven: ^4.1.0
   micromark: 4.0.3
   msgpackr: ^2.1.6
   node-cron: 4.7.0
-  node-forge: ^2.0.0
+  node-forge: ^2.0.1
   oxc-parser: 0.166.0
   pg: 8.23.1
   pino: ^10.4.0
   playwright-core: 1.66.1
-  preact: 11.3.0
+  preact: 11.3.1
   publint: 0.3.25
   redlock: 5.0.0-beta.2
   rolldown: 1.6.0
@@ -71,7 +71,7 @@ catalog:
   valibot: ^1.6.0
   vitest: 5.1.2
   yaml: 2.9.1
-  zod: 4.7.3
+  zod: 4.7.4
   ajv: 8.21.0
   "@prometheus-io/client": 0.16.1
   dns-packet: 5.6.1

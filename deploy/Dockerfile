@@ -8,7 +8,7 @@ ARG VERSION=latest
 RUN npm install --global --ignore-scripts \
     "@quorate/counter@${VERSION}" \
     "@quorate/archive-s3@$(npm view "@quorate/counter@${VERSION}" peerDependencies.@quorate/archive-s3)" \
-    age-encryption@0.3 \
+    age-encryption@0.4 \
   && ln -sf quorate-counter /usr/local/bin/quorate \
   && npm cache clean --force \
   && install -d -o node -g node -m 0700 /var/lib/quorate

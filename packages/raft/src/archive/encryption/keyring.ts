@@ -74,11 +74,22 @@ async function idOf(identity: string): Promise<string> {
  * header. Other age implementations skip stanzas that they don't recognize.
  */
 function encrypt(age: typeof Age, { id, recipient }: Key, chunks: Chunks) {
-  const encrypter = new age.Encrypter();
   const label = new age.Stanza([KEY_ID_STANZA, id], new Uint8Array(0));
-  encrypter.addRecipient({ wrapFileKey: () => [label] });
-  encrypter.addRecipient(recipient);
+  const parsed = parseRecipient(age, recipient);
+  const encrypter = new age.Encrypter();
+  // Both stanzas have to come from one recipient. The library would assume that a label on its own
+  // is post-quantum, and refuse to combine it with an X25519 key.
+  encrypter.addRecipient({
+    wrapFileKey: async (fileKey) => [label, ...(await parsed.wrapFileKey(fileKey))],
+  });
   return encrypter.encrypt(ReadableStream.from(chunks));
+}
+
+/** The library doesn't export its recipient classes, so this reads one from a private field. */
+function parseRecipient(age: typeof Age, recipient: string): Age.Recipient {
+  const parser = new age.Encrypter();
+  parser.addRecipient(recipient);
+  return parser["recipients"][0];
 }
 
 async function decrypt(age: typeof Age, keys: readonly Key[], chunks: Chunks) {
