@@ -1,6 +1,6 @@
 // The `git` stage installs the repository from a Git URL on Node.js 20, and runs its commands.
 import assert from "node:assert/strict";
-import { existsSync, mkdirSync, readdirSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, renameSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { root } from "@quorate/repo/workspace";
@@ -46,9 +46,12 @@ async function pathWithNode20({ projects }: Rehearsal): Promise<string> {
   const name = `node-linux-${process.arch}`;
   writeFiles(cwd, { "package.json": { dependencies: { [name]: "20.19.0" } } });
   await run(["npm", "install", "--no-audit"], { cwd });
+  // Move it to where a host would keep it, because the install ignores anything in node_modules.
+  const bin = join(cwd, "bin");
+  renameSync(join(cwd, "node_modules", name, "bin"), bin);
   const folders = (process.env["PATH"] ?? "").split(delimiter);
   const hostFolders = folders.filter((folder) => !folder.includes("node_modules"));
-  return [join(cwd, "node_modules", name, "bin"), ...hostFolders].join(delimiter);
+  return [bin, ...hostFolders].join(delimiter);
 }
 
 async function runService(project: Place): Promise<void> {
