@@ -24,7 +24,7 @@ jobs:
           - name: tests and demo
             command: .ci/run
           - name: release rehearsal
-            command: npx -y pnpm@12.31.0 release-check
+            command: npx -y pnpm@12.32.0 release-check
     container:
       image: node:26-bookworm
       # The power loss tests need access to loop devices.
@@ -66,7 +66,7 @@ jobs:
         with:
           install_only: true
       - run: kind create cluster --kubeconfig "$QUORATE_TEST_KUBECONFIG" --wait 5m
-      - run: npx -y pnpm@12.31.0 test:deploy
+      - run: npx -y pnpm@12.32.0 test:deploy
 
   # Runs the README's two commands the way a new user would on a Mac.
   macos:
@@ -78,8 +78,8 @@ jobs:
         with:
           persist-credentials: false
       - run: brew install nats-server
-      - run: npx -y pnpm@12.31.0 test
-      - run: npx -y pnpm@12.31.0 demo --once
+      - run: npx -y pnpm@12.32.0 test
+      - run: npx -y pnpm@12.32.0 demo --once
 
   # Runs the libraries' fast and slow tests on the latest release of Node.js 26, rather than on the
   # version that the workspace pins.
@@ -111,7 +111,7 @@ jobs:
           node-version: 26
           package-manager-cache: false
       # Windows can't start the workspace's script shell, and these tests don't need any scripts.
-      - run: npx -y pnpm@12.31.0 install --frozen-lockfile --ignore-scripts
+      - run: npx -y pnpm@12.32.0 install --frozen-lockfile --ignore-scripts
       - name: Test
         run: |
           failed=0

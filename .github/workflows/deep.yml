@@ -22,5 +22,5 @@ jobs:
           # The upgrade checks need the previous release's commit.
           fetch-depth: 0
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: npx -y pnpm@12.31.0 test:deep
-      - run: QUORATE_DEPTH=deep npx -y pnpm@12.31.0 release-check install
+      - run: npx -y pnpm@12.32.0 test:deep
+      - run: QUORATE_DEPTH=deep npx -y pnpm@12.32.0 release-check install

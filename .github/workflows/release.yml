@@ -34,8 +34,8 @@ jobs:
       - name: Update versions and changelogs
         if: steps.changesets.outputs.waiting != '0'
         run: |
-          npx -y pnpm@12.31.0 next-versions
-          npx -y pnpm@12.31.0 format
+          npx -y pnpm@12.32.0 next-versions
+          npx -y pnpm@12.32.0 format
       - name: Open or update the pull request
         if: steps.changesets.outputs.waiting != '0'
         env:
@@ -69,7 +69,7 @@ jobs:
         with:
           node-version: 26
           package-manager-cache: false
-      - run: npx -y pnpm@12.31.0 install --frozen-lockfile
+      - run: npx -y pnpm@12.32.0 install --frozen-lockfile
       - name: Publish
         env:
           NPM_CONFIG_PROVENANCE: "true"
@@ -81,5 +81,5 @@ jobs:
           if [ -n "$NPM_TOKEN" ]; then
             npm config set "${registry#https:}:_authToken" "$NPM_TOKEN"
           fi
-          npx -y pnpm@12.31.0 release
+          npx -y pnpm@12.32.0 release
       - run: git push origin --tags

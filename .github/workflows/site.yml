@@ -22,11 +22,11 @@ jobs:
           persist-credentials: false
       - id: pages
         uses: actions/configure-pages@v5
-      - run: npx -y pnpm@12.31.0 install --frozen-lockfile
+      - run: npx -y pnpm@12.32.0 install --frozen-lockfile
       - name: Build the site and check its links against the public URL
         env:
           SITE_URL: ${{ steps.pages.outputs.base_url }}
-        run: npx -y pnpm@12.31.0 -C apps/docs test:e2e site/links
+        run: npx -y pnpm@12.32.0 -C apps/docs test:e2e site/links
       - uses: actions/upload-pages-artifact@v4
         with:
           path: apps/docs/dist
