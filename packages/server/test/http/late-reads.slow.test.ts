@@ -112,6 +112,21 @@ describe.each([
       expect(await result).toMatchObject({ reason: expect.any(TypeError) });
     });
   });
+
+  test("isn't blamed on the route if the client leaves before `readJson` starts", async () => {
+    const { result, settle } = outcome();
+    const started = Promise.withResolvers<void>();
+    const socket = await send(token, framed.slice(0, -3), async (c) => {
+      started.resolve();
+      await closed(c);
+      settle(readJson(c));
+      await result;
+    });
+    await started.promise;
+    socket.destroy();
+
+    expect(await result).toMatchObject({ reason: { code: "QUORATE_REQUEST_INVALID" } });
+  });
 });
 
 test("a handler that has begun to read a body can finish after it has responded", async () => {

@@ -6,7 +6,7 @@ import type { Context } from "hono";
 import * as v from "valibot";
 import { findInexactNumber } from "../../json/exact-numbers.ts";
 import { isDeeperThan, type JsonValue, maxNesting, whyUnstorable } from "../../json/json-value.ts";
-import { bindingsOf, findScope, rejectIfClientLeft, scopeOf } from "../context.ts";
+import { bindingsOf, findScope, hasClientLeft, rejectIfClientLeft, scopeOf } from "../context.ts";
 import { withdrawBody } from "../listener/request-body.ts";
 import { requestError } from "../responses/problem.ts";
 
@@ -147,7 +147,8 @@ export async function readBytes(c: Context, maxBytes: number): Promise<Uint8Arra
     // Check the size again, since a third-party HTTP server might not enforce Content-Length.
     return buffer.byteLength > maxBytes ? undefined : new Uint8Array(buffer);
   } catch (cause) {
-    if (wasRead) throw new Error(READ_TWICE, { cause });
+    // An abandoned upload also counts as used, but that isn't the route's mistake.
+    if (wasRead && !hasClientLeft(c)) throw new Error(READ_TWICE, { cause });
     const message = "The connection closed before the whole body was received.";
     throw requestError("QUORATE_REQUEST_INVALID", message);
   }
