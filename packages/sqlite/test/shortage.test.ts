@@ -1,6 +1,7 @@
-// An error about disk space says how much more is needed.
+// An error about disk space says how much more is needed, and what would help.
 
 import { expect, test } from "vitest";
+import { checkTransaction } from "../src/space/admission.ts";
 import { describeShortage } from "../src/space/disk.ts";
 
 const GiB = 2 ** 30;
@@ -13,3 +14,18 @@ test.each([
     `the backup needs 5.0 GiB of free space, but the disk for "a" only has ${ending}`,
   );
 });
+
+test.each([
+  { freeBytes: 900, grows: true, hint: /^increase the size.*delete rows.*reserve of 1000 bytes/ },
+  { freeBytes: 1100, grows: true, hint: /^change fewer rows/ },
+  { freeBytes: 100, grows: false, hint: /^change fewer rows/ },
+])(
+  "a smaller transaction is only suggested if one could fit: $freeBytes bytes free, grows: $grows",
+  ({ freeBytes, grows, hint }) => {
+    const voters = new Map([["n1", { freeBytes, reserveBytes: 1000 }]]);
+
+    expect(() => checkTransaction({ sizeBytes: 100, isLarge: false, grows }, voters)).toThrow(
+      expect.objectContaining({ code: "SQLITE_FULL", hint: expect.stringMatching(hint) }),
+    );
+  },
+);
