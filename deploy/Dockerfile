@@ -1,5 +1,5 @@
 # This image runs nodes, backups and CLI commands. To build it:
-#   docker build --build-arg VERSION=0.2.3 --tag quorate:0.2.3 .
+#   docker build --build-arg VERSION=0.2.4 --tag quorate:0.2.4 .
 FROM node:26-slim
 ARG VERSION=latest
 # The S3 adapter is versioned separately, so install the latest version that the service supports.

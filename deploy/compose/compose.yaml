@@ -3,7 +3,7 @@
 name: quorate
 
 x-container: &container
-  build: { context: .., args: { VERSION: "0.2.3" } }
+  build: { context: .., args: { VERSION: "0.2.4" } }
   # Run as the user who owns the keys and the data directory.
   user: ${OWNER:?see docs/deploy/compose.md in the Quorate repository}
   init: true

@@ -6,7 +6,7 @@ resources: [namespace.yaml, addresses.yaml, nodes.yaml, backup.yaml]
 
 images:
   # Build ../Dockerfile, push the image to your registry, and set newName to match.
-  - { name: quorate, newName: registry.example/quorate, newTag: "0.2.3" }
+  - { name: quorate, newName: registry.example/quorate, newTag: "0.2.4" }
 
 # Keep the generated secrets' names stable, so that running nodes pick up new tokens and
 # certificates without a restart.

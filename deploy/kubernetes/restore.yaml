@@ -16,7 +16,7 @@ spec:
   containers:
     - name: restore
       # Use the same image as in kustomization.yaml.
-      image: registry.example/quorate:0.2.3
+      image: registry.example/quorate:0.2.4
       command: [sleep, infinity]
       envFrom: [{ secretRef: { name: quorate-archive, optional: true } }]
       resources:
