@@ -121,6 +121,7 @@ const table: Readonly<Record<string, Arrows>> = {
       "dashboard",
       "memory",
       "server",
+      "sqlite",
       "transport-nats",
     ],
   },
