@@ -47,7 +47,8 @@ catalog:
   express-rate-limit: 8.7.6
   fast-check: ^5.0.1
   fastify: 5.12.10
-  hono: ^5.0.10
+  # Raising this gives some apps a second copy of Hono, and the server rejects routes from that copy.
+  hono: ^5.0.9
   ioredis: 6.2.0
   kysely: 0.29.10
   leven: ^4.1.0
