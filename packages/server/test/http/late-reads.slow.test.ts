@@ -61,6 +61,25 @@ function outcome() {
   return { result: promise, settle };
 }
 
+/** Sends all but the end of a body and disconnects, and only then lets the handler read it. */
+async function readAbandoned(
+  token: string,
+  framed: string,
+  read: (c: Context) => Promise<unknown>,
+) {
+  const { result, settle } = outcome();
+  const started = Promise.withResolvers<void>();
+  const socket = await send(token, framed.slice(0, -3), async (c) => {
+    started.resolve();
+    await closed(c);
+    settle(read(c));
+    await result;
+  });
+  await started.promise;
+  socket.destroy();
+  return result;
+}
+
 describe.each([
   ["sized", "plain"],
   ["sized", "metered"],
@@ -87,17 +106,7 @@ describe.each([
     });
 
     test("fails after the client has abandoned the upload", async () => {
-      const { result, settle } = outcome();
-      const started = Promise.withResolvers<void>();
-      const socket = await send(token, framed.slice(0, -3), async (c) => {
-        started.resolve();
-        await closed(c);
-        settle(read(c));
-      });
-      await started.promise;
-      socket.destroy();
-
-      expect(await result).toMatchObject({
+      expect(await readAbandoned(token, framed, read)).toMatchObject({
         reason: { message: expect.stringMatching(UNAVAILABLE) },
       });
     });
@@ -114,18 +123,9 @@ describe.each([
   });
 
   test("isn't blamed on the route if the client leaves before `readJson` starts", async () => {
-    const { result, settle } = outcome();
-    const started = Promise.withResolvers<void>();
-    const socket = await send(token, framed.slice(0, -3), async (c) => {
-      started.resolve();
-      await closed(c);
-      settle(readJson(c));
-      await result;
+    expect(await readAbandoned(token, framed, readJson)).toMatchObject({
+      reason: { code: "QUORATE_REQUEST_INVALID" },
     });
-    await started.promise;
-    socket.destroy();
-
-    expect(await result).toMatchObject({ reason: { code: "QUORATE_REQUEST_INVALID" } });
   });
 });
 
