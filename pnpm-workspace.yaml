@@ -4,11 +4,12 @@ packages:
   - tooling/*
   - examples
 
-# The root package.json can't use the catalog, because npm reads it when installing from a Git URL.
 catalog:
   "@arethetypeswrong/cli": 0.18.6
   "@astrojs/starlight": 0.43.3
   "@aws-sdk/client-s3": ^3.1204.0
+  "@biomejs/biome": 2.6.13
+  "@changesets/cli": 3.2.0
   "@hono/node-server": 2.2.0
   "@humanwhocodes/momoa": ^3.3.16
   "@informalsystems/quint": 0.35.1
@@ -50,6 +51,7 @@ catalog:
   # Raising this gives some apps a second copy of Hono, and the server rejects routes from that copy.
   hono: ^5.0.9
   ioredis: 6.2.0
+  knip: 6.63.0
   kysely: 0.29.10
   leven: ^4.1.0
   micromark: 4.0.3
@@ -57,17 +59,22 @@ catalog:
   node-cron: 4.7.0
   node-forge: ^2.0.1
   oxc-parser: 0.166.0
+  oxlint: 1.101.0
+  oxlint-tsgolint: 7.1.2003
   pg: 8.23.1
   pino: ^10.4.0
   playwright-core: 1.66.1
   preact: 11.3.1
   publint: 0.3.25
   redlock: 5.0.0-beta.2
+  remark-cli: 12.0.1
+  remark-validate-links: 13.1.0
   rolldown: 1.6.0
   rolldown-plugin-dts: 0.31.3
   semver: 7.8.6
   shell-quote: 1.12.1
   string-width: ^9.0.0
+  turbo: 2.11.20
   typescript: 7.1.2
   valibot: ^1.6.0
   vitest: 5.1.2
@@ -84,6 +91,26 @@ catalog:
   unist-util-visit: 5.2.0
   ultrahtml: 1.7.0
 catalogMode: strict
+
+# The root package.json doesn't list any tools, because npm would download all of them when it
+# installs from a Git URL. They belong to tooling/repo instead: its `dependencies` build the
+# packages, and its `devDependencies` check them. Hoisting makes them available everywhere.
+publicHoistPattern:
+  - "@biomejs/biome"
+  - "@changesets/cli"
+  - "@types/node"
+  - knip
+  - oxlint
+  - oxlint-tsgolint
+  - remark-cli
+  - remark-validate-links
+  - turbo
+  - typescript
+  - vitest
+
+# pnpm would install the whole workspace before every script, but `pack-all` only needs a fraction
+# of it. The scripts that people run in a fresh clone install what they need themselves.
+verifyDepsBeforeRun: false
 
 engineStrict: true
 

@@ -77,12 +77,15 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
+          package-manager-cache: false
       - run: brew install nats-server
       - run: npx -y pnpm@12.32.0 test
       - run: npx -y pnpm@12.32.0 demo --once
 
-  # Runs the libraries' fast and slow tests on the latest release of Node.js 26, rather than on the
-  # version that the workspace pins.
+  # Runs the libraries' fast and slow tests without a container, and on Windows.
   libraries:
     name: ${{ matrix.os }}, libraries
     runs-on: ${{ matrix.os }}
@@ -110,7 +113,7 @@ jobs:
         with:
           node-version: 26
           package-manager-cache: false
-      # Windows can't start the workspace's script shell, and these tests don't need any scripts.
+      # Windows can't run the workspace's shell scripts, and these tests don't need them.
       - run: npx -y pnpm@12.32.0 install --frozen-lockfile --ignore-scripts
       - name: Test
         run: |
@@ -121,3 +124,6 @@ jobs:
               failed=1
           done
           exit "$failed"
+      - name: Test the file storage with real processes
+        working-directory: packages/quorate
+        run: node node_modules/vitest/vitest.mjs run --project slow windows

@@ -27,6 +27,10 @@ jobs:
       - uses: actions/checkout@v5
         with:
           fetch-depth: 0
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
+          package-manager-cache: false
       - id: changesets
         run: |
           waiting=$(find .changeset -maxdepth 1 -name '*.md' ! -name README.md | wc -l)
@@ -34,6 +38,7 @@ jobs:
       - name: Update versions and changelogs
         if: steps.changesets.outputs.waiting != '0'
         run: |
+          npx -y pnpm@12.32.0 install --frozen-lockfile
           npx -y pnpm@12.32.0 next-versions
           npx -y pnpm@12.32.0 format
       - name: Open or update the pull request

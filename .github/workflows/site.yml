@@ -20,6 +20,10 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 26
+          package-manager-cache: false
       - id: pages
         uses: actions/configure-pages@v5
       - run: npx -y pnpm@12.32.0 install --frozen-lockfile

@@ -17,7 +17,7 @@ if [ -L "$target" ] && [ "$target" -ef . ]; then
   mkdir "$target"
 fi
 
-# npm runs this script twice, and the `pnpm install` below runs it again.
+# npm runs this script twice.
 built=$PWD/tooling/release/git-install/built
 [ -d "$built" ] && exit 0
 mkdir "$built"
@@ -31,34 +31,17 @@ trap 'exit 1' HUP INT TERM
 unset NODE_ENV npm_config_global npm_config_location npm_config_prefix npm_config_omit \
   npm_config_production npm_config_only npm_config_workspace npm_config_workspaces
 
-# npm put the clone's node_modules/.bin first, but the Node.js that pnpm installs there may only be
-# able to start through script-shell.sh. Keep running npm on the host's version.
-PATH=$(dirname "$npm_node_execpath"):$PATH
-
-# npm has installed the root's dev dependencies, but the build needs the whole workspace.
-rm -rf node_modules
+# Build in a copy, because npm doesn't always delete its temporary clone.
+cp -R . "$TMPDIR/source"
+cd "$TMPDIR/source"
 pnpm=$(node -p 'require("./package.json").packageManager')
-npx -y "$pnpm" install --frozen-lockfile
 # Include the commands' optional peers, because users can't add packages to this installation.
 npx -y "$pnpm" pack-all "$TMPDIR/project" \
   @quorate/counter @quorate/cli @quorate/demo @quorate/archive-s3 @quorate/sqlite
 age=age-encryption@$(npx -y "$pnpm" config get catalog.age-encryption)
 
-# script-shell.sh only unpacks this library if the host doesn't have it.
-libatomic=$PWD/node_modules/.cache/quorate/libatomic/libatomic.so.1
-
 cd "$TMPDIR/project"
 npm install "$age" --include=optional --bin-links --install-strategy=hoisted --ignore-scripts
-# If the host's Node.js is too old, `pack-all` added a newer one. We only need its executable,
-# and libatomic if that's missing.
-if [ -e node_modules/.bin/node ]; then
-  cp -L node_modules/.bin/node "$built/node"
-  if [ -e "$libatomic" ]; then
-    mkdir "$built/lib"
-    cp -L "$libatomic" "$built/lib"
-  fi
-  rm -r "$(dirname "$(dirname "$(readlink -f node_modules/.bin/node)")")"
-fi
 mv node_modules "$built"
 
 # Fail now if the commands can't start, because npm ignores a failed optional dependency.

@@ -5,7 +5,6 @@ import { join } from "node:path";
 import { type Manifest, root } from "@quorate/repo/workspace";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";
-import { parse } from "yaml";
 
 const manifest: Manifest = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 const scripts = join(root, "tooling/release/git-install");
@@ -18,16 +17,9 @@ function installed(): { readonly built: string; readonly command: string } {
   return { built: join(folder, "package/built"), command: join(folder, "command") };
 }
 
-test("the root package's dev dependencies are readable by npm and agree with the catalog", () => {
-  const { catalog } = parse(readFileSync(join(root, "pnpm-workspace.yaml"), "utf8"));
-  const wrong = Object.entries(manifest.devDependencies ?? {}).filter(
-    ([name, range]) => range.includes(":") || range !== (catalog[name] ?? range),
-  );
-  expect(wrong).toEqual([]);
-});
-
-test("the root package doesn't add dependencies to a user's project", () => {
-  expect({ ...manifest.dependencies, ...manifest.optionalDependencies }).toEqual({});
+test("the root package doesn't have any dependencies for npm to download", () => {
+  const { dependencies, optionalDependencies, devDependencies } = manifest;
+  expect({ ...dependencies, ...optionalDependencies, ...devDependencies }).toEqual({});
 });
 
 test("the `prepare` script leaves an ordinary clone alone", () => {
@@ -40,29 +32,15 @@ test("the `prepare` script leaves an ordinary clone alone", () => {
   expect(readdirSync(cwd)).toEqual(["node_modules"]);
 });
 
-test("a command becomes the bundled Node.js process, so that signals reach it", () => {
+test("a command becomes the Node.js process, so that signals reach it", () => {
   const { built, command } = installed();
   const dist = join(built, "node_modules/@quorate/counter/dist");
   mkdirSync(dist, { recursive: true });
   writeFileSync(join(dist, "bin.js"), "console.log(`${process.pid} ${process.argv.slice(2)}`);");
-  symlinkSync(process.execPath, join(built, "node"));
 
   const { pid, stdout } = spawnSync(command, ["a b", "c"], { encoding: "utf8" });
 
   expect(stdout).toBe(`${pid} a b,c\n`);
-});
-
-test("the bundled Node.js can find the libraries that were installed with it", () => {
-  const { built, command } = installed();
-  const dist = join(built, "node_modules/@quorate/counter/dist");
-  mkdirSync(dist, { recursive: true });
-  mkdirSync(join(built, "lib"));
-  writeFileSync(join(dist, "bin.js"), "console.log(process.env.LD_LIBRARY_PATH);");
-  symlinkSync(process.execPath, join(built, "node"));
-
-  const { stdout } = spawnSync(command, { encoding: "utf8" });
-
-  expect(stdout).toContain("with spaces/package/built/lib");
 });
 
 test("a command that wasn't built explains how to install it", () => {

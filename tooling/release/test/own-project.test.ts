@@ -1,13 +1,6 @@
 // The choices of `pack-all` and `create-quorate`. The rehearsal installs their results.
 import { root } from "@quorate/repo/workspace";
-import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, test } from "vitest";
-import {
-  hasOwnNode,
-  isTooOld,
-  libatomicAdvice,
-  withOwnNode,
-} from "../src/own-project/host-node.ts";
 import { projectFolder } from "../src/own-project/project.ts";
 import { select, withFiles, withPeers } from "../src/own-project/selection.ts";
 
@@ -31,12 +24,12 @@ test("production gets all that an added package needs, and other entries stay", 
   });
 });
 
-test("the consumers of an adapter get ranges, and neither its files nor its Node", () => {
+test("the consumers of an adapter get ranges, rather than its files", () => {
   const generated = {
     dependencies: { ws: "8", "@quorate/memory": "file:old" },
     peerDependencies: { "@quorate/contracts": "^0.1.0" },
   };
-  const adapter = withPeers(withOwnNode(temporaryDirectory(), generated), ["@quorate/connection"]);
+  const adapter = withPeers(generated, ["@quorate/connection"]);
   const selection = select(adapter, ["@quorate/connection"]);
   const files = new Map([...selection.keys()].map((name) => [name, "new"]));
   const { devDependencies, ...forConsumers } = withFiles(adapter, selection, files);
@@ -53,9 +46,7 @@ test("the consumers of an adapter get ranges, and neither its files nor its Node
     "@quorate/contracts": "file:new",
     "@quorate/core": "file:new",
     "@quorate/memory": "file:new",
-    "development-node": "file:vendor/development-node",
   });
-  expect(hasOwnNode(adapter)).toBe(true);
 });
 
 test("an optional peer is left out", () => {
@@ -71,20 +62,4 @@ test("a project may be beside the clone, but not inside it", () => {
   expect(projectFolder(`${root}-app`)).toBe(`${root}-app`);
   expect(() => projectFolder(root)).toThrow("inside the Quorate clone");
   expect(() => projectFolder(`${root}/packages/raft`)).toThrow("inside the Quorate clone");
-});
-
-test.each([
-  ["v20.20.0", "@quorate/raft", true],
-  ["v24.16.0", "@quorate/raft", true],
-  ["v26.0.0", "@quorate/raft", false],
-  ["v26.0.0", "@quorate/sqlite", true],
-  ["v26.1.0", "@quorate/sqlite", false],
-])("Node %s is too old for %s: %s", (version, name, expected) => {
-  expect(isTooOld(version, select({}, [name]))).toBe(expected);
-});
-
-test("the user is only told to get libatomic if the workspace needed its own copy", () => {
-  const copy = "/clone/node_modules/.cache/quorate/libatomic";
-  expect(libatomicAdvice(`${copy}:/opt/lib`)).toContain(`export LD_LIBRARY_PATH="${copy}"`);
-  expect(libatomicAdvice("/opt/lib")).toBe("");
 });

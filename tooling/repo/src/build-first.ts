@@ -10,8 +10,8 @@ export async function setup(): Promise<void> {
   const args = ["run", "build", `--filter={./${relative(root, process.cwd())}}...`];
   // Don't pass on Vitest's environment variables, because they would make Vite build the website in
   // development mode.
-  const { PATH, HOME, LD_LIBRARY_PATH, SITE_URL } = process.env;
-  const env = { PATH, HOME, LD_LIBRARY_PATH, SITE_URL, TURBO_TELEMETRY_DISABLED: "1" };
+  const { PATH, HOME, SITE_URL } = process.env;
+  const env = { PATH, HOME, SITE_URL };
   const exitCode = await run({ program: "turbo", args, env, output: "onFailure" });
   if (exitCode !== 0) throw new Error("the build failed; see its output above");
 }

@@ -3,6 +3,9 @@ import { spawn, type StdioOptions } from "node:child_process";
 import { once } from "node:events";
 import { root } from "./workspace.ts";
 
+/** Stops Turborepo from sending telemetry, and the AWS SDK from asking for EC2 metadata. */
+const noOutsideServices = { TURBO_TELEMETRY_DISABLED: "1", AWS_EC2_METADATA_DISABLED: "true" };
+
 export interface Command {
   readonly program: string;
   readonly args: readonly string[];
@@ -18,7 +21,9 @@ export interface Command {
 }
 
 /** Resolves to the program's exit code, or 1 if it fails to start or is killed by a signal. */
-export async function run({ program, args, env, output = "inherit" }: Command): Promise<number> {
+export async function run(command: Command): Promise<number> {
+  const { program, args, output = "inherit" } = command;
+  const env = { ...(command.env ?? process.env), ...noOutsideServices };
   const child = spawn(program, args, { cwd: root, env, stdio: streamsFor(output) });
   const chunks: Buffer[] = [];
   child.stdout?.on("data", (chunk: Buffer) => chunks.push(chunk));

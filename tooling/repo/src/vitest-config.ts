@@ -20,7 +20,7 @@ const turboTier =
 
 shareCompileCache();
 
-// script-shell.sh sets this too, but an editor can start Vitest without going through it.
+// Stop the AWS SDK from asking the EC2 metadata service for this host's region and credentials.
 process.env["AWS_EC2_METADATA_DISABLED"] = "true";
 
 // Use a fixed seed so that a given commit always gets the same result. Set QUORATE_SEED to try

@@ -12,7 +12,7 @@ logStorageConformance(
   {
     name: "fileLogStorage",
     newLocation,
-    cannotKill: "this program is one bundle",
+    cannotKill: "the storage package's own tests cover kills",
     // Small segments let truncations and compactions delete files.
     open: (directory) => fileLogStorage({ directory, segmentBytes: 64 * 1024 }),
     supports: { durable: true, reservesSpace: true },
@@ -24,7 +24,7 @@ snapshotStoreConformance(
   {
     name: "fileSnapshotStore",
     newLocation,
-    cannotKill: "this program is one bundle",
+    cannotKill: "the storage package's own tests cover kills",
     open: (directory) => fileSnapshotStore({ directory }),
   },
 );

@@ -1,7 +1,6 @@
 // A program that counts to 20 in the state of examples/own-state.ts, with a snapshot after each
-// step. It then writes its process id to `holder.pid`, and runs until it is killed.
+// step. It then prints a line, and runs until it is killed.
 
-import { renameSync, writeFileSync } from "node:fs";
 import { defineState, start, table } from "../../src/index.ts";
 
 const counters = defineState({
@@ -18,6 +17,5 @@ for (let value = 1; value <= 20; value += 1) {
   await node.call.counters.set(value);
   await node.takeSnapshot();
 }
-writeFileSync("holder.tmp", String(process.pid));
-renameSync("holder.tmp", "holder.pid");
+console.log("holding");
 setInterval(() => {}, 60_000);

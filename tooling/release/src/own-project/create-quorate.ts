@@ -5,7 +5,6 @@ import { join } from "node:path";
 import { root } from "@quorate/repo/workspace";
 import { createPackage, type NewPackage, reportError, runCommand } from "create-quorate/workspace";
 import { parse } from "yaml";
-import { hostVersion, isTooOld, nodePackage, withOwnNode } from "./host-node.ts";
 import { type Project, projectFolder, writeProject } from "./project.ts";
 import { ours, select } from "./selection.ts";
 import { VENDOR, vendor } from "./vendor.ts";
@@ -29,15 +28,9 @@ async function create(wanted: NewPackage): Promise<void> {
   const folder = projectFolder(wanted.folder);
   createPackage({ ...wanted, folder });
   appendFileSync(join(folder, "README.md"), readmeSection);
-  let project = readWithOrdinaryRanges(folder);
+  const project = readWithOrdinaryRanges(folder);
   const selection = select(project, []);
-  editDockerfile(folder, "RUN npm ci", `COPY ${VENDOR} ${VENDOR}\nRUN npm ci`);
-  if (isTooOld(hostVersion(), selection)) {
-    project = withOwnNode(folder, project);
-    // The Docker image already includes Node.js, so it doesn't need the project's copy.
-    const prune = "npm pkg delete devDependencies";
-    editDockerfile(folder, prune, `${prune} optionalDependencies.${nodePackage.name}`);
-  }
+  copyVendorInDockerfile(folder);
   // Write package.json first, so that `pack-all` can finish setting up the project if the build is
   // interrupted.
   writeProject(folder, project);
@@ -58,7 +51,9 @@ function readWithOrdinaryRanges(folder: string): Project {
 }
 
 /** Does nothing for adapter projects, which don't have a Dockerfile. */
-function editDockerfile(folder: string, before: string, after: string): void {
+function copyVendorInDockerfile(folder: string): void {
   const path = join(folder, "Dockerfile");
-  if (existsSync(path)) writeFileSync(path, readFileSync(path, "utf8").replace(before, after));
+  if (!existsSync(path)) return;
+  const text = readFileSync(path, "utf8");
+  writeFileSync(path, text.replace("RUN npm ci", `COPY ${VENDOR} ${VENDOR}\nRUN npm ci`));
 }

@@ -85,10 +85,7 @@ function inClone({ checkout }: Rehearsal, args: readonly string[]): Promise<stri
   return run(["pnpm", ...args], { cwd: checkout, env });
 }
 
-/**
- * Removes the workspace's Node.js and compiler from the PATH, so that the project can't rely on
- * them.
- */
+/** Removes the workspace's compiler from the PATH, so that the project can't rely on it. */
 async function installAndTest(cwd: string): Promise<void> {
   const folders = (process.env["PATH"] ?? "").split(delimiter);
   const env = { PATH: folders.filter((folder) => !folder.startsWith(root)).join(delimiter) };

@@ -16,6 +16,8 @@ const unscoped = ["quorate", "create-quorate"];
 const nodeRange = ">=26";
 /** Any package can use these in its tests. */
 const ownTestTools = ["repo", "testkit"];
+/** The packages whose `dependencies` are available to every build. */
+const buildTools = ["tooling/repo", "tooling/release"];
 
 /**
  * Checks that manifests only declare the dependencies allowed by `arrows.ts`, including dev
@@ -90,6 +92,25 @@ function importProblem(
   const available = [...runtimeDependencies(manifest), ...(arrowsOf(folder, [])?.bundles ?? [])];
   if (available.includes(name)) return undefined;
   return `${name} isn't a dependency of ${folder}`;
+}
+
+/**
+ * Checks that `pack-all` can build every published package. It doesn't install dev dependencies, so
+ * any that shipped code imports (such as an optional peer's types) must be listed separately.
+ */
+export function* buildDependencies({ packages, published }: Repository): Findings {
+  const tools = packages.filter(({ folder }) => buildTools.includes(folder));
+  const provided = tools.flatMap(({ manifest }) => Object.keys(manifest.dependencies ?? {}));
+  for (const { folder, manifest, sources, about } of published) {
+    const shipped = sources.filter(({ path }) => path.startsWith(`${folder}/src/`));
+    const imports = shipped.flatMap((source) => source.imports);
+    const imported = new Set(imports.map(({ specifier }) => packageName(specifier)));
+    for (const name of Object.keys(manifest.devDependencies ?? {})) {
+      const isImported = imported.has(name.replace("@types/", ""));
+      if (!isImported || isOwn(name) || provided.includes(name)) continue;
+      yield about(name, `the build needs ${name}; add it to "dependencies" in tooling/release`);
+    }
+  }
 }
 
 /**

@@ -1,0 +1,12 @@
+#!/bin/sh
+# Installs only what it takes to build and pack the published packages, which leaves out the
+# website, the linters and the test libraries.
+#
+# The build also reads a few development dependencies, such as the types of optional peers. Those
+# are listed in this package's `dependencies`, and hoisted so that every package can find them.
+set -eu
+
+# A contributor's clone already has everything, and `--prod` would uninstall most of it.
+[ -e node_modules/vitest ] && exec pnpm install
+
+exec pnpm install --frozen-lockfile --prod --shamefully-hoist --filter='!@quorate/docs'
