@@ -6,6 +6,7 @@ import { once } from "node:events";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { fileLogStorage } from "@quorate/storage-file";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { expect, onTestFinished, test } from "vitest";
 
@@ -36,9 +37,10 @@ test("a second process is rejected, and starts from the snapshot after a kill", 
   onTestFinished(() => void holder.kill("SIGKILL"));
   await once(holder.stdout, "data");
 
-  const second = await outputOf(example, cwd).catch(String);
-  expect(second).toContain("QUORATE_DATA_LOCKED");
-  expect(second).toContain(`is in use by process ${holder.pid}`);
+  await expect(fileLogStorage({ directory: join(cwd, "data") }).load()).rejects.toMatchObject({
+    code: "QUORATE_DATA_LOCKED",
+    message: expect.stringContaining(`is in use by process ${holder.pid}`),
+  });
 
   holder.kill("SIGKILL");
   await once(holder, "exit");
