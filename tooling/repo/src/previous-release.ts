@@ -2,7 +2,7 @@
 import { spawnSync } from "node:child_process";
 import { root } from "./workspace.ts";
 
-const recordedCommit = "729a24718158d4d2cabc96d9c201bf6c7035fda2";
+const recordedCommit = "1e4cc756cc5186e0b92384128c3005f9fb0e13a0";
 
 /**
  * Returns the full hash of the previous release's commit. Set `QUORATE_PREVIOUS_RELEASE` to check
