@@ -340,9 +340,10 @@ export class Network {
     if (sentMs < link.lastArrivalSentMs) reached.reorderedMessages += 1;
     else link.lastArrivalSentMs = sentMs;
     const arrived = received(sent, listener.codec);
+    if (arrived === undefined) return;
     if ("problem" in arrived) {
-      // Don't treat this as packet loss. Raft would tolerate that, but the message is lost every
-      // time, so whatever depends on it would stall for as long as the builds are mixed.
+      // Don't treat this as packet loss, which Raft would tolerate. A real transport would close
+      // the connection every time, for as long as the builds are mixed.
       this.#report("readable messages", arrived.problem);
       return;
     }

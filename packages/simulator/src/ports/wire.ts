@@ -3,6 +3,7 @@
 // affect snapshot chunks and batches of forwarded commands.
 
 import { type Codec, codeOf, type Message, messageOf } from "@quorate/contracts";
+import { decodeEnvelope } from "@quorate/contracts/adapter-kit";
 import type { SnapshotRequest } from "@quorate/core";
 import { decodeBundle } from "@quorate/raft/internal";
 import { isSameBytes } from "../checkers/checker.ts";
@@ -18,16 +19,18 @@ export type Sent = {
 
 /**
  * Returns the message as decoded by the receiver, or says why the receiver's codec rejects it.
+ * Returns undefined for a type that only a later release knows, which real transports skip too.
  */
 export function received(
   sent: Sent,
   reader: Codec | undefined,
-): Pick<Sent, "message" | "incarnation"> | { readonly problem: string } {
+): Pick<Sent, "message" | "incarnation"> | { readonly problem: string } | undefined {
   const { message, incarnation, clusterName, codec: writer } = sent;
   if (writer === undefined || reader === undefined) return sent;
   const bytes = writer.encode({ clusterName, incarnation, message });
   try {
-    const read = reader.decode(bytes);
+    const read = decodeEnvelope(reader, bytes);
+    if (read.message.type === undefined) return undefined;
     return { message: withSameData(read.message, message), incarnation: read.incarnation };
   } catch (error) {
     if (codeOf(error) !== "QUORATE_DECODE_FAILED") throw error;

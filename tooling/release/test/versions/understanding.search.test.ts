@@ -1,5 +1,5 @@
-// A later version may add fields to messages. If it changes their meaning or their format, the
-// simulator finds that.
+// A later version may add message types and fields. If it changes their meaning or their format,
+// the simulator finds that.
 import { msgpackCodec } from "@quorate/codec-msgpack";
 import type { Codec, Envelope, Message } from "@quorate/contracts";
 import { byDepth } from "@quorate/repo/depth";
@@ -61,16 +61,21 @@ function codecWithOtherFormat(): Codec {
   };
 }
 
-/** Returns a codec that gives readiness pings a type that this version doesn't know. */
-function codecWithNewPing(): Codec {
+/** Returns a codec that rewrites the elements of one type of message. */
+function codecWithOther(
+  type: Message["type"],
+  rewrite: (elements: readonly unknown[]) => readonly unknown[],
+): Codec {
   const encode = (envelope: Envelope): Uint8Array => {
     const bytes = codec.encode(envelope);
-    if (envelope.message.type !== "pingRequest") return bytes;
+    if (envelope.message.type !== type) return bytes;
     const known = packr.unpack(bytes.subarray(2)) as readonly unknown[];
-    return Buffer.concat([bytes.subarray(0, 2), packr.pack(known.with(2, 100))]);
+    return Buffer.concat([bytes.subarray(0, 2), packr.pack(rewrite(known))]);
   };
   return { ...codec, encode };
 }
+
+const withUnknownType = (elements: readonly unknown[]) => elements.with(2, 100);
 
 const seeds = byDepth({ normal: 6, deep: 20 });
 
@@ -89,6 +94,11 @@ test("this version skips the elements that a later version adds to messages", as
   expect(failure?.message).toBeUndefined();
 });
 
+test("this version skips a type of message that a later version adds", async () => {
+  const failure = await failureOf(codecWithOther("pingRequest", withUnknownType), {});
+  expect(failure?.message).toBeUndefined();
+});
+
 test.each([
   {
     what: "counts an acknowledgement from the next index",
@@ -102,12 +112,18 @@ test.each([
     later: codecWithOtherFormat(),
     property: "readable messages",
   },
+  {
+    what: "depends on a type of message that this version skips",
+    later: codecWithOther("appendRequest", withUnknownType),
+    property: "liveness",
+  },
 ])("a later version that $what is found", async ({ later, property, passedOver }) => {
   const failure = await failureOf(later, { passedOver });
   expect(failure?.property).toBe(property);
 });
 
 test("a message that only readiness checks send is named if it can't be decoded", async () => {
-  const failure = await failureOf(codecWithNewPing(), {});
+  const later = codecWithOther("pingRequest", (elements) => elements.slice(0, 3));
+  const failure = await failureOf(later, {});
   expect(failure?.message).toContain(`can't decode the "pingRequest" message`);
 });
