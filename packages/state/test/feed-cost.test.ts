@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import type { Change, ChangesOptions, Data } from "../src/index.ts";
 import { ChangePages } from "../src/changes/change-pages.ts";
 import { followChanges, type StartWatch } from "../src/changes/follow.ts";
-import { changesPath, type PageRequest } from "../src/changes/page.ts";
+import { changesPath } from "../src/changes/page.ts";
 import { Watches } from "../src/watches/watches.ts";
 import { Member } from "./member.ts";
 import { notes } from "./notes-state.ts";
@@ -14,13 +14,12 @@ const keysUnder = (prefix: string, count: number): string[] =>
   Array.from({ length: count }, (_, at) => `${prefix}${10_000 + at}`);
 
 /** Serves the feed of a member's table, and records the size of every page. */
-function servedTable({ ignoresPrefix = false } = {}) {
+function servedTable() {
   const member = new Member({ notes });
   const pages = new ChangePages(member.engine);
   const pageSizes: number[] = [];
   const watch: StartWatch = async function* ({ input }) {
-    const request = ignoresPrefix ? { ...(input as PageRequest), prefix: undefined } : input;
-    const chunk = pages.read(request, { clusterId: "c1" });
+    const chunk = pages.read(input, { clusterId: "c1" });
     if (chunk === undefined) return;
     pageSizes.push(chunk.bytes.length);
     yield chunk;
@@ -42,9 +41,9 @@ async function collect(feed: AsyncIterable<Change<Data>>): Promise<Change<Data>[
 const keysIn = (items: readonly Change<Data>[]): string[] =>
   items.flatMap(({ writes }) => writes.map(({ key }) => key));
 
-describe.each([false, true])("a feed with a prefix (node ignores it: %s)", (ignoresPrefix) => {
+describe("a feed with a prefix", () => {
   test("copies a few keys from a large table in one page", async () => {
-    const { set, follow, pageSizes } = servedTable({ ignoresPrefix });
+    const { set, follow, pageSizes } = servedTable();
     set([...keysUnder("a/", 5000), "m", "m/", "m/1", "m0", ...keysUnder("z/", 5000)]);
     expect(await collect(follow({ prefix: "m/" }))).toEqual([
       { cursor: expect.any(String), writes: ["m/", "m/1"].map((key) => ({ key, value: 0 })) },
@@ -53,7 +52,7 @@ describe.each([false, true])("a feed with a prefix (node ignores it: %s)", (igno
   });
 
   test("includes matching writes that are made during the copy", async () => {
-    const { set, follow } = servedTable({ ignoresPrefix });
+    const { set, follow } = servedTable();
     const matching = keysUnder("m/", 5000);
     set([...matching, ...keysUnder("z/", 5000)]);
     const feed = follow({ prefix: "m/" });
@@ -66,7 +65,7 @@ describe.each([false, true])("a feed with a prefix (node ignores it: %s)", (igno
   });
 
   test("advances its cursor past writes to other keys", async () => {
-    const { set, follow } = servedTable({ ignoresPrefix });
+    const { set, follow } = servedTable();
     const [copy] = await collect(follow({ prefix: "m/" }));
     set(["a"]);
     set(["m/1", "z"]);

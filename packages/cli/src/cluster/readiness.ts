@@ -2,22 +2,17 @@
 // of load balancers and orchestrators.
 
 import { isQuorateError } from "@quorate/contracts";
-import type { ListedMember, NodeStatus } from "@quorate/server/http";
+import type { ListedMember } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
 import { foreignClusterOf } from "./cluster-identity.ts";
 import { collectReports, type NodeReport } from "./node-reports.ts";
 import { openResponse } from "./requests.ts";
 
 const PROBE_TIMEOUT_MS = 2000;
+const NO_ANSWER = "its status doesn't include its readiness, so use the CLI from its own release";
 
 /** Whether a node that rejects writes counts as not ready, as in `/readyz?writes=…`. */
 export type Writes = "required" | "optional";
-
-type Evidence = {
-  readonly report: NodeReport | undefined;
-  readonly leader: NodeStatus | undefined;
-  readonly writes: Writes;
-};
 
 /** Describes each of the members that isn't ready, along with its reasons. */
 export async function readinessObstacles(
@@ -26,10 +21,9 @@ export async function readinessObstacles(
   writes: Writes,
 ): Promise<readonly string[]> {
   const own = await ownReports(cli);
-  const leader = own.find(({ status }) => status?.role === "leader" && status.confirmsLeader);
   const describe = async (member: ListedMember): Promise<readonly string[]> => {
     const report = own.find(({ id }) => id === member.id);
-    const reasons = await reasonsOf(cli, member, { report, leader: leader?.status, writes });
+    const reasons = await reasonsOf(cli, member, { report, writes });
     return describeReasons(member.id, reasons);
   };
   const obstacles = await Promise.all(members.map(describe));
@@ -63,25 +57,27 @@ function describeReasons(id: string, reasons: readonly string[]): readonly strin
 async function reasonsOf(
   cli: Cli,
   { id, http }: ListedMember,
-  evidence: Evidence,
+  { report, writes }: { readonly report: NodeReport | undefined; readonly writes: Writes },
 ): Promise<readonly string[]> {
-  const { report, writes } = evidence;
   if (report?.status === undefined) {
     // A member that doesn't advertise an HTTP address may not serve `/readyz` at all.
     return http === null ? [] : ["it didn't report its status, so it may be busy or starting"];
   }
-  const reasons = reasonsIn(report.status, evidence);
-  if (reasons.length > 0 || report.isRelayed === true) return reasons;
-  return await probe(cli, { endpoint: report.endpoint, id, writes });
+  const { notReadyReasons = [NO_ANSWER], diagnosis, confirmsLeader } = report.status;
+  if (writes === "required" || notReadyReasons.length === 0) return notReadyReasons;
+  // The list doesn't say which reasons only concern writes, so we have to use other signs.
+  if (diagnosis !== undefined) return [diagnosis];
+  if (confirmsLeader !== true) return ["it can't confirm that it has caught up with the leader"];
+  return report.isRelayed === true ? [] : await probe(cli, { endpoint: report.endpoint, id });
 }
 
-/** Requests `/readyz` from the address at which node `id` has just answered. */
+/** Requests `/readyz?writes=optional` from the address at which node `id` has just answered. */
 async function probe(
   cli: Cli,
-  { endpoint, id, writes }: { endpoint: string; id: string; writes: Writes },
+  { endpoint, id }: { endpoint: string; id: string },
 ): Promise<readonly string[]> {
   try {
-    const request = { endpoint, path: `/readyz?writes=${writes}`, timeoutMs: PROBE_TIMEOUT_MS };
+    const request = { endpoint, path: "/readyz?writes=optional", timeoutMs: PROBE_TIMEOUT_MS };
     const response = await openResponse(cli, request);
     await response.body?.cancel();
     return [];
@@ -95,19 +91,4 @@ async function probe(
     if (typeof node === "string" && node !== id) return [];
     return Array.isArray(reasons) ? reasons.map(String) : [error.message];
   }
-}
-
-/**
- * Returns the reasons in a node's status, which is all that can be relayed. The previous release
- * doesn't list them there, and the list includes rejected writes, so we may have to use other signs.
- */
-function reasonsIn(status: NodeStatus, { leader, writes }: Evidence): readonly string[] {
-  const { notReadyReasons, diagnosis, confirmsLeader } = status;
-  if (notReadyReasons !== undefined && writes === "required") return notReadyReasons;
-  if (diagnosis !== undefined) return [diagnosis];
-  if (confirmsLeader !== true) return ["it can't confirm that it has caught up with the leader"];
-  if (writes === "optional") return [];
-  const conditions = [...status.conditions, ...(leader?.conditions ?? [])];
-  const rejections = conditions.filter(({ rejectsWrites }) => rejectsWrites);
-  return [...new Set(rejections.map(({ detail }) => detail))];
 }

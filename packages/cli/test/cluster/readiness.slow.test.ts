@@ -9,8 +9,8 @@ type Route = {
   readonly endpoints: string;
   /** Returns the node that answers at a host, or undefined if the connection is refused. */
   readonly nodeAt: (host: string, path: string) => string | undefined;
-  /** Makes the nodes leave their readiness out of their status, as the previous release does. */
-  readonly isPreviousRelease?: boolean;
+  /** Leaves the nodes' readiness out of their status. */
+  readonly omitsReadiness?: boolean;
   /** Drops the body of health checks, as a node does for a token that's limited to some keys. */
   readonly isAnonymous?: boolean;
 };
@@ -35,7 +35,7 @@ function command(cluster: VirtualCluster, route: Route, line: string): Promise<R
     if (route.isAnonymous === true && url.pathname === "/readyz") {
       return new Response(null, response);
     }
-    if (route.isPreviousRelease !== true) return response;
+    if (route.omitsReadiness !== true) return response;
     const body = { ...JSON.parse(await response.text()), notReadyReasons: undefined };
     return new Response(JSON.stringify(body), response);
   };
@@ -58,8 +58,6 @@ test.each<[string, Route]>([
   ["listed", listed],
   ["only advertised", advertised],
   ["behind a load balancer", relayed],
-  ["listed and on the previous release", { ...listed, isPreviousRelease: true }],
-  ["only advertised and on the previous release", { ...advertised, isPreviousRelease: true }],
 ])("wait names a node that isn't ready when the nodes are %s", async (_name, route) => {
   await using cluster = await VirtualCluster.start();
   losePingsOfN3(cluster);
@@ -74,34 +72,38 @@ test.each<[string, Route]>([
   expect(await command(cluster, route, "members wait")).toMatchObject({ exitCode: 0 });
 });
 
-test.each(["n1", "n3"])(
-  "a relayed node on the previous release isn't ready while the disk of %s is full",
-  async (full) => {
-    await using cluster = await VirtualCluster.start();
-    const route = { ...relayed, isPreviousRelease: true };
-    expect(await command(cluster, route, "members wait n3")).toMatchObject({ exitCode: 0 });
+test.each(["n1", "n3"])("a relayed node isn't ready while the disk of %s is full", async (full) => {
+  await using cluster = await VirtualCluster.start();
+  expect(await command(cluster, relayed, "members wait n3")).toMatchObject({ exitCode: 0 });
 
-    for (const id of full === "n1" ? ["n1", "n2"] : ["n3"]) cluster.fullDisks.add(id);
-    cluster.loses = ({ type }) => type === "timeoutNow";
-    const { stderr } = await command(cluster, route, "members wait n3");
-    expect(stderr).toContain(`node "n3" isn't ready: node "${full}" is out of disk space`);
-  },
-);
+  for (const id of full === "n1" ? ["n1", "n2"] : ["n3"]) cluster.fullDisks.add(id);
+  cluster.loses = ({ type }) => type === "timeoutNow";
+  const { stderr } = await command(cluster, relayed, "members wait n3");
+  expect(stderr).toMatch(/node "n3" isn't ready: .*disk space/);
+});
+
+test("a node isn't taken to be ready unless its status says so", async () => {
+  await using cluster = await VirtualCluster.start();
+  const { stderr } = await command(cluster, { ...listed, omitsReadiness: true }, "members wait");
+  expect(stderr).toContain(`node "n1" isn't ready: its status doesn't include its readiness`);
+});
 
 test("a failed check counts even if the node doesn't say why", async () => {
   await using cluster = await VirtualCluster.start();
   losePingsOfN3(cluster);
-  const route = { ...listed, isPreviousRelease: true, isAnonymous: true };
-  const { stderr } = await command(cluster, route, "members wait");
+  const route = { ...listed, isAnonymous: true };
+  const { stderr } = await command(cluster, route, "members wait --writes-optional");
   expect(stderr).toMatch(/node "n3" isn't ready: .*status 503/);
 });
 
 test("a node isn't blamed if the load balancer sends its check to another one", async () => {
   await using cluster = await VirtualCluster.start();
+  cluster.fullDisks.add("n2");
   losePingsOfN3(cluster);
   const nodeAt: Route["nodeAt"] = (host, path) =>
     path === "/readyz" ? "n3.test" : relayed.nodeAt(host, path);
-  const ended = await command(cluster, { ...relayed, nodeAt }, "members wait n2");
+  const route = { ...relayed, nodeAt };
+  const ended = await command(cluster, route, "members wait n2 --writes-optional");
   expect(ended).toMatchObject({ exitCode: 0 });
 });
 

@@ -27,10 +27,7 @@ export function stepsOf({ peers }: NodeParts, id: NodeId): Promise<string[] | un
   return ask<string[]>(peers, { to: id, ...request });
 }
 
-/**
- * Like `stepsOf`, but also resolves with undefined if the peer can't serve calls. Older versions of
- * Quorate ignore `about`, and always return their steps.
- */
+/** Like `stepsOf`, but also resolves with undefined if the peer can't serve calls. */
 export function stepsOfSuccessor({ peers }: NodeParts, id: NodeId): Promise<string[] | undefined> {
   return ask<string[]>(peers, { to: id, about: AS_SUCCESSOR, ...request });
 }

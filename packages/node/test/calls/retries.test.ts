@@ -355,7 +355,7 @@ test.each(orders)("a new leader replays %j in any order of properties", async (i
   expect(other).toMatchObject({ code: "QUORATE_KEY_REUSED" });
 });
 
-test("a key stores the hash of a request's exact bytes, which older releases compare", async () => {
+test("a key stores the hash of a request's exact bytes", async () => {
   const log = new ScriptedLog();
   const leader = await log.addLeader();
   const call = echo({ b: 1, a: 2 });

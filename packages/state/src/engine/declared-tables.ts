@@ -4,7 +4,7 @@
 // The records alone can't show this, because a rollback also leaves an undeclared table next to
 // tables that may be empty. So each release stores notes on its tables along with its first write. A
 // rename is then an undeclared table with records next to a *newer* one that has never had any,
-// however many releases or rollbacks came in between.
+// however many releases or rollbacks came in between. See docs/reference/state-format.md.
 
 import { QuorateError } from "@quorate/contracts";
 import { decodeValue } from "../data/decoder.ts";
@@ -66,7 +66,7 @@ export class TableDeclarer {
       isUsed: note.isUsed || used.has(note.name),
     }));
     this.#written = tables;
-    // The step history, including in older versions of Quorate, ignores a drop that isn't breaking.
+    // The step history reads this record too, and ignores a drop that isn't breaking.
     const value = encodeValue({ isBreaking: false, isDrop: true, tables }).slice();
     const sizeBytes = recordSize(KEY, value.length, false);
     const checksum = recordChecksum(progressTable, KEY, value, undefined);

@@ -85,8 +85,8 @@ test("the service is rolled back after every node is killed during a bulk load",
 });
 
 /**
- * A reused segment contains old data where the previous release only ever wrote zeros. Nodes only
- * reuse segments if the disk has 4 GiB of free space.
+ * A reused segment contains old data where a new one has zeros. Nodes only reuse segments if the
+ * disk has 4 GiB of free space.
  */
 function hasReusedSegment(directory: string): boolean {
   const segments = globSync(join(directory, "**/segment-*.log"));

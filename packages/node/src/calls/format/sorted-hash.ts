@@ -1,6 +1,6 @@
 // Encodes a request's *sorted hash*, which ignores the order of properties. It's appended to the
-// completion that's cached under an idempotency key, where `decodeCompletion` ignores it, so older
-// releases store and replay the result as usual.
+// completion that's cached under an idempotency key, where `decodeCompletion` ignores it. See
+// docs/reference/state-format.md.
 //
 //   completion · marker · hash as a 64-bit integer
 

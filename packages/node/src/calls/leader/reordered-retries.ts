@@ -1,8 +1,8 @@
 // Recognizes a retry whose objects list their properties in a different order, which happens when a
 // client serializes its request again.
 //
-// A result's `requestHash` has to cover the request's exact bytes, because that's what a leader on
-// an older release compares it with. We therefore store a second hash, of the request with its
+// A result's `requestHash` covers the request's exact bytes, which is enough to recognize most
+// retries without decoding them. For the rest, we store a second hash, of the request with its
 // properties sorted.
 
 import { bytesOf, type Data, Decoder, isPlainObject, maxDataBytes } from "@quorate/state/internal";

@@ -7,7 +7,7 @@
 //   branches/<cluster id>_<random id>  a marker, so that leaders can find it with one listing
 //
 // Restores treat each branch as a separate cluster whose ID is the folder's name, so a second
-// branch is a fork (see lineage.ts). Releases that predate branches see them the same way.
+// branch is a fork (see lineage.ts).
 
 import type { Archive } from "@quorate/contracts";
 import { putMarker } from "./object.ts";

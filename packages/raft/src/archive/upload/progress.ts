@@ -16,7 +16,7 @@ type Reached = {
   readonly intervalMs: number;
   /** The ID of the key that the leader encrypts with, or undefined if it doesn't encrypt. */
   readonly keyId?: string | undefined;
-  /** The branch that the leader uploads to. Leaders that predate branches don't send it. */
+  /** The branch that the leader uploads to, once it has chosen one. */
   readonly branchId?: string | undefined;
   /** The last restorable index, or 0 if there is none. */
   readonly archivedIndex: number;
@@ -36,10 +36,7 @@ type Settings = Pick<Reached, "name" | "intervalMs" | "keyId">;
 
 /** See `peer-calls.ts`. */
 const CALL_TYPE = 0x81;
-/**
- * An optional second byte, which asks the leader to upload early because a caller is waiting.
- * Leaders that predate it ignore it, and upload at their usual interval.
- */
+/** An optional second byte, which asks the leader to upload early because a caller is waiting. */
 const AWAITED = 1;
 
 const { count, object, optional, text } = schema;
