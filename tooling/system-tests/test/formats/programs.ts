@@ -113,3 +113,25 @@ export class Journal {
     this.#lines = JSON.parse(await text(chunks));
   }
 }
+
+/** Only keeps the first line of each command, so that a large log has a small snapshot. */
+export class Headlines extends Journal {
+  override apply(commands: readonly CommittedCommand[]): number[] {
+    const firstLineOf = (data: Uint8Array) => data.subarray(0, data.indexOf(0x0a));
+    return super.apply(commands.map((each) => ({ ...each, data: firstLineOf(each.data) })));
+  }
+}
+
+/** A release of an application that declares the `names` tables, and has a step for each drop. */
+export function ledgerWith(names: readonly string[], drops: readonly string[] = []) {
+  const ledger = defineState({
+    tables: Object.fromEntries(names.map((name) => [name, table<number>(name)])),
+    commands: {
+      fill: (tables, name: string) => tables[name]?.set("balance", 100),
+      empty: (tables, name: string) => tables[name]?.delete("balance"),
+    },
+    queries: { balance: (tables, name: string) => tables[name]?.get("balance") },
+    migrations: Object.fromEntries(drops.map((name) => [name, { drop: name }])),
+  });
+  return { ledger };
+}
