@@ -37,9 +37,9 @@ describe.each(places)("for a key in the %s", (place) => {
       order({ id: place, count: 1, item: "milk" }, key("rejected")),
     ).rejects.toMatchObject({ code: "DUPLICATE_ORDER" });
     const batch = await node.batch(
-      ({ shop }) => [
-        shop.order({ id: `${place}/batch`, count: 3, item: "cup" }),
-        shop.enqueue(place),
+      (calls) => [
+        calls.shop.order({ id: `${place}/batch`, count: 3, item: "cup" }),
+        calls.shop.enqueue(place),
       ],
       key("batch"),
     );
