@@ -6,8 +6,9 @@ import { join } from "node:path";
 import { PrismaBetterSqlite3 } from "@prisma/adapter-better-sqlite3";
 import { PrismaLibSql } from "@prisma/adapter-libsql";
 
-const command = join(import.meta.dirname, "../node_modules/prisma/build/index.js");
-execFileSync(process.execPath, [command, "generate", "--schema=schema.prisma"], {
+// The project also has Prisma 8, whose `prisma` command can't generate this client.
+const command = join(import.meta.dirname, "../node_modules/.bin/prisma7");
+execFileSync(command, ["generate", "--schema=schema.prisma"], {
   cwd: import.meta.dirname,
   // Use a dummy schema engine path. Otherwise `generate` downloads the engine despite never using
   // it.
