@@ -47,7 +47,7 @@ catalog:
   express: 5.3.0
   express-rate-limit: 8.7.6
   fast-check: ^5.0.1
-  fastify: 5.12.10
+  fastify: 5.12.13
   # Raising this gives some apps a second copy of Hono, and the server rejects routes from that copy.
   hono: ^5.0.9
   ioredis: 6.2.0
