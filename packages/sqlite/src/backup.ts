@@ -31,8 +31,6 @@ const PAGES_PER_READ = 256;
  * disk.
  */
 const PAGES_PER_SYNC = 16 * PAGES_PER_READ;
-/** Earlier releases wrote the backup to PATH.UUID.tmp. */
-const oldPartialSuffix = /\.[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}\.tmp$/;
 
 export async function writeBackup(
   engine: DatabaseEngine,
@@ -48,11 +46,9 @@ export async function writeBackup(
       await file.close();
     }
   };
-  const isOldPartial = (other: string): boolean =>
-    basename(other).replace(oldPartialSuffix, "/") === `${basename(path)}/`;
   try {
     await checkTarget(path, engine.directory);
-    await replaceFile(path, { mode: 0o600, write, isOldPartial });
+    await replaceFile(path, { mode: 0o600, write });
   } catch (cause) {
     throw isQuorateError(cause) ? cause : backupFailed(path, cause, signal);
   }

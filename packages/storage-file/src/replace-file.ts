@@ -14,8 +14,6 @@ export type Replacement = {
   readonly mode: number;
   /** Fills the empty file at `partial` and fsyncs it. */
   readonly write: (partial: string) => Promise<void>;
-  /** Recognizes the partial files of earlier releases, which had other names. */
-  readonly isOldPartial?: ((path: string) => boolean | Promise<boolean>) | undefined;
 };
 
 const partialName = /^quorate-[\da-f-]{36}\.partial$/;
@@ -29,7 +27,7 @@ export async function replaceFile(path: string, replacement: Replacement): Promi
     await writeFile(partial, "", { flag: "wx", mode: replacement.mode });
     // Do this first, because the new file may need the space. It's only housekeeping, so a
     // directory that can't be listed mustn't prevent the write.
-    await removeAbandoned(partial, replacement).catch(() => {});
+    await removeAbandoned(partial).catch(() => {});
     await replacement.write(partial);
     await rename(partial, path);
   } catch (error) {
@@ -45,13 +43,13 @@ export function partialPathIn(directory: string): string {
   return `${directory}/quorate-${randomUUID()}.partial`;
 }
 
-async function removeAbandoned(newFile: string, { isOldPartial }: Replacement): Promise<void> {
+async function removeAbandoned(newFile: string): Promise<void> {
   const directory = dirname(newFile);
   // Measure ages against the new file, because a file server's clock may differ from ours.
   const nowMs = (await stat(newFile)).mtimeMs;
   const removeIfAbandoned = async (name: string): Promise<void> => {
+    if (!partialName.test(name)) return;
     const path = `${directory}/${name}`;
-    if (!partialName.test(name) && (await isOldPartial?.(path)) !== true) return;
     const found = await lstat(path);
     if (found.isFile() && nowMs - found.mtimeMs > ABANDONED_AFTER_MS) await rm(path);
   };

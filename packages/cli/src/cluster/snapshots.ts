@@ -4,7 +4,6 @@
 import { fullCodeOf, QuorateError, reasonOf } from "@quorate/contracts";
 import { copyError } from "@quorate/contracts/internal";
 import type { TakenSnapshot } from "@quorate/server/http";
-import { isOldPartial } from "../files/old-partials.ts";
 import { isStream, writeOutputFile } from "../files/output-file.ts";
 import type { Cli } from "../program/cli.ts";
 import { describeCause } from "./http.ts";
@@ -77,7 +76,7 @@ export async function saveSnapshot(
     let response: Response | undefined;
     try {
       response = await requestSnapshot(cli, { endpoint, path, ...(signal && { signal }) });
-      await writeOutputFile(file, completeBody(response, endpoint), 0o600, isOldPartial);
+      await writeOutputFile(file, completeBody(response, endpoint), 0o600);
       const { headers } = response;
       const clusterId = headers.get("raft-cluster-id") ?? "unknown";
       return { clusterId, index: Number(headers.get("raft-index")), from: endpoint };

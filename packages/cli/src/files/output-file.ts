@@ -40,14 +40,11 @@ export function wouldReplace(path: string): boolean {
  * A regular file, or the target of a symlink, is replaced atomically, and is on disk when this
  * resolves. An existing file keeps its permissions and owner, while a new file is created with
  * `mode`. For a device or pipe, the content is streamed as it arrives.
- *
- * `isOldPartial` recognizes the partial files that earlier releases left next to the target.
  */
 export async function writeOutputFile(
   path: string,
   content: Content,
   mode: number,
-  isOldPartial?: (file: { path: string; target: string }) => Promise<boolean>,
 ): Promise<void> {
   const found = statSync(path, { throwIfNoEntry: false });
   if (isStream(path)) {
@@ -59,11 +56,7 @@ export async function writeOutputFile(
   const write = (partial: string) =>
     writeChunks(partial, content, { flag: "w", mode, like: found });
   const target = await followLinks(path);
-  await replaceFile(target, {
-    mode,
-    write,
-    isOldPartial: isOldPartial && ((other) => isOldPartial({ path: other, target })),
-  }).catch((error: unknown) => {
+  await replaceFile(target, { mode, write }).catch((error: unknown) => {
     throw withPath(error, path);
   });
 }

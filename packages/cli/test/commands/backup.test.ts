@@ -92,33 +92,19 @@ test("keeping no backup is a usage error", async () => {
   expect(await backUp(nodeWith("state"), "--keep", "0")).toMatchObject({ exitCode: 2 });
 });
 
-test("old partial files of earlier releases are deleted, but not similar or recent files", async () => {
+test("abandoned partial files are deleted, but not similar or recent files", async () => {
   const directory = temporaryDirectory();
-  const latest = join(directory, "latest");
-  await run(["snapshot", "save", latest], nodeWith("state"));
-  const whole = readFileSync(latest, "utf8");
-  const cut = whole.slice(0, -2);
-  const abandoned = {
-    [`${crypto.randomUUID()}.partial.7.partial`]: "",
-    [`${crypto.randomUUID()}.partial`]: whole,
-    "monday.7.partial": cut,
-    "latest.7.partial": "",
-  };
-  const usersFiles = {
-    [`${crypto.randomUUID()}.partial`]: "a video",
-    "notes.2024.partial": "",
-    "latest.8.partial": "notes",
-    "saved.1.partial": whole,
-    "copy.partial": cut,
-  };
-  for (const [name, content] of Object.entries({ ...abandoned, ...usersFiles })) {
-    writeFileSync(join(directory, name), content);
+  const abandoned = `quorate-${crypto.randomUUID()}.partial`;
+  const recent = `quorate-${crypto.randomUUID()}.partial`;
+  const similar = [`${crypto.randomUUID()}.partial`, "latest.7.partial", "quorate-1.partial"];
+  for (const name of [abandoned, ...similar]) {
+    writeFileSync(join(directory, name), "");
     utimesSync(join(directory, name), 0, 0);
   }
-  writeFileSync(join(directory, "latest.9.partial"), cut);
+  writeFileSync(join(directory, recent), "");
 
-  expect(await run(["snapshot", "save", latest], nodeWith("state"))).toMatchObject({ exitCode: 0 });
-  expect(new Set(readdirSync(directory))).toEqual(
-    new Set(["latest", "latest.9.partial", ...Object.keys(usersFiles)]),
-  );
+  const saved = await run(["snapshot", "save", join(directory, "latest")], nodeWith("state"));
+
+  expect(saved).toMatchObject({ exitCode: 0 });
+  expect(new Set(readdirSync(directory))).toEqual(new Set(["latest", recent, ...similar]));
 });

@@ -35,7 +35,7 @@ describe("backup", () => {
     const db = await openAlone();
     const directory = temporaryDirectory();
     const id = crypto.randomUUID();
-    for (const name of [`quorate-${id}.partial`, `shop.db.${id}.tmp`, `notes.${id}.tmp`]) {
+    for (const name of [`quorate-${id}.partial`, `notes.${id}.tmp`]) {
       writeFileSync(join(directory, name), "");
       utimesSync(join(directory, name), 0, 0);
     }
