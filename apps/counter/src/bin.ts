@@ -10,7 +10,8 @@ import { inheritedDescriptors } from "@quorate/cli/descriptors";
 const descriptors = process.argv.includes("lock") ? inheritedDescriptors() : [];
 
 // Enable the compile cache to speed up later starts. We avoid Node.js's default cache directory
-// because any user on the host can write to it.
+// because any user on the host can write to it. Node.js 20 has no such cache, but it still has to
+// get as far as the version check in `runCli`.
 const caches = process.env["XDG_CACHE_HOME"] ?? join(process.env["HOME"] ?? "", ".cache");
 if (import.meta.url.endsWith(".js") && isAbsolute(caches) && "enableCompileCache" in modules) {
   modules.enableCompileCache(join(caches, "quorate"));

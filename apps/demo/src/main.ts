@@ -5,6 +5,7 @@
 import { once } from "node:events";
 import { constants } from "node:os";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
+import { exitIfRuntimeUnsupported } from "@quorate/contracts/internal";
 import { runInteractive } from "./interactive.ts";
 import { type DemoOptions, describeCluster, parseOptions, usage } from "./options.ts";
 import { type OpenPage, openPage } from "./page.ts";
@@ -15,6 +16,8 @@ import { Session } from "./session.ts";
 import { reportOf, runUnattended } from "./unattended.ts";
 
 const usageExitCode = 2;
+
+exitIfRuntimeUnsupported(process);
 
 const stopped = new AbortController();
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {

@@ -32,7 +32,9 @@ import type * as statements from "./api/statement.ts";
 import type * as transactions from "./api/transaction.ts";
 import { invalidSetting, SqliteError } from "./errors.ts";
 import { startConfiguredNode } from "./nodes.ts";
+import { checkRuntime } from "./threads.ts";
 
+checkRuntime();
 // Start the node for applications that import this package directly. The preload script
 // (register.ts) doesn't load this file.
 startConfiguredNode();

@@ -3,15 +3,15 @@
 
 import { setTimeout as delay } from "node:timers/promises";
 import { codeOf, QuorateError } from "@quorate/contracts";
+import { exitIfRuntimeUnsupported } from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
 import { type CliOptions, checkCliOptions } from "./cli-options.ts";
 import { loadConfig } from "./config/load.ts";
 import { isLockCommand } from "./lock/flags.ts";
 import { ownProcess } from "./lock/own-process.ts";
-import { type CliIo, UsageError } from "./program/cli.ts";
+import type { CliIo } from "./program/cli.ts";
 import { hasLocks, runCommand } from "./program/program.ts";
 import { checkAdapters } from "./service/compose.ts";
-import { nodeVersionProblem } from "./service/node-version.ts";
 
 /** How long to wait for output to be flushed after a node stops. */
 const NODE_FLUSH_MS = 1000;
@@ -26,7 +26,8 @@ const NODE_FLUSH_MS = 1000;
  * await runCli({ name: "shop", version: "1.0.0", state: { carts } });
  */
 export async function runCli<S extends State>(options: CliOptions<S>): Promise<never> {
-  checkCliOptions(options);
+  exitIfRuntimeUnsupported(process);
+checkCliOptions(options);
   const argv = process.argv.slice(2);
   const runsUnderLock = hasLocks(options.state) && isLockCommand(argv);
   const lockProcess = runsUnderLock ? ownProcess(options.descriptors ?? []) : undefined;
@@ -66,11 +67,6 @@ async function startNode<S extends State>(
   const { state, adapters } = options;
   if (state === undefined) {
     throw new Error("the `start` command isn't available without the `state` option");
-  }
-  const problem = nodeVersionProblem(process.versions);
-  if (problem !== undefined) {
-    const hint = "Upgrade to a newer version of Node.js.";
-    throw new UsageError(problem, hint);
   }
   // Load the server lazily so that the other commands, which don't need it, start faster.
   const { runNode } = await import("./service/run-node.ts");

@@ -3,7 +3,7 @@
 // to `query-watch.ts` and all other requests to `pending-call.ts`.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { needsLeader, rethrowAtCaller } from "@quorate/contracts/internal";
+import { checkClientRuntime, needsLeader, rethrowAtCaller } from "@quorate/contracts/internal";
 import type {
   Batch,
   Call,
@@ -126,7 +126,8 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
    * @internal
    */
   constructor(options: ConnectOptions) {
-    const settings = completeConnectOptions(options);
+    checkClientRuntime();
+const settings = completeConnectOptions(options);
     this.#timeoutMs = settings.timeoutMs;
     this.#calls = new ClientCalls(settings);
     this.#commands = new Commands(this.#calls, settings);

@@ -6,6 +6,7 @@
 
 import { codeOf, fullCodeOf, messageOf } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { checkRuntime } from "@quorate/contracts/internal";
 import { CHILD_VARIABLE } from "./child/protocol.ts";
 import { type TestFramework, TestPlan } from "./test-plan.ts";
 
@@ -61,6 +62,7 @@ export function declareSuite<Options extends { readonly name: string }, Session>
   },
   declare: (suite: Suite<Options, Session>) => void,
 ): void {
+  checkRuntime();
   const { options } = contract;
   checkArgument(port("a test framework", "describe", "test"), "framework", framework);
   checkArgument(object({ name: text }), "options", options);

@@ -10,6 +10,7 @@ import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { Worker } from "node:worker_threads";
 import { messageOf } from "@quorate/contracts";
+import { exitIfRuntimeUnsupported } from "@quorate/contracts/internal";
 import { checkBuilds, presentBuild } from "./builds/build.ts";
 import { addTotals, describeTotals, emptyTotals, missedGoals } from "./cli/totals.ts";
 import { type CliTask, loadBuilds, type SeedReport } from "./cli/worker.ts";
@@ -75,6 +76,7 @@ const flags = {
   help: { type: "boolean", short: "h" },
 } as const;
 
+exitIfRuntimeUnsupported(process);
 process.exitCode = await main().catch((error: unknown) => {
   console.error(messageOf(error));
   return error instanceof SimulationFailure ? 1 : 2;

@@ -1,6 +1,7 @@
 // Implements `simulate`, which runs a cluster from a single seed and checks every property.
 
 import { check, checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { checkRuntime } from "@quorate/contracts/internal";
 import { checkBuilds, presentBuild } from "./builds/build.ts";
 import { Cluster } from "./cluster/cluster.ts";
 import { Nemesis } from "./faults/nemesis.ts";
@@ -33,7 +34,8 @@ const code = schema.object({ stateMachine: schema.callback, workload: schema.cal
 export async function simulate<Query, QueryResult, Result>(
   options: SimulationOptions<Query, QueryResult, Result>,
 ): Promise<SimulationResult> {
-  check(code, { name: "", value: options, hint: "fix this option in the call to `simulate()`" });
+  checkRuntime();
+check(code, { name: "", value: options, hint: "fix this option in the call to `simulate()`" });
   // It's safe to erase the types, because the simulator just passes queries and results between the
   // state machine and the workload.
   const untyped = options as UntypedOptions;

@@ -11,7 +11,7 @@ import { start } from "quorate";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { openDatabase } from "../src/index.ts";
 import { offerForTemporaryFiles } from "../src/sql/temporary-files.ts";
-import { checkPlatform, checkRuntime, type Runtime } from "../src/start/platform.ts";
+import { checkPlatform, checkSystem, type System } from "../src/start/platform.ts";
 
 const unsupported = (reason: string) =>
   expect.objectContaining({
@@ -20,31 +20,21 @@ const unsupported = (reason: string) =>
   });
 
 describe("the runtime", () => {
-  const sqlite = { version: "3.51.3", lacks: [] };
-  const oldest: Runtime = { platform: "linux", nodeVersion: "26.1.0", sqlite };
+  const oldest: System = { platform: "linux", sqliteVersion: "3.51.3" };
 
-  it.each<Partial<Runtime>>([
-    {},
-    { nodeVersion: "27.0.0" },
-    { platform: "darwin", nodeVersion: "100.0.0-pre" },
-    { sqlite: { ...sqlite, version: "3.100.0" } },
-  ])("is accepted with %j", (details) => {
-    expect(() => checkRuntime({ ...oldest, ...details })).not.toThrow();
-  });
+  it.each<Partial<System>>([{}, { platform: "darwin" }, { sqliteVersion: "3.100.0" }])(
+    "is accepted with %j",
+    (details) => {
+      expect(() => checkSystem({ ...oldest, ...details })).not.toThrow();
+    },
+  );
 
-  it.each<[string, Partial<Runtime>]>([
-    ["this is Node.js 22.24.0", { nodeVersion: "22.24.0" }],
-    ["this is Node.js 24.16.0", { nodeVersion: "24.16.0" }],
-    ["this is Node.js 25.9.0", { nodeVersion: "25.9.0" }],
-    ["this is Node.js 26.0.0", { nodeVersion: "26.0.0" }],
-    ["this is Bun", { otherRuntime: "Bun" }],
-    ["support setAuthorizer", { sqlite: { ...sqlite, lacks: ["setAuthorizer"] } }],
-    ["includes 3.51.2", { sqlite: { ...sqlite, version: "3.51.2" } }],
-    ["includes 3.9.9", { sqlite: { ...sqlite, version: "3.9.9" } }],
+  it.each<[string, Partial<System>]>([
+    ["has 3.51.2", { sqliteVersion: "3.51.2" }],
+    ["has 3.9.9", { sqliteVersion: "3.9.9" }],
     ["Windows", { platform: "win32" }],
-    ["Windows doesn't", { platform: "win32", nodeVersion: "22.24.0" }],
   ])("is rejected with the reason: %s", (reason, details) => {
-    expect(() => checkRuntime({ ...oldest, ...details })).toThrow(unsupported(reason));
+    expect(() => checkSystem({ ...oldest, ...details })).toThrow(unsupported(reason));
   });
 
   it("without node:sqlite imports the package, and is rejected before a file is made", async () => {

@@ -3,6 +3,7 @@
 
 import { codeOf } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
+import { checkRuntime } from "@quorate/contracts/internal";
 import { batchCaller } from "./callers/batch.ts";
 import type { Batch, Calls, Changes, ChangesOptions, Reads } from "./callers/caller-types.ts";
 import { callers } from "./callers/callers.ts";
@@ -68,7 +69,8 @@ export function localState<S extends State>(
   state: S,
   options: LocalStateOptions = {},
 ): LocalState<S> {
-  checkArgument(optionsSchema, "options", options);
+  checkRuntime();
+checkArgument(optionsSchema, "options", options);
   const log = new LocalLog(state, options);
   const planners = callers(state, "plan", (each) => each);
   const watchChanges = localWatch(() => log.currentEngine());

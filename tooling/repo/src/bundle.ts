@@ -36,7 +36,8 @@ export async function bundlePackage(
     plugins: [keepSeparate(fixedInPlace)],
     platform: "neutral",
     preserveEntrySignatures: "strict",
-    // Compile `using` away, so that an old Node.js gets as far as the version check.
+    // Compile `using` away. Node.js 22 can't parse it, so it would report a syntax error instead of
+    // reaching the version check.
     transform: { target: "es2025" },
     output: {
       dir: "dist",

@@ -132,7 +132,7 @@ QUORATE_REQUEST_INVALID: The content type must be application/json, but got "tex
 QUORATE_RESPONSE_INVALID: The response doesn't contain a member list.
 QUORATE_RESULT_DISCARDED: the result of call 17 has already been acknowledged and discarded
 QUORATE_RUNTIME_UNSUPPORTED: >-
-  a replicated database requires Node.js 26.1 or later, but this is v26.0.0
+  Quorate requires Node.js 26 or later, but this is Node.js 24.16.0
 QUORATE_SESSION_UNKNOWN: session 42 was closed or expired due to inactivity
 QUORATE_SIMULATION_FAILED: >-
   election safety does not hold after 1840.250 ms (seed 7): nodes "n1" and "n3" are both leaders in

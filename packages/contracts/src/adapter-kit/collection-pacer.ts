@@ -104,7 +104,7 @@ type Runtime = {
 
 /** Returns a function that reads V8's counter, unless this is an unfamiliar runtime. */
 export function counterOf({ navigator, process }: Runtime): (() => number) | undefined {
-  if (!/^Node\.js\/2[2-6]$/.test(navigator?.userAgent ?? "")) return undefined;
+  if (navigator?.userAgent !== "Node.js/26") return undefined;
   // Look up `node:v8` at run time, because a static import would break browser bundles.
   return () => process.getBuiltinModule("node:v8").getHeapStatistics().external_memory;
 }

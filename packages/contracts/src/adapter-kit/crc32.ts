@@ -26,9 +26,6 @@ const table: Uint32Array = Uint32Array.from({ length: 256 }, (_, byte) => {
  */
 export function crc32(bytes: Uint8Array, previous = 0): number {
   schema.checkArgument(schema.bytes, "bytes", bytes);
-  // Node.js 22 returns 0 instead of `previous` for an empty array. It's unsupported, but npm only
-  // warns about that, and a wrong checksum would make stored data look corrupt.
-  if (bytes.length === 0) return previous >>> 0;
   return fastestCrc32(bytes, previous >>> 0);
 }
 

@@ -1,6 +1,7 @@
 // Lets adapters be used from a worker thread. An adapter object can't be sent to another thread, so
 // it records the factory call that created it and the worker repeats that call.
 
+import { checkRuntime } from "../internal/runtime.ts";
 import { checkArgument, is, object, text } from "./schema.ts";
 
 /** Describes the factory call that created an adapter. */
@@ -35,7 +36,8 @@ const originSchema = object({ meta: object({}), file: text, export: text });
  * function must not open any resources, because the worker calls it again and the original adapter
  * is never used.
  *
- * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if `adapter` or `origin` is invalid.
+ * @throws QuorateError `QUORATE_ARGUMENT_INVALID` if `adapter` or `origin` is invalid, or
+ *   `QUORATE_RUNTIME_UNSUPPORTED` if the runtime is too old.
  *
  * @example
  * ```ts
@@ -46,6 +48,8 @@ const originSchema = object({ meta: object({}), file: text, export: text });
  * ```
  */
 export function portable<Adapter extends object>(adapter: Adapter, origin: AdapterOrigin): Adapter {
+  // Every built-in adapter is created here, and some can be used without starting a node.
+  checkRuntime();
   checkArgument(adapterSchema, "adapter", adapter);
   checkArgument(originSchema, "origin", origin);
   // The property is non-enumerable so that a modified copy such as `{ ...adapter, write }` isn't

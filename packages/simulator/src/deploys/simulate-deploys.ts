@@ -1,6 +1,7 @@
 // Implements `simulateDeploys`, which starts instances that discover each other through DNS or a
 // broker, then puts them through a random sequence of deploys and accidents.
 
+import { checkRuntime } from "@quorate/contracts/internal";
 import { optionError } from "../options/invalid-option.ts";
 import { announceSeed } from "../world/announce-seed.ts";
 import { SeededRandom } from "../world/random.ts";
@@ -57,7 +58,8 @@ const allSteps = Object.keys(steps) as readonly StepName[];
  * violated, or with `QUORATE_OPTIONS_INVALID` if the options are invalid.
  */
 export async function simulateDeploys(options: DeployOptions): Promise<DeployResult> {
-  checkOptions(options);
+  checkRuntime();
+checkOptions(options);
   announceSeed(options.seed);
   const random = new SeededRandom(options.seed);
   const usesBroker = options.broker ?? options.seed % 3 === 0;

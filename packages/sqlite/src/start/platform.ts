@@ -1,34 +1,24 @@
-// Rejects Node.js versions, SQLite versions and file systems that can't support a replicated
+// Rejects operating systems, SQLite versions and file systems that can't support a replicated
 // database. These checks run before the node opens any of its files.
 
 import { mkdtempSync, rmSync, statfsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { asStorageFailure } from "@quorate/contracts/adapter-kit";
+import { isOlder } from "@quorate/contracts/internal";
 import { nodeFileSystem } from "@quorate/storage-file/internal";
 import type { Setup } from "../sql/connection.ts";
 import { mayBeForLackOfSpace } from "../sql/errors.ts";
 import { nodeSqlite } from "../sql/node-sqlite.ts";
 import { runSelfTest } from "./self-test.ts";
 
-/** The properties of the current runtime that replication depends on. */
-export type Runtime = {
+/** The properties of the current system that replication depends on. */
+export type System = {
   readonly platform: string;
-  readonly nodeVersion: string;
-  /**
-   * Set when running on Bun or Deno. `nodeVersion` isn't enough to detect them, because both also
-   * report a Node.js version.
-   */
-  readonly otherRuntime?: string | undefined;
   /** Undefined if `node:sqlite` isn't available. */
-  readonly sqlite: { readonly version: string; readonly lacks: readonly string[] } | undefined;
+  readonly sqliteVersion: string | undefined;
 };
 
-/**
- * In earlier versions, `node:sqlite` silently truncates the strings it reads at the first NUL
- * character.
- */
-const MIN_NODE = "26.1";
 /** Earlier SQLite versions have a race condition in WAL mode that can corrupt the database. */
 const MIN_SQLITE = "3.51.3";
 const UPDATE_NODE = "use the latest release of Node.js 26, or a later version";
@@ -60,7 +50,7 @@ const noHardLinks = new Set(["EPERM", "ENOTSUP", "ENOSYS", "EMLINK", "EXDEV"]);
  * Rejects with `QUORATE_RUNTIME_UNSUPPORTED`, `QUORATE_STORAGE_FAILED`, or the error from `setup`.
  */
 export async function checkPlatform(directory: string, setup: Setup | undefined): Promise<void> {
-  checkRuntime(thisRuntime());
+  checkSystem({ platform: process.platform, sqliteVersion: findSqliteVersion() });
   try {
     await nodeFileSystem.makeDirectory(directory);
     checkIsLocal(directory);
@@ -77,74 +67,27 @@ export async function checkPlatform(directory: string, setup: Setup | undefined)
   }
 }
 
-/** Throws `QUORATE_RUNTIME_UNSUPPORTED` if the runtime can't support a replicated database. */
-export function checkRuntime({ platform, nodeVersion, otherRuntime, sqlite }: Runtime): void {
-  // Check for Windows first, since telling those users to upgrade Node.js wouldn't help.
+/** Throws `QUORATE_RUNTIME_UNSUPPORTED` if the system can't support a replicated database. */
+export function checkSystem({ platform, sqliteVersion }: System): void {
   if (platform === "win32") {
     const hint = "use a Linux container, or use WSL 2 and keep the data on its Linux file system";
     throw unsupported("Windows doesn't allow unlinking a file while SQLite has it open", hint);
   }
-  // Bun and Deno have their own SQLite and worker thread implementations, which our fault injection
-  // tests don't cover.
-  if (otherRuntime !== undefined) {
-    throw unsupported(
-      `Node.js ${MIN_NODE} or later is required, but this is ${otherRuntime}`,
-      UPDATE_NODE,
-    );
-  }
-  if (isOlder(nodeVersion, { than: MIN_NODE })) {
-    throw unsupported(
-      `Node.js ${MIN_NODE} or later is required, but this is Node.js ${nodeVersion}`,
-      UPDATE_NODE,
-    );
-  }
-  if (sqlite === undefined) {
+  if (sqliteVersion === undefined) {
     const hint =
       "use an official Node.js build, and don't pass the `--no-experimental-sqlite` flag";
     throw unsupported("the `node:sqlite` module isn't available in this runtime", hint);
   }
-  if (sqlite.lacks.length > 0) {
-    const reason = `\`node:sqlite\` in Node.js ${nodeVersion} doesn't support ${sqlite.lacks.join(", ")}`;
-    throw unsupported(reason, UPDATE_NODE);
-  }
-  if (isOlder(sqlite.version, { than: MIN_SQLITE })) {
-    const reason =
-      `SQLite ${MIN_SQLITE} or later is required, but Node.js ${nodeVersion} ` +
-      `includes ${sqlite.version}`;
+  if (isOlder(sqliteVersion, { than: MIN_SQLITE })) {
+    const reason = `SQLite ${MIN_SQLITE} or later is required, but this Node.js has ${sqliteVersion}`;
     throw unsupported(reason, UPDATE_NODE);
   }
 }
 
-function thisRuntime(): Runtime {
-  const { platform, versions } = process;
-  const hasSqlite = process.getBuiltinModule?.("node:sqlite") !== undefined;
-  const otherRuntime = ["Bun", "Deno"].find((name) => name.toLowerCase() in versions);
-  const sqlite = hasSqlite && otherRuntime === undefined ? describeSqlite() : undefined;
-  return { platform, nodeVersion: versions.node, otherRuntime, sqlite };
-}
-
-function describeSqlite(): Runtime["sqlite"] {
-  const sqlite = nodeSqlite();
-  const database = new sqlite.DatabaseSync(":memory:");
-  const statement = database.prepare("select sqlite_version() as version");
-  const lacks = [
-    ...missingIn(sqlite, ["backup"]),
-    ...missingIn(database, ["isTransaction", "setAuthorizer", "enableDefensive"]),
-    ...missingIn(statement, ["columns", "setReturnArrays"]),
-  ];
-  const version = String(statement.get()?.["version"]);
-  database.close();
-  return { version, lacks };
-}
-
-function missingIn(object: object, names: readonly string[]): string[] {
-  return names.filter((name) => !(name in object));
-}
-
-function isOlder(version: string, { than }: { readonly than: string }): boolean {
-  const parts = version.split(".").map((part) => Number.parseInt(part));
-  const differences = than.split(".").map((part, at) => (parts[at] ?? 0) - Number(part));
-  return (differences.find((difference) => difference !== 0) ?? 0) < 0;
+function findSqliteVersion(): string | undefined {
+  if (process.getBuiltinModule("node:sqlite") === undefined) return undefined;
+  using database = new (nodeSqlite().DatabaseSync)(":memory:");
+  return String(database.prepare("select sqlite_version() as version").get()?.["version"]);
 }
 
 function checkIsLocal(directory: string): void {

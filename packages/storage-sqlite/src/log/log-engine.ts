@@ -147,11 +147,8 @@ export class LogEngine {
       this.#truncate(truncateFrom);
       state.last = this.#linkAt(truncateFrom - 1);
     }
-    // The `coalesce` is needed because Node.js 22 binds an empty buffer as NULL. It's unsupported,
-    // but npm only warns about that.
     const append = this.#database.statement(
-      "INSERT INTO entries (entry_index, term, kind, checksum, data) " +
-        "VALUES (?, ?, ?, ?, coalesce(?, x''))",
+      "INSERT INTO entries (entry_index, term, kind, checksum, data) VALUES (?, ?, ?, ?, ?)",
     );
     for (const entry of unpackEntries(entries)) {
       const { index, term, kind, data } = entry;
@@ -280,8 +277,5 @@ function entryChecksum(previous: number, { index, term, kind, data }: Entry): nu
   header.setFloat64(12, term);
   header.setUint32(20, kindCodes[kind]);
   header.setUint32(24, data.length);
-  const checksum = crc32(headerBytes);
-  // On Node.js 22, `crc32` returns 0 for an empty buffer regardless of the initial value. It's
-  // unsupported, but npm only warns about that, and a wrong checksum would be stored in the log.
-  return data.length === 0 ? checksum : crc32(data, checksum);
+  return crc32(data, crc32(headerBytes));
 }
