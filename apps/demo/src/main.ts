@@ -3,7 +3,7 @@
 // handles signals and sets the exit code.
 
 import { once } from "node:events";
-import { constants } from "node:os";
+import util from "node:util";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { exitIfRuntimeUnsupported } from "@quorate/contracts/internal";
 import { runInteractive } from "./interactive.ts";
@@ -25,8 +25,10 @@ for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) {
     // A second Ctrl-C exits immediately, leaving an exit handler to kill the child processes. A
     // second SIGTERM doesn't, because one signal can arrive twice: directly, and forwarded by a
     // parent process.
-    if (stopped.signal.aborted && signal === "SIGINT") process.exit(128 + constants.signals.SIGINT);
-    process.exitCode = 128 + constants.signals[signal];
+    if (stopped.signal.aborted && signal === "SIGINT") {
+      process.exit(util.convertProcessSignalToExitCode(signal));
+    }
+    process.exitCode = util.convertProcessSignalToExitCode(signal);
     stopped.abort(new Error(`stopped by ${signal}`));
   });
 }

@@ -71,9 +71,10 @@ export function acquireNode({ file, mustExist, timeoutMs }: ConnectionSettings):
   } else if (mustExist && !existsSync(file) && !existsSync(paths.directory)) {
     throw errorOf(cannotOpen);
   }
-  const node =
-    nodes.get(paths.directory) ?? new NodeHandle({ ...paths, timeoutMs }, { isEager: false });
-  nodes.set(paths.directory, node);
+  const node = nodes.getOrInsertComputed(
+    paths.directory,
+    () => new NodeHandle({ ...paths, timeoutMs }, { isEager: false }),
+  );
   node.connectionCount += 1;
   return node;
 }

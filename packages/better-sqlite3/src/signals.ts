@@ -9,6 +9,7 @@
 
 import { constants } from "node:os";
 import { isatty } from "node:tty";
+import util from "node:util";
 import { stopNodes } from "./nodes.ts";
 import { restoreDefaultAction, trapSignal } from "./signal-trap.ts";
 import { stopWorkerHost, watchForWorkerHost } from "./worker-host.ts";
@@ -59,7 +60,7 @@ function stopAndRaise(signal: NodeJS.Signals): never {
   // In a container, PID 1 survives the signal, so exit explicitly rather than keep running without
   // a database.
   process.removeAllListeners("exit");
-  process.exit(128 + constants.signals[signal]);
+  process.exit(util.convertProcessSignalToExitCode(signal));
 }
 
 function onListenerRemoved(event: string | symbol): void {

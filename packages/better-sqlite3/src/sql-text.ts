@@ -149,6 +149,6 @@ function replaceParameters(sql: string, replace: (position: number) => string): 
 function literalOf(value: Value): string {
   if (value === null) return "NULL";
   if (typeof value === "string") return `'${value.replaceAll("'", "''")}'`;
-  if (typeof value === "object") return `x'${Buffer.from(value).toString("hex")}'`;
+  if (typeof value === "object") return `x'${value.toHex()}'`;
   return Number.isSafeInteger(value) ? `${value}.0` : String(value);
 }

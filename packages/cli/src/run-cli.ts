@@ -27,7 +27,7 @@ const NODE_FLUSH_MS = 1000;
  */
 export async function runCli<S extends State>(options: CliOptions<S>): Promise<never> {
   exitIfRuntimeUnsupported(process);
-checkCliOptions(options);
+  checkCliOptions(options);
   const argv = process.argv.slice(2);
   const runsUnderLock = hasLocks(options.state) && isLockCommand(argv);
   const lockProcess = runsUnderLock ? ownProcess(options.descriptors ?? []) : undefined;

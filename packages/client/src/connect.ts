@@ -127,7 +127,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
    */
   constructor(options: ConnectOptions) {
     checkClientRuntime();
-const settings = completeConnectOptions(options);
+    const settings = completeConnectOptions(options);
     this.#timeoutMs = settings.timeoutMs;
     this.#calls = new ClientCalls(settings);
     this.#commands = new Commands(this.#calls, settings);

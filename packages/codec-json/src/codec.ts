@@ -119,8 +119,7 @@ function convert(
 }
 
 function toBase64(value: unknown): unknown {
-  if (!(value instanceof Uint8Array)) return value;
-  return Buffer.from(value.buffer, value.byteOffset, value.byteLength).toString("base64");
+  return value instanceof Uint8Array ? value.toBase64() : value;
 }
 
 /**

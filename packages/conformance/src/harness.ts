@@ -5,8 +5,7 @@
 // *session* is the fixture for one test, such as an open store.
 
 import { codeOf, fullCodeOf, messageOf } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { checkRuntime } from "@quorate/contracts/internal";
+import { checkArgument, checkRuntime, schema } from "@quorate/contracts/adapter-kit";
 import { CHILD_VARIABLE } from "./child/protocol.ts";
 import { type TestFramework, TestPlan } from "./test-plan.ts";
 

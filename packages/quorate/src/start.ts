@@ -1,7 +1,8 @@
 // Implements `start`, which fills in defaults from the environment, validates the options and
 // launches the node.
 
-import { checkRuntime, copyOptions, rethrowAtCaller } from "@quorate/contracts/internal";
+import { checkRuntime } from "@quorate/contracts/adapter-kit";
+import { copyOptions, rethrowAtCaller } from "@quorate/contracts/internal";
 import type { StateNode } from "@quorate/node";
 import type { State } from "@quorate/state";
 import type { StartOptions } from "./options.ts";
@@ -25,7 +26,7 @@ import type { StartOptions } from "./options.ts";
  */
 export async function start<S extends State>(options: StartOptions<S>): Promise<StateNode<S>> {
   checkRuntime();
-// Copy the environment before the first `await`, because an application that starts several nodes
+  // Copy the environment before the first `await`, because an application that starts several nodes
   // may change it right after this call.
   const environment = { ...process.env };
   // Import lazily so that applications that only define a state or connect as a client don't have

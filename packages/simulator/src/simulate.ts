@@ -1,7 +1,6 @@
 // Implements `simulate`, which runs a cluster from a single seed and checks every property.
 
-import { check, checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { checkRuntime } from "@quorate/contracts/internal";
+import { check, checkArgument, checkRuntime, schema } from "@quorate/contracts/adapter-kit";
 import { checkBuilds, presentBuild } from "./builds/build.ts";
 import { Cluster } from "./cluster/cluster.ts";
 import { Nemesis } from "./faults/nemesis.ts";
@@ -35,7 +34,7 @@ export async function simulate<Query, QueryResult, Result>(
   options: SimulationOptions<Query, QueryResult, Result>,
 ): Promise<SimulationResult> {
   checkRuntime();
-check(code, { name: "", value: options, hint: "fix this option in the call to `simulate()`" });
+  check(code, { name: "", value: options, hint: "fix this option in the call to `simulate()`" });
   // It's safe to erase the types, because the simulator just passes queries and results between the
   // state machine and the workload.
   const untyped = options as UntypedOptions;

@@ -2,7 +2,7 @@
 
 import { statSync } from "node:fs";
 import { realpath } from "node:fs/promises";
-import { basename, dirname, resolve } from "node:path";
+import { dirname, resolve } from "node:path";
 import {
   codeOf,
   isQuorateError,

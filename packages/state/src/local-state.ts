@@ -2,8 +2,7 @@
 // uses the same engine as a real node, with a stand-in log that commits immediately.
 
 import { codeOf } from "@quorate/contracts";
-import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
-import { checkRuntime } from "@quorate/contracts/internal";
+import { checkArgument, checkRuntime, schema } from "@quorate/contracts/adapter-kit";
 import { batchCaller } from "./callers/batch.ts";
 import type { Batch, Calls, Changes, ChangesOptions, Reads } from "./callers/caller-types.ts";
 import { callers } from "./callers/callers.ts";
@@ -70,7 +69,7 @@ export function localState<S extends State>(
   options: LocalStateOptions = {},
 ): LocalState<S> {
   checkRuntime();
-checkArgument(optionsSchema, "options", options);
+  checkArgument(optionsSchema, "options", options);
   const log = new LocalLog(state, options);
   const planners = callers(state, "plan", (each) => each);
   const watchChanges = localWatch(() => log.currentEngine());

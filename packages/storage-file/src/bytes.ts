@@ -6,10 +6,6 @@ export function beginsWith(bytes: Uint8Array, magic: Buffer): boolean {
   return magic.equals(bytes.subarray(0, magic.length));
 }
 
-export function hexOf(bytes: Uint8Array): string {
-  return Buffer.from(bytes).toString("hex");
-}
-
 export function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }

@@ -16,6 +16,7 @@ import {
 import {
   asStorageFailure,
   checkArgument,
+  checkRuntime,
   dataLocked,
   schema,
 } from "@quorate/contracts/adapter-kit";
@@ -155,6 +156,7 @@ const meanings: Readonly<Record<string, string>> = {
  *   `QUORATE_STORAGE_FAILED` if a file can't be read.
  */
 export async function inspectFileLog(directory: string): Promise<LogInspection> {
+  checkRuntime();
   checkArgument(existingPath, "directory", directory);
   return inspectLogIn(resolve(directory), nodeFileSystem);
 }
@@ -167,6 +169,7 @@ export async function inspectFileLog(directory: string): Promise<LogInspection> 
  *   `QUORATE_STORAGE_FAILED` if a file can't be read.
  */
 export async function inspectFileSnapshots(directory: string): Promise<SnapshotsReport> {
+  checkRuntime();
   checkArgument(existingPath, "directory", directory);
   return inspectSnapshotsIn(resolve(directory), nodeFileSystem);
 }

@@ -79,11 +79,10 @@ export class Functions {
     const run = definition.steps[step] ?? ((total: unknown) => total);
     if (step === "call") return Reflect.apply(run, undefined, values);
     const { start } = definition;
-    const group = this.#groups.get(id) ?? {
+    const group = this.#groups.getOrInsertComputed(id, () => ({
       definition,
       total: typeof start === "function" ? start() : start,
-    };
-    this.#groups.set(id, group);
+    }));
     const returned: unknown = Reflect.apply(run, undefined, [group.total, ...values]);
     if (step === "result") return returned;
     if (returned !== undefined) group.total = returned;

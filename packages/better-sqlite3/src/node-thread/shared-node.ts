@@ -251,9 +251,10 @@ export class SharedNode {
 
   #fileAt(file: string): DatabaseFile {
     const paths = { file, directory: this.#data.directory };
-    const known = this.#files.get(file) ?? new DatabaseFile(paths, this.#closing.signal);
-    this.#files.set(file, known);
-    return known;
+    return this.#files.getOrInsertComputed(
+      file,
+      () => new DatabaseFile(paths, this.#closing.signal),
+    );
   }
 }
 

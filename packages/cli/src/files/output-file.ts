@@ -2,7 +2,7 @@
 // symlink, so we have to be careful not to replace it with a regular file.
 
 import { createReadStream, fstatSync, fsyncSync, type Stats, statSync } from "node:fs";
-import { chmod, chown, mkdtemp, open, readlink, rename, rm } from "node:fs/promises";
+import { chmod, chown, open, readlink, rename } from "node:fs/promises";
 import { dirname, isAbsolute } from "node:path";
 import { codeOf } from "@quorate/contracts";
 import { invalidOption } from "@quorate/contracts/adapter-kit";
@@ -41,11 +41,7 @@ export function wouldReplace(path: string): boolean {
  * resolves. An existing file keeps its permissions and owner, while a new file is created with
  * `mode`. For a device or pipe, the content is streamed as it arrives.
  */
-export async function writeOutputFile(
-  path: string,
-  content: Content,
-  mode: number,
-): Promise<void> {
+export async function writeOutputFile(path: string, content: Content, mode: number): Promise<void> {
   const found = statSync(path, { throwIfNoEntry: false });
   if (isStream(path)) {
     await writeChunks(path, content, { flag: "a", mode }).catch((error: unknown) => {
@@ -76,14 +72,6 @@ export function copyDurably({ from, to }: { from: string; to: string }): Promise
   // error would crash the process.
   const content = { [Symbol.asyncIterator]: () => createReadStream(from)[Symbol.asyncIterator]() };
   return writeChunks(to, content, { flag: "w", mode: 0o600 });
-}
-
-/** Creates a temporary directory that's deleted when the returned object is disposed. */
-export async function createScratch(
-  prefix: string,
-): Promise<AsyncDisposable & { readonly path: string }> {
-  const path = await mkdtemp(prefix);
-  return { path, [Symbol.asyncDispose]: () => rm(path, { recursive: true, force: true }) };
 }
 
 /**

@@ -2,7 +2,7 @@
 // works like flock(1), but across multiple hosts. See docs/locks/shell-lock.md for the differences.
 
 import { once } from "node:events";
-import { constants } from "node:os";
+import util from "node:util";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Lock, Locks } from "@quorate/locks";
 import { type Cli, UsageError } from "../program/cli.ts";
@@ -36,7 +36,7 @@ export function addLockCommand(cli: Cli): void {
         if (signals.fatal === undefined) throw error;
       }
       if (signals.fatal === undefined) return;
-      cli.exitCode = 128 + constants.signals[signals.fatal];
+      cli.exitCode = util.convertProcessSignalToExitCode(signals.fatal);
       cli.io.process?.endBy(signals.fatal);
     });
 }

@@ -3,7 +3,7 @@
 
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { constants } from "node:os";
+import util from "node:util";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import type { Lock } from "@quorate/locks";
 import type { CliIo } from "../program/cli.ts";
@@ -80,7 +80,7 @@ async function runGuarded(
   lock.signal.throwIfAborted();
   if (child.signalCode === null) return child.exitCode ?? 1;
   signals.onProgramKilled(child.signalCode);
-  return 128 + constants.signals[child.signalCode];
+  return util.convertProcessSignalToExitCode(child.signalCode);
 }
 
 /**

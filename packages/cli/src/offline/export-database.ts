@@ -1,12 +1,12 @@
 // Implements `restore --to`, which exports a cluster's database as an ordinary SQLite file.
 
 import { lstatSync } from "node:fs";
-import { writeFile } from "node:fs/promises";
+import fs, { writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { QuorateError } from "@quorate/contracts";
 import { invalidOption } from "@quorate/contracts/adapter-kit";
 import { nodeFileSystem } from "@quorate/storage-file/internal";
-import { createScratch, renameDurably } from "../files/output-file.ts";
+import { renameDurably } from "../files/output-file.ts";
 import type { Source } from "./source.ts";
 import { importSqlite } from "./sqlite-package.ts";
 
@@ -16,7 +16,7 @@ import { importSqlite } from "./sqlite-package.ts";
  */
 export async function exportDatabase(file: string, source: Source): Promise<number> {
   await nodeFileSystem.makeDirectory(dirname(file));
-  await using scratch = await createScratch(`${file}.partial-`);
+  await using scratch = await fs.mkdtempDisposable(`${file}.partial-`);
   const partial = join(scratch.path, "database");
   const sizeBytes = await writePages(partial, source);
   source.signal?.throwIfAborted();

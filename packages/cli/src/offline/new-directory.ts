@@ -5,12 +5,12 @@
 // location, so it has to write to the target directly. In that case, the directory's storage record
 // marks it as unfinished if we crash partway through.
 
-import { mkdir, readdir, realpath, rename, rm, stat } from "node:fs/promises";
+import fs, { mkdir, readdir, realpath, rename, rm, stat } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { codeOf, fullCodeOf, QuorateError, type StoreIdentity } from "@quorate/contracts";
 import { invalidOption } from "@quorate/contracts/adapter-kit";
 import { nodeFileSystem, pathExists } from "@quorate/storage-file/internal";
-import { createScratch, renameDurably } from "../files/output-file.ts";
+import { renameDurably } from "../files/output-file.ts";
 import { lockDirectory, markUsed, listWithoutLockFiles } from "./claim.ts";
 import type { Place } from "./old-stores.ts";
 import { writeRecord } from "./storage-record.ts";
@@ -48,7 +48,7 @@ export async function createDirectory<Result>(
   const target = pathExists(directory) ? await realpath(directory) : directory;
   await rejectMountPoint(target);
   await nodeFileSystem.makeDirectory(dirname(target));
-  await using scratch = await createScratch(`${target}.partial-`);
+  await using scratch = await fs.mkdtempDisposable(`${target}.partial-`);
   const partial = join(scratch.path, "new");
   await mkdir(partial, { mode: 0o700 });
   const result = await fill({ directory: partial, storage });

@@ -5,13 +5,12 @@
 // adapter keeps its data, so in that case we load the original, just as starting the node would.
 
 import { existsSync } from "node:fs";
-import { cp, mkdir, readdir } from "node:fs/promises";
+import fs, { cp, mkdir, readdir } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
 import { codeOf, QuorateError } from "@quorate/contracts";
 import { shellWord } from "@quorate/contracts/internal";
 import { type ClusterData, readClusterData } from "@quorate/raft";
 import { checkDataOwner } from "@quorate/raft/internal";
-import { createScratch } from "../files/output-file.ts";
 import { UsageError } from "../program/cli.ts";
 import { lockDirectory } from "./claim.ts";
 import { rejectRunning } from "./running-node.ts";
@@ -50,7 +49,7 @@ export async function withOldData<Result>(
   if (stores.ownType === undefined) return withOriginal(old, stores, work);
   let parent = dirname(resolve(into));
   while (!existsSync(parent) && parent !== dirname(parent)) parent = dirname(parent);
-  await using scratch = await createScratch(join(parent, `${basename(into)}.reading-`));
+  await using scratch = await fs.mkdtempDisposable(join(parent, `${basename(into)}.reading-`));
   const copyPath = join(scratch.path, "old");
   await copyStoreFiles(stores.ownType, { from: old.directory, to: copyPath });
   await using copy = storesIn(stores.ownType, copyPath);

@@ -28,7 +28,7 @@ export function jsonOfLog({ configurations, ...report }: Log): object {
 }
 
 export function jsonOfEntry({ data, ...entry }: ReportedEntry): object {
-  return { ...entry, bytes: data.length, data: Buffer.from(data).toString("base64") };
+  return { ...entry, bytes: data.length, data: data.toBase64() };
 }
 
 export function describeLog(log: Log): string {

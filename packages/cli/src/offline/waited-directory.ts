@@ -3,11 +3,11 @@
 // entries, so a new cluster can safely replace its directory.
 
 import { readdirSync, statSync } from "node:fs";
+import fs from "node:fs/promises";
 import { basename, join } from "node:path";
 import { dataLocked } from "@quorate/contracts/adapter-kit";
 import { isBlank } from "@quorate/raft/internal";
 import { findHolder } from "@quorate/storage-file/internal";
-import { createScratch } from "../files/output-file.ts";
 import { copyStoreFiles } from "./old-stores.ts";
 import { DatabaseFolder, storageTypeOf, storeFiles, storesIn } from "./storages.ts";
 
@@ -58,7 +58,7 @@ async function hasBlankStores(directory: string, names: readonly string[]): Prom
   const sizeBytes = names.reduce((sum, name) => sum + statSync(join(directory, name)).size, 0);
   if (sizeBytes > MAX_BLANK_BYTES) return false;
   const type = storageTypeOf(directory, names);
-  await using scratch = await createScratch(`${directory}.reading-`);
+  await using scratch = await fs.mkdtempDisposable(`${directory}.reading-`);
   const copyPath = join(scratch.path, "old");
   await copyStoreFiles(type, { from: directory, to: copyPath });
   await using copy = storesIn(type, copyPath);

@@ -4,7 +4,7 @@
 
 import { type Codec, type Envelope, messageOf, systemClock } from "@quorate/contracts";
 import { checkArgument, concatBytes, schema } from "@quorate/contracts/adapter-kit";
-import { findMalformed, hex } from "@quorate/contracts/internal";
+import { findMalformed } from "@quorate/contracts/internal";
 import { assertCode, assertEqual, assertThat, SeededRandom } from "../harness.ts";
 import { sampleEnvelopes } from "./sample-envelopes.ts";
 
@@ -67,7 +67,7 @@ function isAccepted(codec: Codec, bytes: Uint8Array, seed: number): boolean {
   } catch (cause) {
     const message =
       `The input for seed ${seed} was neither rejected nor decoded to a well-formed message: ` +
-      `${messageOf(cause)}\n${hex(bytes)}`;
+      `${messageOf(cause)}\n${bytes.toHex()}`;
     throw new Error(message, { cause });
   }
 }

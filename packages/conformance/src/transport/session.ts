@@ -63,9 +63,7 @@ function createSession(parts: {
   const addresses = new Map<string, string>();
   const startedIds: string[] = [];
   const usualAddress = (nodeId: string): string => {
-    const address = addresses.get(nodeId) ?? sockets.newAddress();
-    addresses.set(nodeId, address);
-    return address;
+    return addresses.getOrInsertComputed(nodeId, () => sockets.newAddress());
   };
   const around: Surroundings = {
     untilDelivered,

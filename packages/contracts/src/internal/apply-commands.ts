@@ -3,7 +3,6 @@
 
 import { isQuorateError, messageOf, QuorateError } from "../errors.ts";
 import type { CommittedCommand, StateMachine } from "../state-machine.ts";
-import { hex } from "../adapter-kit/bytes.ts";
 import { inEmptyContext } from "./empty-context.ts";
 
 /** The maximum number of commands to quote in an error message. */
@@ -152,7 +151,7 @@ function quote(data: Uint8Array): string {
   const isText = /^[^\p{Cc}\uFFFD]*\uFFFD?$/u.test(text);
   const shown = isText
     ? JSON.stringify(text.replace(/\uFFFD$/, ""))
-    : `0x${hex(beginning.subarray(0, MAX_QUOTED_BYTES / 2))}`;
+    : `0x${beginning.subarray(0, MAX_QUOTED_BYTES / 2).toHex()}`;
   const isWhole = isText
     ? data.byteLength <= MAX_QUOTED_BYTES
     : data.byteLength <= MAX_QUOTED_BYTES / 2;

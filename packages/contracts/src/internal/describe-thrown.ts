@@ -61,8 +61,11 @@ function propertyLines(value: unknown, budget: { remaining: number }): string[] 
   return isError(value) ? linesOf(value, budget) : [oneLine(valueText(value))];
 }
 
-/** Also recognizes errors from another realm, which would fail an `instanceof` check. */
-function isError(value: unknown): value is Error {
+/**
+ * Also recognizes errors from another realm, which would fail an `instanceof` check. Some browsers
+ * don't have `Error.isError`.
+ */
+export function isError(value: unknown): value is Error {
   return value instanceof Error || Object.prototype.toString.call(value) === "[object Error]";
 }
 

@@ -5,6 +5,7 @@
 import { messageOf, QuorateError } from "../errors.ts";
 import type { CommittedCommand } from "../state-machine.ts";
 import { copyValue } from "./copy-value.ts";
+import { isError } from "./describe-thrown.ts";
 
 /**
  * Rejects promises and iterators as command results. With code like `commands.map(async …)`, the
@@ -93,11 +94,6 @@ function notCopied(method: "apply" | "query", cause: unknown): string {
 function describe(part: object): string {
   if (typeof part === "function") return "a function";
   return `an instance of ${Object.getPrototypeOf(part)?.constructor?.name || "a class"}`;
-}
-
-/** Also checks the string tag, because `instanceof` misses errors from other realms. */
-function isError(part: object): boolean {
-  return part instanceof Error || Object.prototype.toString.call(part) === "[object Error]";
 }
 
 function isUnfinished(value: unknown): boolean {

@@ -17,7 +17,11 @@ const MIN_NODE_FOR_DATABASE = "26.1";
 const UPDATE_NODE = "Use the latest release of Node.js 26, or a later version.";
 const USAGE_EXIT_CODE = 2;
 
-/** Throws `QUORATE_RUNTIME_UNSUPPORTED` if this runtime can't run a node or its adapters. */
+/**
+ * Checks that this runtime is recent enough to run a node and its adapters.
+ *
+ * @throws QuorateError `QUORATE_RUNTIME_UNSUPPORTED` if it isn't.
+ */
 export function checkRuntime(): void {
   const error = runtimeError();
   if (error !== undefined) throw error;

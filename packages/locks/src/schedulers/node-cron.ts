@@ -56,8 +56,7 @@ export function coordinator(locks: Locks, options: CoordinatorOptions = {}): Run
       const name = key.slice(0, -TIME_LENGTH - 1);
       const dueAt = Date.parse(key.slice(-TIME_LENGTH));
       const task = findTask(name, { coordinator: self, registry });
-      const executions = executionsByTask.get(task) ?? new Executions(task);
-      executionsByTask.set(task, executions);
+      const executions = executionsByTask.getOrInsertComputed(task, () => new Executions(task));
       const { noOverlap, maxExecutions = 0 } = settingsOf(task, job);
       const next = (after: number) => task.timeMatcher.getNextMatch(new Date(after)).getTime();
       const decision = Promise.withResolvers<boolean>();

@@ -107,8 +107,7 @@ class ConditionEvents {
     { key, kind, condition }: Finding,
     { nowMs, elapsedMs }: Record<"nowMs" | "elapsedMs", number>,
   ): void {
-    const episode = this.#episodes.get(key) ?? { kind, presentMs: 0, seenAtMs: nowMs };
-    this.#episodes.set(key, episode);
+    const episode = this.#episodes.getOrInsert(key, { kind, presentMs: 0, seenAtMs: nowMs });
     if (episode.seenAtMs < nowMs) episode.presentMs += elapsedMs;
     episode.seenAtMs = nowMs;
     if (episode.reported !== undefined || episode.presentMs < delays[kind].beginMs) return;

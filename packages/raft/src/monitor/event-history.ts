@@ -132,9 +132,7 @@ export class EventHistory {
    * event should be suppressed too.
    */
   #sample(event: MonitoredEvent, timeMs: number, mayRepeat: boolean): number | undefined {
-    const variants =
-      this.#seen.get(event.type) ?? new Map<string, { timeMs: number; repeats: number }>();
-    this.#seen.set(event.type, variants);
+    const variants = this.#seen.getOrInsertComputed(event.type, () => new Map());
     const term = "term" in event ? Math.min(event.term, this.#leaderTerm + MAX_FAILED_TERMS) : "";
     const exact = `${term} ${senderOf(event)} ${JSON.stringify(event, identifying)}`;
     const key = variants.has(exact) || variants.size < MAX_VARIANTS ? exact : "";

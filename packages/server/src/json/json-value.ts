@@ -24,7 +24,7 @@ export function plainJson(data: unknown): JsonValue | undefined {
       return String(data);
     case "object":
       if (data === null) return null;
-      if (data instanceof Uint8Array) return Buffer.from(data).toString("base64");
+      if (data instanceof Uint8Array) return data.toBase64();
       if (Array.isArray(data)) return data.map((element) => plainJson(element) ?? null);
       return plainMembers(data);
     default:

@@ -1,7 +1,7 @@
 // Implements `simulateApplication`, which runs an application on top of the real `startNode` in
 // every process of a simulated cluster.
 
-import { checkRuntime } from "@quorate/contracts/internal";
+import { checkRuntime } from "@quorate/contracts/adapter-kit";
 import { ReplicatedState } from "@quorate/node/internal";
 import type { State } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
@@ -47,7 +47,7 @@ export function simulateApplication<S extends State>(
 ): Promise<ApplicationResult>;
 export async function simulateApplication(given: unknown): Promise<ApplicationResult> {
   checkRuntime();
-const options = checkApplication(given);
+  const options = checkApplication(given);
   announceSeed(options.seed);
   const random = new SeededRandom(options.seed);
   const { own, ofCluster } = chooseFaults(options, random.fork());

@@ -1,7 +1,6 @@
 // Checks the guarantees that clients rely on for their reads and writes.
 
 import type { Configuration, NodeId } from "@quorate/contracts";
-import { getOrInsert } from "../world/get-or-insert.ts";
 import type { Checkers, ClientCommand, ObservedNode } from "./checker.ts";
 import { asProposed } from "./command-identity.ts";
 import { isCurrent, isQuorum } from "./configurations.ts";
@@ -34,7 +33,7 @@ export const clientCheckers: Checkers = {
     return {
       onCommit: (_node, { index, data, kind }) => {
         if (kind !== "command") return;
-        const earlier = getOrInsert(committedAt, asProposed(data), index);
+        const earlier = committedAt.getOrInsert(asProposed(data), index);
         if (earlier !== index) {
           report(`the same command was committed twice, at indexes ${earlier} and ${index}`);
         }
@@ -95,7 +94,7 @@ export const clientCheckers: Checkers = {
               `node "${id}" returned a result for it at index ${index}`,
           );
         }
-        const first = getOrInsert(firstTexts, operation, text);
+        const first = firstTexts.getOrInsert(operation, text);
         if (first === text) return;
         report(
           `${what} first returned ${first}, but node "${id}" returned ${text} for it at ` +
@@ -150,7 +149,7 @@ export const clientCheckers: Checkers = {
         }
         if (type !== "heartbeatResponse" && type !== "appendResponse") return;
         const received = responses.get(to);
-        if (received !== undefined) getOrInsert(received, id, new Map()).set(incarnation, nowMs());
+        if (received !== undefined) received.getOrInsert(id, new Map()).set(incarnation, nowMs());
       },
       onTurn: ({ id, configuration }) => {
         const history = used.get(id) ?? [];
@@ -187,7 +186,7 @@ export const clientCheckers: Checkers = {
     return {
       onApply: ({ id }, { index }, result) => {
         const text = JSON.stringify(result) ?? "undefined";
-        const first = getOrInsert(results, index, { text, id });
+        const first = results.getOrInsert(index, { text, id });
         if (first.text !== text) {
           report(
             `index ${index} returned ${first.text} on node "${first.id}", but ${text} on node ` +

@@ -16,9 +16,7 @@ export function recordForwarding({
   proposed,
   sent,
 }: Record<"proposed" | "sent", Uint8Array>): void {
-  const byOffset = proposedByRequest.get(sent.buffer) ?? new Map<number, Uint8Array>();
-  byOffset.set(sent.byteOffset, proposed);
-  proposedByRequest.set(sent.buffer, byOffset);
+  proposedByRequest.getOrInsert(sent.buffer, new Map()).set(sent.byteOffset, proposed);
 }
 
 /** Given an entry's data, returns the array that the client originally proposed. */

@@ -7,10 +7,10 @@ const decoded = new WeakMap<Uint8Array, Configuration>();
 
 /** Decodes a configuration entry, which the core encodes as JSON. */
 export function configurationOf({ data }: Entry): Configuration {
-  const configuration =
-    decoded.get(data) ?? (JSON.parse(new TextDecoder().decode(data)) as Configuration);
-  decoded.set(data, configuration);
-  return configuration;
+  return decoded.getOrInsertComputed(
+    data,
+    () => JSON.parse(new TextDecoder().decode(data)) as Configuration,
+  );
 }
 
 /** Returns every server that the log is replicated to. */

@@ -2,7 +2,6 @@
 
 import type { Configuration, NodeId } from "@quorate/contracts";
 import type { HeartbeatResponse } from "@quorate/core";
-import { getOrInsert } from "../world/get-or-insert.ts";
 import { candidateOf, type Checkers, leaderLeaseMsOf, type ObservedNode } from "./checker.ts";
 import { describeConfiguration, isCurrent, isQuorum } from "./configurations.ts";
 
@@ -25,7 +24,7 @@ export const electionCheckers: Checkers = {
   "election safety": ({ report }) => {
     const leaderOfTerm = new Map<number, NodeId>();
     const claim = (id: NodeId, term: number): void => {
-      const leader = getOrInsert(leaderOfTerm, term, id);
+      const leader = leaderOfTerm.getOrInsert(term, id);
       if (leader !== id) report(`nodes "${leader}" and "${id}" are both leaders in term ${term}`);
     };
     return {
@@ -68,7 +67,7 @@ export const electionCheckers: Checkers = {
       onRevert: ({ id, status }) => electedIn.set(id, status?.role === "leader" ? status.term : 0),
       onSend: ({ id, incarnation }, message) => {
         if (message.type !== "voteResponse" || !message.granted) return;
-        getOrInsert(votesFor, `${message.to} ${message.term}`, []).push({ id, incarnation });
+        votesFor.getOrInsert(`${message.to} ${message.term}`, []).push({ id, incarnation });
       },
       onTurn: (node, { role, term }) => {
         const { id, incarnation, configuration, configurationBefore } = node;
@@ -100,7 +99,7 @@ export const electionCheckers: Checkers = {
         const candidate = candidateOf(id, message);
         if (candidate === undefined) return;
         const voter = `${id} ${incarnation ?? ""}`;
-        const earlier = getOrInsert(votes, `${voter} ${message.term}`, candidate);
+        const earlier = votes.getOrInsert(`${voter} ${message.term}`, candidate);
         if (earlier !== candidate) {
           report(
             `voter ${voter} voted for both "${earlier}" and "${candidate}" in term ${message.term}`,
@@ -115,10 +114,10 @@ export const electionCheckers: Checkers = {
   "honest campaigns": ({ report }) => {
     const candidatesOf = new Map<number, Set<NodeId>>();
     const campaigned = (term: number, id: NodeId) =>
-      getOrInsert(candidatesOf, term, new Set()).add(id);
+      candidatesOf.getOrInsert(term, new Set()).add(id);
     return {
       // A restored store starts out in a term that no candidate campaigned in.
-      onWipe: ({ durable }) => getOrInsert(candidatesOf, durable.hardState.term, new Set()),
+      onWipe: ({ durable }) => candidatesOf.getOrInsert(durable.hardState.term, new Set()),
       // Watch messages as well as roles, because a campaign can start and end within one turn and
       // still send its vote requests.
       onSend: ({ id }, { type, term }) => {
@@ -191,7 +190,7 @@ export const electionCheckers: Checkers = {
         const latest =
           known?.term === message.term ? known : { term: message.term, arrivals: new Map() };
         heartbeats.set(id, latest);
-        getOrInsert(latest.arrivals, message.round, nowMs());
+        latest.arrivals.getOrInsert(message.round, nowMs());
       },
       onSend: (node, message) => {
         const { id } = node;

@@ -3,7 +3,6 @@
 // checked in cluster/lives.ts.
 
 import type { Message, NodeId } from "@quorate/contracts";
-import { getOrInsert } from "../world/get-or-insert.ts";
 import { type Checkers, isElected } from "./checker.ts";
 
 const responses = new Set<Message["type"]>([
@@ -22,7 +21,7 @@ export const identityCheckers: Checkers = {
       onWipe: ({ id }) => firstIds.delete(id),
       onTurn: ({ id, clusterId, durable }, status) => {
         if (!durable.hasData) return;
-        const first = getOrInsert(firstIds, id, durable.clusterId);
+        const first = firstIds.getOrInsert(id, durable.clusterId);
         const other = [clusterId, status.clusterId ?? first].find((each) => each !== first);
         if (other !== undefined) {
           report(
@@ -44,7 +43,7 @@ export const identityCheckers: Checkers = {
         const hasBootstrapped = isElected(node, status) && log.termAt(1) === status.term;
         if (!hasBootstrapped) return;
         const leadership = `${id} ${incarnation} ${status.term}`;
-        if (getOrInsert(firstLeaders, clusterId, leadership) === leadership) return;
+        if (firstLeaders.getOrInsert(clusterId, leadership) === leadership) return;
         report(
           `node "${id}" bootstrapped a cluster with ID "${clusterId}", which an earlier ` +
             "cluster already used",

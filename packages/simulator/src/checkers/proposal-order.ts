@@ -59,8 +59,7 @@ export const orderCheckers: Checkers = {
         const proposal = committed.has(index) ? undefined : proposals.get(asProposed(data));
         const process = proposal?.command.forwarder;
         if (proposal === undefined || process === undefined) return;
-        const forwarder = forwarders.get(process) ?? { committed: [], lastMade: 0 };
-        forwarders.set(process, forwarder);
+        const forwarder = forwarders.getOrInsert(process, { committed: [], lastMade: 0 });
         const latest = { ...proposal, index, journey: journeys.get(data.buffer) };
         if (latest.made < forwarder.lastMade) checkOvertaken(latest, forwarder.committed);
         forwarder.committed.push(latest);

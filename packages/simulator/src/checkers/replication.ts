@@ -2,7 +2,6 @@
 // applied.
 
 import type { Configuration, Entry, NodeId } from "@quorate/contracts";
-import { getOrInsert } from "../world/get-or-insert.ts";
 import { candidateOf, type Checkers, isElected, isSameBytes } from "./checker.ts";
 import { describeConfiguration, isCurrent, isQuorum } from "./configurations.ts";
 
@@ -112,7 +111,7 @@ export const replicationCheckers: Checkers = {
         for (const [position, entry] of entries.entries()) {
           const previousTerm = entries[position - 1]?.term ?? log.termAt(entry.index - 1);
           const name = `${entry.index}:${entry.term}`;
-          const first = getOrInsert(known, name, { entry, previousTerm, id });
+          const first = known.getOrInsert(name, { entry, previousTerm, id });
           if (!isSameEntry(first.entry, entry)) {
             report(`entry ${name} has different contents on nodes "${first.id}" and "${id}"`);
           }

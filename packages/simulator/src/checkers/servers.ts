@@ -1,7 +1,6 @@
 // Checks the properties of each server's state: its configuration, snapshots, term and indexes.
 
 import type { Configuration, Entry, NodeId } from "@quorate/contracts";
-import { getOrInsert } from "../world/get-or-insert.ts";
 import { type Checkers, isSameBytes } from "./checker.ts";
 import {
   configurationOf,
@@ -48,7 +47,7 @@ export const serverCheckers: Checkers = {
         if (truncateFrom !== undefined && truncateFrom <= log.lastIndex) return;
         let previous = { before: configuration, beforeIndex: log.configuration?.index ?? 0 };
         for (const entry of entries.filter(({ kind }) => kind === "configuration")) {
-          getOrInsert(begun, id, []).push({ entry, ...previous });
+          begun.getOrInsert(id, []).push({ entry, ...previous });
           previous = { before: configurationOf(entry), beforeIndex: entry.index };
         }
       },
@@ -116,7 +115,7 @@ export const serverCheckers: Checkers = {
               `was ${actual}`,
           );
         }
-        const first = getOrInsert(contents, index, { content, id });
+        const first = contents.getOrInsert(index, { content, id });
         if (!isSameBytes(first.content, content)) {
           report(`${what} differs from the snapshot at the same index on node "${first.id}"`);
         }

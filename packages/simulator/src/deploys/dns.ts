@@ -41,8 +41,7 @@ export class Dns {
     const random = this.#random.fork();
     const lagsMs = new Map<AddressRecord, number>();
     const isShown = (record: AddressRecord): boolean => {
-      const lagMs = lagsMs.get(record) ?? random.between(0, MAX_STALE_MS);
-      lagsMs.set(record, lagMs);
+      const lagMs = lagsMs.getOrInsertComputed(record, () => random.between(0, MAX_STALE_MS));
       const asOfMs = this.#world.nowMs - lagMs;
       if (asOfMs < record.addedMs || asOfMs >= record.removedMs) return false;
       return !this.hides(asker, record.address) && !random.chance(this.omission);

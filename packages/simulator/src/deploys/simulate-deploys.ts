@@ -1,7 +1,7 @@
 // Implements `simulateDeploys`, which starts instances that discover each other through DNS or a
 // broker, then puts them through a random sequence of deploys and accidents.
 
-import { checkRuntime } from "@quorate/contracts/internal";
+import { checkRuntime } from "@quorate/contracts/adapter-kit";
 import { optionError } from "../options/invalid-option.ts";
 import { announceSeed } from "../world/announce-seed.ts";
 import { SeededRandom } from "../world/random.ts";
@@ -59,7 +59,7 @@ const allSteps = Object.keys(steps) as readonly StepName[];
  */
 export async function simulateDeploys(options: DeployOptions): Promise<DeployResult> {
   checkRuntime();
-checkOptions(options);
+  checkOptions(options);
   announceSeed(options.seed);
   const random = new SeededRandom(options.seed);
   const usesBroker = options.broker ?? options.seed % 3 === 0;

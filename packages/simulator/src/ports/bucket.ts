@@ -4,7 +4,6 @@
 
 import type { Archive, NodeId } from "@quorate/contracts";
 import { archiveFailed, concatBytes } from "@quorate/contracts/adapter-kit";
-import { getOrInsert } from "../world/get-or-insert.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { World } from "../world/world.ts";
 import type { Process } from "./process.ts";
@@ -91,11 +90,11 @@ export class Bucket {
   archiveOf(caller: Caller): Archive {
     const objects = this.#objects;
     const observer = this.#observer;
-    const cache = getOrInsert(this.#caches, caller.id, new Map<string, Set<string>>());
+    const cache = this.#caches.getOrInsert(caller.id, new Map<string, Set<string>>());
     const call = <T>(action: string, effect: () => T) => this.#call(caller, action, effect);
     const listing = (folder: string): readonly string[] => {
       const keys = this.keysIn(folder);
-      return this.hasCache ? [...getOrInsert(cache, folder, new Set(keys))] : keys;
+      return this.hasCache ? [...cache.getOrInsert(folder, new Set(keys))] : keys;
     };
     return {
       name: NAME,

@@ -5,7 +5,6 @@ import type { Codec, Message, NodeId, Transport, TransportReceiver } from "@quor
 import type { NodeStatus } from "@quorate/raft";
 import type { Report } from "../checkers/inspector.ts";
 import type { ActionOf, LinkName } from "../faults/action.ts";
-import { getOrInsert } from "../world/get-or-insert.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { World } from "../world/world.ts";
 import { AddressBook } from "./address-book.ts";
@@ -295,7 +294,7 @@ export class Network {
       const ofOneType = random.pick([...this.#remembered.values()]);
       this.#travel(random.pick(ofOneType));
     }
-    const kept = getOrInsert(this.#remembered, sent.message.type, []);
+    const kept = this.#remembered.getOrInsert(sent.message.type, []);
     if (kept.length < REMEMBERED_MESSAGES) kept.push(sent);
     else kept[this.#sent % REMEMBERED_MESSAGES] = sent;
     this.#sent += 1;
@@ -360,10 +359,10 @@ export class Network {
   }
 
   #link(from: NodeId, to: NodeId): Link {
-    const links = this.#links.get(from) ?? getOrInsert(this.#links, from, new Map());
+    const links = this.#links.get(from) ?? this.#links.getOrInsert(from, new Map());
     return (
       links.get(to) ??
-      getOrInsert(links, to, { cuts: 0, lastArrivalSentMs: 0, messageMs: 0, busyUntilMs: 0 })
+      links.getOrInsert(to, { cuts: 0, lastArrivalSentMs: 0, messageMs: 0, busyUntilMs: 0 })
     );
   }
 }

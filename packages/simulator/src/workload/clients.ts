@@ -11,7 +11,6 @@ import type { ClientCommand } from "../checkers/checker.ts";
 import type { Cluster } from "../cluster/cluster.ts";
 import { FORWARDING_HOPS } from "../cluster/forwarding.ts";
 import type { Machine } from "../cluster/machine.ts";
-import { getOrInsert } from "../world/get-or-insert.ts";
 import type { SeededRandom } from "../world/random.ts";
 import type { CallLog } from "./call-log.ts";
 import type { HistoryEvent } from "./history.ts";
@@ -131,7 +130,7 @@ export class Clients {
   get histories(): readonly (readonly HistoryEvent[])[] {
     const histories = new Map<string, HistoryEvent[]>();
     for (const [event, { clusterId }] of this.#events) {
-      if (clusterId !== undefined) getOrInsert(histories, clusterId, []).push(event);
+      if (clusterId !== undefined) histories.getOrInsert(clusterId, []).push(event);
     }
     return [...histories.values()];
   }

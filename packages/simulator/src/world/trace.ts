@@ -1,8 +1,6 @@
 // Keeps a running hash of all events, plus the most recent events for use in failure reports. Two
 // runs with the same hash had the same events at the same times.
 
-import { getOrInsert } from "./get-or-insert.ts";
-
 /** How many recent events to keep for failure reports. */
 const KEPT_EVENTS = 120;
 
@@ -35,8 +33,8 @@ export class Trace {
   note(kind: string, subject: string, number = 0, detail: unknown = number): void {
     const note = { atMs: this.#time.nowMs, kind, subject, number, detail };
     this.#fold(Math.round(note.atMs * 1000) | 0);
-    this.#fold(getOrInsert(this.#codes, kind, this.#codes.size + 1));
-    this.#fold(getOrInsert(this.#codes, subject, this.#codes.size + 1));
+    this.#fold(this.#codes.getOrInsert(kind, this.#codes.size + 1));
+    this.#fold(this.#codes.getOrInsert(subject, this.#codes.size + 1));
     this.#fold(number | 0);
     this.#latest.push(note);
     if (this.#latest.length > KEPT_EVENTS) this.#latest.shift();

@@ -38,7 +38,7 @@ export function importPages(
 export function create(pages: ReplicatedPages, payload: Uint8Array): boolean {
   if (pages.versions.pending.catalog.isCreated) return false;
   const firstPage = payload.subarray(0, PAGE_BYTES);
-  const importedHash = Buffer.from(payload).toString("hex", PAGE_BYTES);
+  const importedHash = payload.subarray(PAGE_BYTES).toHex();
   const pageCount = firstPage.length === 0 ? 1 : Buffer.from(firstPage).readUInt32BE(28);
   // Keep the fence, because the first application instance becomes active before it creates the
   // database.

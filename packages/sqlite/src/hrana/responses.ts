@@ -82,7 +82,7 @@ function encodeValue(value: Value): object {
   if (typeof value === "string") return { type: "text", value };
   if (typeof value === "object") {
     // Strip the Base64 padding, which some clients reject.
-    return { type: "blob", base64: Buffer.from(value).toString("base64").replace(/==?$/, "") };
+    return { type: "blob", base64: value.toBase64({ omitPadding: true }) };
   }
   return { type: "float", value: Number.isFinite(value) ? value : String(value) };
 }

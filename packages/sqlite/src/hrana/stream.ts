@@ -58,8 +58,7 @@ export class Stream {
     });
     this.#router = router;
     this.#mayWrite = mayWrite;
-    this.#kyselyGuard = kyselyGuards.get(router) ?? new KyselyGuard();
-    kyselyGuards.set(router, this.#kyselyGuard);
+    this.#kyselyGuard = kyselyGuards.getOrInsertComputed(router, () => new KyselyGuard());
   }
 
   get isClosed(): boolean {

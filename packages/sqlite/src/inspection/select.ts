@@ -97,7 +97,7 @@ function isReading({ action, first, second }: Request): boolean {
 function formatCell(value: Value): string | null {
   if (value === null) return null;
   if (!(value instanceof Uint8Array)) return formatText(String(value));
-  const hex = Buffer.from(value.subarray(0, MAX_CELL_LENGTH)).toString("hex");
+  const hex = value.subarray(0, MAX_CELL_LENGTH).toHex();
   return formatText(`x'${hex}'`);
 }
 

@@ -2,6 +2,7 @@
 // version to read, answers the child's calls to user-defined functions, and stops the job at its
 // deadline.
 
+import { addAbortListener } from "node:events";
 import { QuorateError, systemClock } from "@quorate/contracts";
 import { aborted } from "@quorate/contracts/internal";
 import type { Pin } from "../engine/read-views.ts";
@@ -90,9 +91,11 @@ export class ReadProcess {
     const onTimeout = () => interrupt(limits.timeoutError());
     using listeners = new DisposableStack();
     listeners.defer(systemClock.schedule(limits.deadlineMs, onTimeout));
-    listeners.use(onAbort(signal, () => interrupt(aborted(signal?.reason, "none"))));
+    if (signal !== undefined) {
+      listeners.use(addAbortListener(signal, () => interrupt(aborted(signal.reason, "none"))));
+    }
     // Stop the job if the pin is lost, because the child could then read a mix of two versions.
-    listeners.use(onAbort(pin.lost, () => interrupt(pin.lost.reason)));
+    listeners.use(addAbortListener(pin.lost, () => interrupt(pin.lost.reason)));
     const report = await Promise.race([running.promise, interruption.promise]);
     // The cast is safe because the child always returns the output type that matches the job.
     return outputOf(report, running) as Output[Given["type"]];
@@ -165,9 +168,4 @@ function outputOf(report: Report, { thrown }: Running): unknown {
   }
   const cause = report.cause && Object.assign(new Error(), report.cause);
   throw new QuorateError({ ...report.error, cause });
-}
-
-function onAbort(signal: AbortSignal | undefined, listener: () => void): Disposable {
-  signal?.addEventListener("abort", listener);
-  return { [Symbol.dispose]: () => signal?.removeEventListener("abort", listener) };
 }

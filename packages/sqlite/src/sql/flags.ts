@@ -16,8 +16,10 @@ export class Flags {
   }
 
   isOn(name: string): boolean {
-    const usual = this.#usual.get(name) ?? this.#runInternal(`pragma ${name}`)[0]?.[0] === 1n;
-    this.#usual.set(name, usual);
+    const usual = this.#usual.getOrInsertComputed(
+      name,
+      () => this.#runInternal(`pragma ${name}`)[0]?.[0] === 1n,
+    );
     return usual !== this.#changed.has(name);
   }
 

@@ -1,7 +1,7 @@
 // Rejects operating systems, SQLite versions and file systems that can't support a replicated
 // database. These checks run before the node opens any of its files.
 
-import { mkdtempSync, rmSync, statfsSync } from "node:fs";
+import fs, { statfsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
 import { asStorageFailure } from "@quorate/contracts/adapter-kit";
@@ -56,12 +56,8 @@ export async function checkPlatform(directory: string, setup: Setup | undefined)
     checkIsLocal(directory);
     // Use a uniquely named subdirectory, because the data directory isn't locked yet and another
     // process may be using it.
-    const scratch = mkdtempSync(join(directory, "scratch-check-"));
-    try {
-      checkFileSystem(scratch, setup);
-    } finally {
-      rmSync(scratch, { recursive: true, force: true });
-    }
+    using scratch = fs.mkdtempDisposableSync(join(directory, "scratch-check-"));
+    checkFileSystem(scratch.path, setup);
   } catch (error) {
     throw asStorageFailure(error, { action: "open", path: dirname(directory) });
   }

@@ -39,8 +39,10 @@ export class WatchedTrees {
     if (dependsOnTime(statement, sources)) observer.onTime();
     if (sources.rootPages === undefined) observer.onScan(ANY_TREE, "");
     for (const rootPage of sources.rootPages ?? []) {
-      const tree = this.#trees.get(rootPage) ?? new TreePages(rootPage, this.#readLinks);
-      this.#trees.set(rootPage, tree);
+      const tree = this.#trees.getOrInsertComputed(
+        rootPage,
+        () => new TreePages(rootPage, this.#readLinks),
+      );
       tree.update();
       observer.onScan(String(rootPage), "");
     }

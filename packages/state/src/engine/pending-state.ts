@@ -69,12 +69,10 @@ export class PendingState {
   }
 
   table(name: string): PendingTable {
-    let table = this.#tables.get(name);
-    if (table === undefined) {
-      table = new PendingTable(name, this.#store.table(name));
-      this.#tables.set(name, table);
-    }
-    return table;
+    return this.#tables.getOrInsertComputed(
+      name,
+      () => new PendingTable(name, this.#store.table(name)),
+    );
   }
 
   /**

@@ -69,9 +69,7 @@ export class BlockPool {
   }
 
   give(block: Block): void {
-    const freed = this.#bySize.get(block.bytes.length) ?? [];
-    freed.push(new WeakRef(block));
-    this.#bySize.set(block.bytes.length, freed);
+    this.#bySize.getOrInsert(block.bytes.length, []).push(new WeakRef(block));
   }
 }
 

@@ -62,12 +62,10 @@ export class RecordStore {
 
   /** Returns the named table, creating it if necessary. Empty tables are omitted from snapshots. */
   table(name: string): RecordTable {
-    let table = this.#tables.get(name);
-    if (table === undefined) {
-      table = new Table(this.#live, this.#live.table(name), this.#snapshots);
-      this.#tables.set(name, table);
-    }
-    return table;
+    return this.#tables.getOrInsertComputed(
+      name,
+      () => new Table(this.#live, this.#live.table(name), this.#snapshots),
+    );
   }
 
   /** Returns all non-empty tables, sorted by name. */

@@ -69,11 +69,10 @@ export class Slots {
   }
 
   #classOf(slotBytes: number): SizeClass {
-    let sizeClass = this.#classes.get(slotBytes);
-    if (sizeClass === undefined) {
-      sizeClass = { pages: [], slotsInPage: Math.floor(PAGE_BYTES / slotBytes), count: 0 };
-      this.#classes.set(slotBytes, sizeClass);
-    }
-    return sizeClass;
+    return this.#classes.getOrInsertComputed(slotBytes, () => ({
+      pages: [],
+      slotsInPage: Math.floor(PAGE_BYTES / slotBytes),
+      count: 0,
+    }));
   }
 }

@@ -20,15 +20,14 @@ export class ReadIndex<Reader> {
   }
 
   add(reader: Reader, { table, key, isPrefix }: Read): void {
-    const index = ensure(this.#tables, table, () => ({
+    const index = this.#tables.getOrInsertComputed(table, () => ({
       keys: new Map(),
       prefixesByLength: new Map(),
     }));
     const readers = isPrefix
-      ? ensure(index.prefixesByLength, key.length, (): Readers<Reader> => new Map())
+      ? index.prefixesByLength.getOrInsertComputed(key.length, () => new Map())
       : index.keys;
-    const readersOfKey = ensure(readers, key, () => new Set<Reader>());
-    readersOfKey.add(reader);
+    readers.getOrInsertComputed(key, () => new Set()).add(reader);
   }
 
   delete(reader: Reader, { table, key, isPrefix }: Read): void {
@@ -63,14 +62,4 @@ export class ReadIndex<Reader> {
     readers.delete(key);
     for (const reader of found) this.#onWritten(reader);
   }
-}
-
-// Returns the map's value for `key`, creating and inserting one if it's missing.
-function ensure<Key, Value>(map: Map<Key, Value>, key: Key, create: () => NoInfer<Value>): Value {
-  let value = map.get(key);
-  if (value === undefined) {
-    value = create();
-    map.set(key, value);
-  }
-  return value;
 }

@@ -77,12 +77,11 @@ export class ReadSet implements ReadObserver {
   }
 
   #readsOf(table: string): TableReads {
-    let reads = this.#tables.get(table);
-    if (reads === undefined) {
-      reads = { keys: new Set(), prefixes: new Set(), sharedPrefix: undefined };
-      this.#tables.set(table, reads);
-    }
-    return reads;
+    return this.#tables.getOrInsertComputed(table, () => ({
+      keys: new Set(),
+      prefixes: new Set(),
+      sharedPrefix: undefined,
+    }));
   }
 }
 

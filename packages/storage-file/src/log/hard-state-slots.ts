@@ -16,7 +16,7 @@ import type { EntryId, HardState } from "@quorate/contracts";
 import { formatUnsupported, logCorrupt, maxVotedForBytes } from "@quorate/contracts/adapter-kit";
 import { createFile, failedTo, type Place, readFile } from "../disk/file-system.ts";
 import { KeptFile } from "../disk/kept-file.ts";
-import { beginsWith, getUint53, hexOf, setUint53, viewOf } from "../bytes.ts";
+import { beginsWith, getUint53, setUint53, viewOf } from "../bytes.ts";
 import { LOG_ID_BYTES } from "./format.ts";
 import type { RecoveredLog } from "./recovery.ts";
 
@@ -184,8 +184,8 @@ export function checkLogAgainstSlot(
     throw corrupt(`a log that contains batch ${slot.sequence}`, "no segments");
   }
   if (slot === undefined) throw corrupt("a hard state file alongside the log", "no such file");
-  const slotsId = hexOf(slot.logId);
-  const logId = hexOf(log.logId);
+  const slotsId = slot.logId.toHex();
+  const logId = log.logId.toHex();
   if (slotsId !== logId) {
     throw corrupt(`the term and vote for log ${logId}`, `the term and vote for log ${slotsId}`);
   }

@@ -6,7 +6,6 @@ import { crc32 } from "node:zlib";
 import type { StoreIdentity } from "@quorate/contracts";
 import { formatUnsupported, logCorrupt, markerFileName } from "@quorate/contracts/adapter-kit";
 import { createFile, failedTo, type Place, readFile } from "../disk/file-system.ts";
-import { hexOf } from "../bytes.ts";
 import type { RecoveredLog } from "./recovery.ts";
 import { segmentPath } from "./segment-files.ts";
 
@@ -65,7 +64,7 @@ export function checkLogAgainstIdentity(
   identity: StoredIdentity | undefined,
   log: RecoveredLog | undefined,
 ): void {
-  const logId = log && hexOf(log.logId);
+  const logId = log && log.logId.toHex();
   if (identity === undefined || logId === identity.logId) return;
   const expected = `log ${identity.logId}, as named in the identity file`;
   const found = logId === undefined ? "no segments" : `segments from log ${logId}`;

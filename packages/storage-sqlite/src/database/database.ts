@@ -88,11 +88,7 @@ export class Database {
 
   /** Returns a prepared statement for `sql`, preparing and caching it on first use. */
   statement(sql: string): StatementSync {
-    let statement = this.#statements.get(sql);
-    if (statement !== undefined) return statement;
-    statement = this.#sqlite.prepare(sql);
-    this.#statements.set(sql, statement);
-    return statement;
+    return this.#statements.getOrInsertComputed(sql, () => this.#sqlite.prepare(sql));
   }
 
   /**

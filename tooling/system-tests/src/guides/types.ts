@@ -11,7 +11,7 @@ const reports = join(import.meta.dirname, "../../reports");
 
 /** These match the packages' own strictness settings, because their source is compiled too. */
 const compilerOptions = {
-  target: "es2025",
+  target: "es2026",
   lib: ["esnext"],
   module: "nodenext",
   types: ["node"],

@@ -34,13 +34,9 @@ function read(bytes: Uint8Array): unknown {
  */
 function writeBytes(this: Record<string, unknown>, key: string, value: unknown): unknown {
   const original = this[key];
-  return original instanceof Uint8Array
-    ? { base64: Buffer.from(original).toString("base64") }
-    : value;
+  return original instanceof Uint8Array ? { base64: original.toBase64() } : value;
 }
 
 function readBytes(_key: string, value: { readonly base64?: unknown } | null): unknown {
-  return typeof value?.base64 === "string"
-    ? new Uint8Array(Buffer.from(value.base64, "base64"))
-    : value;
+  return typeof value?.base64 === "string" ? Uint8Array.fromBase64(value.base64) : value;
 }

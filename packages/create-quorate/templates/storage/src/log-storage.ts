@@ -119,9 +119,7 @@ function lineOf(changes: readonly LogChange[]): string {
  */
 function writeBytes(this: Record<string, unknown>, key: string, value: unknown): unknown {
   const original = this[key];
-  return original instanceof Uint8Array
-    ? { base64: Buffer.from(original).toString("base64") }
-    : value;
+  return original instanceof Uint8Array ? { base64: original.toBase64() } : value;
 }
 
 async function readJournal(path: string, minLines: number): Promise<readonly LogChange[]> {
@@ -147,7 +145,7 @@ function parseLine(bytes: Buffer, position: number): readonly LogChange[] {
   // The cast is safe because the checksum shows that `lineOf` wrote this line.
   return JSON.parse(json, (_, value: unknown) =>
     typeof value === "object" && value !== null && "base64" in value
-      ? new Uint8Array(Buffer.from(String(value.base64), "base64"))
+      ? Uint8Array.fromBase64(String(value.base64))
       : value,
   ) as readonly LogChange[];
 }

@@ -2,7 +2,6 @@
 // uses the `age-encryption` package, which isn't loaded unless there's a real key in the list.
 
 import { codeOf, messageOf } from "@quorate/contracts";
-import { hex } from "@quorate/contracts/internal";
 import type * as Age from "age-encryption";
 import { type ArchiveKey, invalidKey, NO_KEY, parseKeys } from "../../start/archive-key-option.ts";
 
@@ -66,7 +65,7 @@ async function keyOf(age: typeof Age, identity: string, position: number): Promi
 async function idOf(identity: string): Promise<string> {
   const input = new TextEncoder().encode(`quorate-key-id:${identity}`);
   const hash = new Uint8Array(await crypto.subtle.digest("SHA-256", input), 0, ID_BYTES);
-  return hex(hash);
+  return hash.toHex();
 }
 
 /**

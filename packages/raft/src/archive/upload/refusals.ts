@@ -24,9 +24,7 @@ export class Refusals {
   /** Records a refusal, and returns how long the object has been refused for. */
   onRefused(key: string): number {
     const nowMs = this.#clock.now();
-    const sinceMs = this.#sinceMs.get(key) ?? nowMs;
-    this.#sinceMs.set(key, sinceMs);
-    return nowMs - sinceMs;
+    return nowMs - this.#sinceMs.getOrInsert(key, nowMs);
   }
 
   onRead(key: string): void {

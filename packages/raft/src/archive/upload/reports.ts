@@ -59,8 +59,7 @@ export class Reports {
 
   onFailure(subject: Subject, error: unknown): void {
     const nowMs = this.#loop.clock.now();
-    const sinceMs = this.#failingSinceMs.get(subject) ?? nowMs;
-    this.#failingSinceMs.set(subject, sinceMs);
+    const sinceMs = this.#failingSinceMs.getOrInsert(subject, nowMs);
     const condition = this.#conditionOf(this.#loop.tools.withHint(error));
     const isUrgent = subject === "access" || URGENT_REASONS.has(condition.reason);
     if (isUrgent || nowMs - sinceMs >= TOLERATED_FAILURE_MS) this.#begin(subject, condition);

@@ -201,8 +201,7 @@ export class PeerDiscovery {
    */
   #probeIfNeeded(address: string): void {
     const { peers, clock } = this.#dependencies;
-    const probe = this.#probes.get(address) ?? { isProbing: false };
-    this.#probes.set(address, probe);
+    const probe = this.#probes.getOrInsert(address, { isProbing: false });
     const found = this.#nodeAt(address);
     if (this.#isSelf(found) || probe.isProbing) return;
     const nodeId = found?.nodeId;
