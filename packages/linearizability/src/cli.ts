@@ -57,6 +57,16 @@ const checkers = new Map([
 /** Thrown for invalid command-line arguments. The usage text is printed after the message. */
 class UsageError extends Error {}
 
+// A crash would exit with 1, which means "not linearizable". This package has no dependencies, so it
+// can't share the other commands' check.
+if (Number.parseInt(process.versions.node) < 26) {
+  process.stderr.write(
+    `linearizability requires Node.js 26 or later, but this is Node.js ${process.versions.node}\n` +
+      "Use the latest release of Node.js 26, or a later version.\n",
+  );
+  process.exit(exitCodes.badInput);
+}
+
 // Ignore write errors so that a closed pipe (from `| head`, for example) doesn't change the exit
 // code.
 process.stdout.on("error", () => {});
