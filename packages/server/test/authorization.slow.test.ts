@@ -124,7 +124,7 @@ test("the header Idempotency-Key belongs to its user, whose client shares it", a
 test("an exception rejects the request, and only the service learns its text", async () => {
   const onDefect = vi.fn<(error: unknown) => void>();
   const authorize = { allow: () => Promise.reject(new Error("private")) };
-  const { ask } = await start({ authorize, onDefect });
+  const { ask } = await start({ access: "open", authorize, onDefect });
   const text = await (await ask("ann", "POST /v1/call/counters/add", addTo("ann"))).text();
   const problem = {
     code: "QUORATE_INTERNAL",

@@ -1,4 +1,4 @@
-// Without `access` or `authorize`, a service refuses every sign of a caller on another host.
+// Without `access` or `identify`, a service refuses every sign of a caller on another host.
 
 import { once } from "node:events";
 import { request } from "node:http";
@@ -109,7 +109,23 @@ test("a request that was addressed to another host's IP address is refused", asy
   expect(await get(`${url}/own`, { host: "203.0.113.7" })).toMatchObject({ status: 403 });
 });
 
-test.each<ServeOptions>([{ access: "open" }, { authorize: { allow: () => true } }])(
+test("`allow` doesn't let in outside callers by itself, because they'd all be admins", async () => {
+  const authorize = { allow: () => true };
+  const http = { ...loopback, hosts: ["shop.example"] };
+  await expect(start({ http, authorize })).rejects.toMatchObject(needsAccess);
+  expect(() => checkAdminOptions({ ...http, authorize })).toThrow(
+    expect.objectContaining(needsAccess),
+  );
+
+  const { url, handle } = await start({ http: 0, authorize });
+  const proxied = await get(`${url}/v1/cluster/snapshot`, { "x-forwarded-for": "10.0.0.9" });
+  const mounted = await handle(new Request("http://localhost/own"));
+  expect([JSON.parse(proxied.body), await mounted.json()]).toMatchObject([localOnly, localOnly]);
+});
+
+const identify = () => ({ id: "ann" });
+
+test.each<ServeOptions>([{ access: "open" }, { authorize: { identify, allow: () => true } }])(
   "outside callers are served with %o",
   async (options) => {
     const http = { ...loopback, hosts: ["shop.example"] };

@@ -16,7 +16,7 @@ export type { ChangesView } from "./streams/change-streams.ts";
 export type { ServiceEnv } from "./context.ts";
 
 export { requireRole } from "./middleware/roles.ts";
-export { publicRoute } from "./middleware/users.ts";
+export { publicRoute } from "./own-routes/own-handlers.ts";
 export { operation } from "./operation.ts";
 export type { Operation } from "./operation.ts";
 export { strictRoutes } from "./strict-routes.ts";

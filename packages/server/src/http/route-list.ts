@@ -3,12 +3,15 @@
 // document.
 
 import type { StandardSchema } from "@quorate/state";
-import type { Hono } from "hono";
+import type { Handler, Hono } from "hono";
 import { findTargetHandler, isMiddleware } from "hono/utils/handler";
 import type { Role } from "../access/rules.ts";
 
 /** Any Hono app, regardless of its type arguments. */
 export type Routes = Pick<Hono, "routes">;
+
+/** One handler, with the method and path that it was registered for. */
+export type Entry = Routes["routes"][number];
 
 /**
  * Maps field names to synchronous schemas from Valibot or any other Standard Schema library. A
@@ -59,10 +62,17 @@ export function declaring<Middleware extends object>(
   return middleware;
 }
 
-export function declarationOf(handler: Routes["routes"][number]["handler"]): Declaration {
+export function declarationOf(handler: Entry["handler"]): Declaration {
   // Unwrap the handler first, because Hono wraps the handlers of any nested app that has its own
   // `onError`.
   return declarations.get(findTargetHandler(handler)) ?? {};
+}
+
+/** Makes `wrapper` stand in for `handler`, including its declaration and whether it takes `next`. */
+export function wrapping(handler: Handler, wrapper: Handler): Handler {
+  const { length } = findTargetHandler(handler);
+  Object.defineProperty(wrapper, "length", { value: length });
+  return declaring(declarationOf(handler), wrapper);
 }
 
 /**
@@ -89,8 +99,12 @@ export function listRoutes(apps: readonly Routes[]): readonly ListedRoute[] {
  * Returns false for middleware. Both `app.use` and `app.all` register the ALL method, so we tell
  * them apart by whether the handler takes `next`.
  */
-export function isRoute({ method, handler }: Routes["routes"][number]): boolean {
-  return method !== "ALL" || !isMiddleware(findTargetHandler(handler));
+export function isRoute(entry: Entry): boolean {
+  return entry.method !== "ALL" || !takesNext(entry);
+}
+
+export function takesNext({ handler }: Entry): boolean {
+  return isMiddleware(findTargetHandler(handler));
 }
 
 export function defaultRoleOf(method: string): Role {

@@ -24,6 +24,7 @@ import {
   decimal,
   nameParam,
   operation,
+  publicRoute,
   requestError,
   requireRole,
   type ServiceEnv,
@@ -85,7 +86,7 @@ test.each([
       await next();
       seen.push(`${name}: ${c.res.status}`);
     };
-  const routes = withHitRoute(new Hono().use(recorder("after")));
+  const routes = withHitRoute(new Hono().use(publicRoute(recorder("after"))));
   const ask = await start({ beforeAuthentication: [recorder("before")], routes });
   await ask(token, line);
   expect(seen).toEqual(expected);
@@ -106,11 +107,12 @@ test.each([
 });
 
 test("middleware can read and change a response", async () => {
-  const routes = new Hono().use(secureHeaders(), etag(), async (c, next) => {
+  const cookies: MiddlewareHandler = async (c, next) => {
     setCookie(c, "a", "1");
     setCookie(c, "b", "2");
     await next();
-  });
+  };
+  const routes = new Hono().use(...[secureHeaders(), etag(), cookies].map(publicRoute));
   const ask = await start({ routes: withHitRoute(routes) });
   const response = await ask("read", "GET /v1/read/counters/all");
   expect(response.headers.get("x-frame-options")).toBe("SAMEORIGIN");
@@ -373,7 +375,7 @@ test.each([
   ["QUORATE_NO_LEADER", 504],
   ["QUORATE_NOT_LEADER", 504],
 ])("%s after a write does not invite a retry", async (code, status) => {
-  const routes = new Hono().use(async (_c, next) => {
+  const routes = new Hono().use("/hit", async (_c, next) => {
     await next();
     throw new QuorateError<string>({ code, message: "Too late.", hint: "", retryable: true });
   });
@@ -396,10 +398,10 @@ describe("a stream that a middleware discards frees its place", () => {
     access: { tokens, limits: { maxWatches: 1 } },
   };
   const headers = { discard: "true" };
-  const discard: MiddlewareHandler = async (c, next) => {
+  const discard: MiddlewareHandler = publicRoute(async (c, next) => {
     await next();
     if (c.req.header("discard") !== undefined && c.res.ok) throw new HTTPException(418);
-  };
+  });
   const expectPlace = (ask: Awaited<ReturnType<typeof start>>, path: string) =>
     vi.waitFor(async () => {
       const response = await ask("admin", `GET ${path}`);
@@ -451,7 +453,7 @@ describe("a stream that a middleware discards frees its place", () => {
   test("if the client has left before the stream was opened", async () => {
     const leaving = new AbortController();
     const opened = Promise.withResolvers<void>();
-    const routes = new Hono<ServiceEnv>().use(discard, async (c, next) => {
+    const routes = new Hono<ServiceEnv>().use(discard).use(watchPath, async (c, next) => {
       if (leaving.signal.aborted || c.env.outgoing === undefined) return next();
       leaving.abort();
       await once(c.env.outgoing, "close");

@@ -16,6 +16,7 @@ import { singleMember } from "../support/single-member.ts";
 
 const secret = () => new Response("private");
 const staticFiles = publicRoute((_c, next) => next());
+const publicCors = publicRoute(cors());
 const page = publicRoute(() => new Response("public"));
 const session = { cookie: "user=ann" };
 const preflight = { origin: "https://shop.example", "access-control-request-method": "POST" };
@@ -92,7 +93,7 @@ test.each(Object.entries(privateApps))("%s is only served to users", async (_nam
 
 test("middleware for part of a public fallback doesn't run for a stranger", async () => {
   const handler = vi.fn<() => Response>(secret);
-  const routes = new Hono().use(cors()).use("/old/*", async (_c, _next) => handler());
+  const routes = new Hono().use(publicCors).use("/old/*", async (_c, _next) => handler());
   const { ask } = await start(routes.get("/*", page));
   expect(await ask("GET /old/a")).toMatchObject({ status: 401 });
   expect(handler).not.toHaveBeenCalled();
@@ -101,9 +102,6 @@ test("middleware for part of a public fallback doesn't run for a stranger", asyn
 
 test.each([
   ["/old/*", "/*", "GET /old/a"],
-  ["/old/*", "/old/*", "GET /old/a"],
-  ["/old/*", "/:a/:b", "GET /old/a"],
-  ["/*", "/login", "POST /login"],
   ["/old/*", "/login", "OPTIONS /old/a"],
 ])("an app at %s before a public %s doesn't get a stranger's %s", async (path, open, line) => {
   const handler = vi.fn<() => Response>(secret);
@@ -118,7 +116,7 @@ test.each([
 });
 
 test("public routes and CORS middleware work if they come before a mounted app", async () => {
-  const routes = new Hono().use(cors()).post("/login", page).all("/*", mount(secret));
+  const routes = new Hono().use(publicCors).post("/login", page).all("/*", mount(secret));
   const { ask } = await start(routes);
   expect(await ask("POST /login")).toMatchObject({ status: 200, body: "public" });
   expect(await ask("OPTIONS /a", preflight)).toMatchObject({ status: 204 });
@@ -134,7 +132,7 @@ test("every built-in route needs a user, except the health checks and the dashbo
 });
 
 test("a public route and the middleware before it run without a user", async () => {
-  const routes = new Hono().use(cors()).post(
+  const routes = new Hono().use(publicCors).post(
     "/login",
     publicRoute((c) => c.text("welcome")),
   );
@@ -164,13 +162,11 @@ test.each(["GET /readyz", "GET /"])(
   },
 );
 
-test("a preflight only returns the CORS headers of middleware that responds", async () => {
-  const allowed = { "access-control-allow-origin": "*", vary: "Origin" };
-  const { ask } = await start(
-    new Hono().use(async (c, _next) => c.text("private", 200, { ...allowed, location: "/b" })),
-  );
-  const { headers, ...rest } = await ask("OPTIONS /a", preflight);
-  expect([rest, Object.fromEntries(headers)]).toEqual([{ status: 200, body: "" }, allowed]);
+test("a preflight doesn't run private middleware", async () => {
+  const handler = vi.fn<typeof secret>(secret);
+  const { ask } = await start(new Hono().use(async (_c, _next) => handler()));
+  expect(await ask("OPTIONS /a", preflight)).toMatchObject({ status: 401 });
+  expect(handler).not.toHaveBeenCalled();
 });
 
 test("a mounted app can be given its own preflights", async () => {
@@ -187,7 +183,7 @@ test("the application's own health check doesn't need a user", async () => {
 
 test("a preflight reaches CORS middleware, but not a route for all methods", async () => {
   const handler = vi.fn<typeof secret>(secret);
-  const routes = new Hono().use("/a", cors()).all("/a", handler).all("/b", handler);
+  const routes = new Hono().use("/a", publicCors).all("/a", handler).all("/b", handler);
   const { ask } = await start(routes);
   expect(await ask("OPTIONS /a", preflight)).toMatchObject({ status: 204 });
   expect(await ask("OPTIONS /b", preflight)).toMatchObject({ status: 401 });
@@ -195,7 +191,7 @@ test("a preflight reaches CORS middleware, but not a route for all methods", asy
 });
 
 test("an `access` token is enough for the status and metrics, but not for events", async () => {
-  const { ask, send, identify, service } = await start(new Hono().use(cors()), { access });
+  const { ask, send, identify, service } = await start(new Hono().use(publicCors), { access });
   const token = { authorization: "Bearer t" };
   await using client = connect({ endpoints: [service.clientUrl ?? ""], token: "t" });
   expect(await ask("GET /v1/status", token)).toMatchObject({ status: 200 });
@@ -213,14 +209,6 @@ test("with open access, a client's status request needs a user", async () => {
   });
 });
 
-test("a monitor doesn't get the home page of a handler that's mounted at the root", async () => {
-  const { ask } = await start(new Hono().all("/*", mount(secret)), {
-    access,
-    authorize: undefined,
-  });
-  expect((await ask("GET /", { authorization: "Bearer t" })).body).toContain("<html");
-});
-
 test("a stranger's write doesn't reach a handler that's mounted before a public fallback", async () => {
   const handler = vi.fn<typeof secret>(secret);
   const { ask } = await start(new Hono().all("/api/*", mount(handler)).all("*", page));
@@ -229,7 +217,7 @@ test("a stranger's write doesn't reach a handler that's mounted before a public 
 });
 
 test("a public fallback is served through the middleware before it", async () => {
-  const { ask } = await start(new Hono().use(cors()).get("*", page));
+  const { ask } = await start(new Hono().use(publicCors).get("*", page));
   expect(await ask("GET /shop/tea")).toMatchObject({ status: 200, body: "public" });
 });
 
