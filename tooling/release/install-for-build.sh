@@ -9,4 +9,6 @@ set -eu
 # A contributor's clone already has everything, and `--prod` would uninstall most of it.
 [ -e node_modules/vitest ] && exec pnpm install
 
-exec pnpm install --frozen-lockfile --prod --shamefully-hoist --filter='!@quorate/docs'
+# Checking the lockfile's release dates again would download the metadata of every package in it.
+# The downloads are still verified against its hashes.
+exec pnpm install --frozen-lockfile --trust-lockfile --prod --shamefully-hoist --filter='!@quorate/docs'

@@ -1,6 +1,9 @@
 #!/bin/sh
 # The root package's `prepare` script, which builds the commands for `npm install GIT_URL`. npm runs
 # it in a temporary clone, and then installs this directory.
+#
+# npm exits without waiting for that clone to be deleted, so anything with many files would be left
+# behind. We therefore build in a copy, and only add one archive to the clone (see unpack.sh).
 set -eu
 
 # Do nothing in a user's own clone, where `pnpm install` runs this script too.
@@ -18,9 +21,8 @@ if [ -L "$target" ] && [ "$target" -ef . ]; then
 fi
 
 # npm runs this script twice.
-built=$PWD/tooling/release/git-install/built
-[ -d "$built" ] && exit 0
-mkdir "$built"
+archive=$PWD/tooling/release/git-install/built.tar
+[ -f "$archive" ] && exit 0
 
 TMPDIR=$(mktemp -d)
 export TMPDIR
@@ -31,7 +33,6 @@ trap 'exit 1' HUP INT TERM
 unset NODE_ENV npm_config_global npm_config_location npm_config_prefix npm_config_omit \
   npm_config_production npm_config_only npm_config_workspace npm_config_workspaces
 
-# Build in a copy, because npm doesn't always delete its temporary clone.
 cp -R . "$TMPDIR/source"
 cd "$TMPDIR/source"
 pnpm=$(node -p 'require("./package.json").packageManager')
@@ -42,7 +43,7 @@ age=age-encryption@$(npx -y "$pnpm" config get catalog.age-encryption)
 
 cd "$TMPDIR/project"
 npm install "$age" --include=optional --bin-links --install-strategy=hoisted --ignore-scripts
-mv node_modules "$built"
 
 # Fail now if the commands can't start, because npm ignores a failed optional dependency.
-"$built/../quorate-counter" --version
+node_modules/.bin/quorate-counter --version
+tar -cf "$archive" node_modules

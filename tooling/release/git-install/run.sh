@@ -5,7 +5,7 @@ shift
 
 if [ ! -f "$quorate_file" ]; then
   echo "Quorate's commands weren't built when this package was installed." >&2
-  echo "Install it again with \`npm install GIT_URL\`, and allow its \`prepare\` script to run." >&2
+  echo "Install it again with \`npm install GIT_URL\`, and allow its install scripts to run." >&2
   exit 1
 fi
 exec node "$quorate_file" "$@"

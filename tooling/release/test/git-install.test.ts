@@ -1,5 +1,5 @@
 // Quick checks for installing from a Git URL. The release rehearsal's `git` stage does a real one.
-import { spawnSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Manifest, root } from "@quorate/repo/workspace";
@@ -43,9 +43,23 @@ test("a command becomes the Node.js process, so that signals reach it", () => {
   expect(stdout).toBe(`${pid} a b,c\n`);
 });
 
+test("the `postinstall` script unpacks the commands, and can be run again", () => {
+  const { built, command } = installed();
+  const cwd = temporaryDirectory();
+  const dist = join(cwd, "node_modules/@quorate/counter/dist");
+  mkdirSync(dist, { recursive: true });
+  writeFileSync(join(dist, "bin.js"), "console.log('started');");
+  execFileSync("tar", ["-cf", `${built}.tar`, "node_modules"], { cwd });
+
+  execFileSync("sh", [join(built, "../unpack.sh")]);
+  execFileSync("sh", [join(built, "../unpack.sh")]);
+
+  expect(execFileSync(command, { encoding: "utf8" })).toBe("started\n");
+});
+
 test("a command that wasn't built explains how to install it", () => {
   const { status, stderr } = spawnSync(installed().command, { encoding: "utf8" });
 
   expect(status).toBe(1);
-  expect(stderr).toContain("allow its `prepare` script to run");
+  expect(stderr).toContain("allow its install scripts to run");
 });

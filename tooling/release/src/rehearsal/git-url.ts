@@ -1,6 +1,6 @@
 // The `git` stage installs the repository from a Git URL and runs its commands.
 import assert from "node:assert/strict";
-import { mkdirSync, readdirSync } from "node:fs";
+import { globSync, mkdirSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { type Place, run, start } from "@quorate/testkit/processes";
@@ -10,13 +10,14 @@ import { freeAddress, type Rehearsal, writeFiles } from "./rehearsal.ts";
 export async function checkGitUrl(rehearsal: Rehearsal): Promise<void> {
   const cwd = join(rehearsal.projects, "from git");
   const temporary = join(rehearsal.projects, "git-temporary");
+  const cache = join(rehearsal.projects, "git-cache");
   const project = { cwd };
   writeFiles(cwd, { "package.json": {} });
   mkdirSync(temporary);
 
   const isInstalled = await check("npm installs from a Git URL", async () => {
     // Don't share Turbo's cache, which would hide a dependency that's missing from the build.
-    const env = { NODE_ENV: "production", TMPDIR: temporary };
+    const env = { NODE_ENV: "production", TMPDIR: temporary, npm_config_cache: cache };
     const url = `git+${pathToFileURL(rehearsal.checkout).href}`;
     await run(["npm", "install", "--no-audit", url], { cwd, env, deadlineMs: 1_800_000 });
   });
@@ -24,6 +25,7 @@ export async function checkGitUrl(rehearsal: Rehearsal): Promise<void> {
 
   await check("the install doesn't leave temporary files", () => {
     assert.deepEqual(readdirSync(temporary), []);
+    assert.deepEqual(globSync("_cacache/tmp/**/node_modules", { cwd: cache }), []);
   });
   await check("`quorate-demo --once` passes", () =>
     run(["node_modules/.bin/quorate-demo", "--once"], project),
