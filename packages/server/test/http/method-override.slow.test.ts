@@ -3,6 +3,7 @@
 
 import type { Context, MiddlewareHandler } from "hono";
 import { every, except } from "hono/combine";
+import { HTTPException } from "hono/http-exception";
 import { methodOverride } from "hono/method-override";
 import { Hono as TinyHono } from "hono/tiny";
 import { expect, test, vi } from "vitest";
@@ -35,7 +36,11 @@ const overrides: [string, (routes: Hono) => MiddlewareHandler][] = [
 test.each(overrides)("an override %s only runs for users", async (_name, override) => {
   const routes = new Hono();
   const remove = vi.fn<() => Response>(() => new Response("private"));
-  routes.use("/posts/*", override(routes)).delete("/posts", remove);
+  routes.post("/posts/*", override(routes)).delete("/posts", remove);
+  routes.get(
+    "/posts/:id",
+    publicRoute((c) => c.text("public")),
+  );
   routes.post(
     "/login",
     publicRoute((c) => c.text("welcome")),
@@ -68,7 +73,9 @@ test.each(overrides)("an override %s needs the route's role", async (_name, over
 test("an overridden request can call commands, and its errors are problems", async () => {
   const routes = new Hono<ServiceEnv>();
   routes.use(methodOverride({ app: routes }));
-  routes.use(publicRoute(async (c, next) => (c.var.caller.name === "write" ? next() : c.notFound())));
+  routes.use(
+    publicRoute(async (c, next) => (c.var.caller.name === "write" ? next() : c.notFound())),
+  );
   routes.delete("/posts", async (c) => respond(c, { hits: await call.counters.add(hit, c) }));
   routes.delete("/drafts", () => {
     throw requestError("QUORATE_NOT_FOUND", "There are no drafts.");
@@ -80,6 +87,17 @@ test("an overridden request can call commands, and its errors are problems", asy
 
   expect(JSON.parse(removed.body)).toMatchObject({ hits: 1 });
   expect(JSON.parse(missing.body)).toMatchObject({ status: 404, code: "QUORATE_NOT_FOUND" });
+});
+
+test("an overridden request that fails after a write doesn't invite a retry", async () => {
+  const routes = new Hono();
+  routes.use(overrideOf(routes)).delete("/posts", async (c) => {
+    await call.counters.add(hit, c);
+    throw new HTTPException(503);
+  });
+  const { send } = await serveRoutes({ routes });
+
+  expect(await send("POST /posts", {}, removal)).toMatchObject({ status: 504 });
 });
 
 test.each([

@@ -140,7 +140,7 @@ test.each<[string, Hono, ServeOptions]>([
   ["at the root", new Hono().all("/*", mount(ok)), { access: accessFor("read") }],
 ])("a mounted app that's %s isn't let in for another route", async (_name, routes, options) => {
   await expect(serveRoutes({ ...options, routes })).rejects.toMatchObject({
-    hint: expect.stringContaining("give it a path that doesn't include that route"),
+    hint: expect.stringContaining("keep it private"),
   });
 });
 
@@ -160,6 +160,15 @@ test("a monitor gets the dashboard and the health checks without running middlew
   expect((await send("GET /", as("monitor"))).body).toContain("<html");
   expect(await send("GET /readyz", as("monitor"))).toMatchObject({ status: 200 });
   expect(handler).not.toHaveBeenCalled();
+});
+
+test.each([
+  ["a public fallback", new Hono().get("*", page)],
+  ["a private pattern", new Hono().get("/:slug", ok)],
+  ["middleware for GET", new Hono().get("*", mount(ok))],
+])("%s doesn't take over the health checks from visitors", async (_name, routes) => {
+  const { send } = await serveRoutes({ routes, authorize });
+  expect(await send("GET /readyz")).toEqual({ status: 200, body: "" });
 });
 
 test("the node can still be served after its routes were refused", async () => {
@@ -183,22 +192,34 @@ describe("a role for a path", () => {
   const access = accessFor("read", "write", "admin");
   const admin = requireRole("admin");
 
-  test.each([
-    ["a route", new Hono().get("/admin/drafts", ok).use("/admin/*", admin)],
-    ["a mounted app", new Hono().all("/admin/*", mount(ok)).use("/admin/drafts", admin)],
-    ["a nested app", new Hono().route("/admin", new Hono().get("/drafts", ok)).use(admin)],
-  ])("protects %s that was registered before it", async (_name, routes) => {
+  test("protects a mounted app that was registered before it", async () => {
+    const routes = new Hono().all("/admin/*", mount(ok)).use("/admin/drafts", admin);
     const { send } = await serveRoutes({ routes, access });
     expect(await send("GET /admin/drafts", as("read"))).toMatchObject({ status: 403 });
     expect(await send("GET /admin/drafts", as("admin"))).toEqual({ status: 200, body: "ok" });
   });
 
   test.each<[string, Hono, ServeOptions]>([
-    ["is public", new Hono().post("/admin/login", page), { authorize }],
-    ["has a lower role", new Hono().post("/admin/find", requireRole("read"), ok), { access }],
-  ])("is refused if an earlier route there %s", async (_name, routes, options) => {
+    ["a route", new Hono().get("/admin/drafts", ok), { access }],
+    ["a nested route", new Hono().route("/admin", new Hono().get("/:id", ok)), { access }],
+    ["a public route", new Hono().post("/admin/login", page), { authorize }],
+    ["a lowered route", new Hono().post("/admin/find", requireRole("read"), ok), { access }],
+  ])("is refused if it comes after %s that it covers", async (_name, routes, options) => {
     routes.use("/admin/*", admin);
-    await expect(serveRoutes({ ...options, routes })).rejects.toThrow("is checked first");
+    await expect(serveRoutes({ ...options, routes })).rejects.toThrow("is registered after");
+  });
+
+  test("may come after other routes, or ones that have it themselves", async () => {
+    const routes = new Hono().get("/shop", ok).get("/admin/a", admin, ok).use("/admin/*", admin);
+    const { send } = await serveRoutes({ routes, access });
+    expect(await send("GET /shop", as("read"))).toMatchObject({ status: 200 });
+  });
+
+  test("may be for one method if its route has the only handler that could respond", async () => {
+    const routes = new Hono().get("/admin/*", admin, mount(ok)).post("/admin/feedback", ok);
+    const { send } = await serveRoutes({ routes, access });
+    expect(await send("GET /admin/a.txt", as("write"))).toMatchObject({ status: 403 });
+    expect(await send("POST /admin/feedback", as("write"))).toMatchObject({ status: 200 });
   });
 
   test.each([
@@ -228,7 +249,11 @@ describe("CORS preflights", () => {
   test.each<[string, Hono, ServeOptions]>([
     ["public middleware", new Hono().use(publicRoute(cors())), {}],
     ["a public route", new Hono().options("*", answer).use(pass), {}],
-    ["`beforeAuthentication`", new Hono().use(pass), { beforeAuthentication: [cors()] }],
+    [
+      "`beforeAuthentication`",
+      new Hono().use(pass),
+      { beforeAuthentication: [cors({ origin: [] })] },
+    ],
   ])("can be answered by %s", async (_name, routes, options) => {
     const { send } = await serveRoutes({
       ...options,

@@ -36,7 +36,10 @@ type Target = {
 export function checkConflicts(layout: Layout, accounts: readonly Account[]): void {
   const { handlers, access } = layout;
   if (access.isOpen && access.authorization === undefined) return;
-  for (const handler of handlers) checkRoleHasRoute(handler);
+  for (const check of handlers.filter(({ isRoleCheck }) => isRoleCheck)) {
+    if (isPathRole(check)) checkRoleComesFirst(check, handlers);
+    else checkRoleHasRoute(check, handlers);
+  }
   for (const target of targetsOf(layout)) {
     for (const account of accounts) {
       if (mayUse(target, account)) checkPath(target, account, access);
@@ -45,15 +48,38 @@ export function checkConflicts(layout: Layout, accounts: readonly Account[]): vo
   if (access.isOpen && access.identifiesUsers) checkPreflights(layout);
 }
 
+/** We can't tell whether an earlier route is meant to need the role, or to avoid it. */
+function checkRoleComesFirst(check: OwnHandler, handlers: readonly OwnHandler[]): void {
+  const { entry, role = "admin" } = check;
+  for (const earlier of handlers) {
+    const { method, path } = earlier.entry;
+    if (earlier.position > check.position || !isRoute(earlier.entry)) continue;
+    const ownRole = earlier.role ?? defaultRoleOf(method === "ALL" ? "GET" : method);
+    if (!isLast(earlier) || hasRank(ownRole, role) || !overlaps(entry.path, path)) continue;
+    throw invalidOption(
+      `the "${role}" role for "${entry.path}" is registered after "${method} ${path}", so it ` +
+        "wouldn't protect that route",
+      `move \`routes.use("${entry.path}", requireRole("${role}"))\` above that route. If the route ` +
+        "shouldn't need the role, put `requireRole` on the other routes instead, method by method",
+    );
+  }
+}
+
 /**
  * A check for one method doesn't protect a handler that other methods can reach too, because that
  * handler could change the method.
  */
-function checkRoleHasRoute({ entry, route, role, isRoleCheck }: OwnHandler): void {
+function checkRoleHasRoute(check: OwnHandler, handlers: readonly OwnHandler[]): void {
+  const { entry, route, role } = check;
   const { method, path } = entry;
-  const last = route.at(-1) ?? entry;
-  if (!isRoleCheck || method === "ALL") return;
-  if (last !== entry && !(role === "admin" && takesNext(last))) return;
+  const isUnprotected = (later: OwnHandler): boolean =>
+    later.position > check.position &&
+    later.role !== "admin" &&
+    !later.isPublic &&
+    (later.entry.method === "ALL" || (later.entry.method === method && mayPassOn(later.route))) &&
+    overlaps(path, later.entry.path);
+  const leaks = role === "admin" && mayPassOn(route) && handlers.some(isUnprotected);
+  if (!isLast(check) && !leaks) return;
   throw invalidOption(
     `"${method} ${path}" requires the "${role}" role, but passes requests on to other routes`,
     "put `requireRole` on each of those routes, or cover every method with " +
@@ -64,7 +90,7 @@ function checkRoleHasRoute({ entry, route, role, isRoleCheck }: OwnHandler): voi
 function* targetsOf({ handlers, builtIn, access }: Layout): Iterable<Target> {
   for (const [index, own] of handlers.entries()) {
     const { method, path } = own.entry;
-    if (own.entry !== own.route.at(-1) || !(own.isPublic || isRoute(own.entry))) continue;
+    if (!isLast(own) || !(own.isPublic || isRoute(own.entry))) continue;
     const role = own.role ?? defaultRoleOf(method);
     yield { method, path, role, needsUser: needsUser(own), before: handlers.slice(0, index), own };
   }
@@ -73,56 +99,43 @@ function* targetsOf({ handlers, builtIn, access }: Layout): Iterable<Target> {
   }
 }
 
-function mayUse({ method, path, role, before, own }: Target, account: Account): boolean {
-  if (!hasRank(account.role, role)) return false;
+function mayUse({ method, path, role, before }: Target, account: Account): boolean {
   if (account.scope?.allowsRoute(`${method} ${path}`) === false) return false;
-  const earlyRoles = before.filter((handler) => isPathRole(handler) && !isMovedUp(handler, own));
-  return earlyRoles.every(
-    (check) =>
-      hasRank(account.role, check.role ?? role) ||
-      !covers({ outer: check.entry.path, inner: path }),
-  );
+  const checks = before.filter(isPathRole);
+  const forPath = checks.filter(({ entry }) => covers({ outer: entry.path, inner: path }));
+  return [{ role }, ...forPath].every((check) => hasRank(account.role, check.role ?? role));
 }
 
 function checkPath(target: Target, account: Account, access: AccessControl): void {
   const { method, path, own } = target;
-  for (const handler of target.before) {
-    if (!isInTheWay(handler, target)) continue;
-    const { entry, isRoleCheck } = handler;
-    const role = (isRoleCheck ? handler.role : undefined) ?? entryRoleOf(handler, method);
-    const isOutsidePrefixes = account.scope?.allowsRoute(`${entry.method} ${entry.path}`) === false;
-    const stopsClient = !hasRank(account.role, role) || (isOutsidePrefixes && !isRoleCheck);
-    const stopsVisitors = access.identifiesUsers && needsUser(handler) && !target.needsUser;
-    if (!stopsClient && !stopsVisitors) continue;
+  for (const handler of target.before.filter((earlier) => isInTheWay(earlier, target))) {
+    const { entry } = handler;
+    const stopsClient =
+      !hasRank(account.role, entryRoleOf(handler, method)) ||
+      account.scope?.allowsRoute(`${entry.method} ${entry.path}`) === false;
+    if (!stopsClient && (!access.identifiesUsers || target.needsUser)) continue;
 
     const caller = stopsClient ? `client "${account.name}"` : "callers without a user";
     const route = `${own === undefined ? "the built-in route " : ""}"${method} ${path}"`;
-    if (!isRoleCheck) throw middlewareError(handler, `${caller} from reaching ${route}`);
     throw invalidOption(
-      `the "${role}" role that's required for "${entry.path}" is checked first, so it would stop ` +
-        `${caller} from reaching ${route}`,
-      "move that route to another path, or put `requireRole` on each of the other routes instead",
+      `${describe(handler)} isn't public, so it would stop ${caller} from reaching ${route}`,
+      "if it's safe to run for any caller, as logging, limits and headers are, wrap it: " +
+        `${publicFormOf(handler)}. If it can serve private data or run other routes, as \`mount\` ` +
+        "and `methodOverride` can, keep it private and only register it for the methods and paths " +
+        'that need it, as in `routes.post("/posts/*", middleware)`',
     );
   }
 }
 
-/** Returns true if some requests for the target have to pass through the handler. */
+/** Returns true if some requests for the target have to pass through this private handler. */
 function isInTheWay(handler: OwnHandler, { method, path, own }: Target): boolean {
   const { entry, route, isPublic, isRoleCheck } = handler;
   const isSameMethod = entry.method === method || entry.method === "ALL" || method === "ALL";
-  if (isPublic || !isSameMethod || !overlaps(entry.path, path)) return false;
-  if (isRoleCheck) {
-    if (own === undefined || !isRoute(own.entry)) return false;
-    return isMovedUp(handler, own) && (own.isPublic || own.role !== undefined);
-  }
+  if (isPublic || isRoleCheck || !isSameMethod || !overlaps(entry.path, path)) return false;
   // Something private may take over a part of a public fallback, as `/api/*` does with `/*`.
   const isFallback = own?.isPublic === true && path.includes("*");
   if (isFallback && !covers({ outer: entry.path, inner: path })) return false;
-  return route === own?.route || route.every(takesNext);
-}
-
-function isMovedUp(handler: OwnHandler, target: OwnHandler | undefined): boolean {
-  return target !== undefined && handler.position > target.position;
+  return route === own?.route || mayPassOn(route);
 }
 
 /** Browsers send CORS preflights without credentials, so whatever answers them has to be public. */
@@ -131,28 +144,31 @@ function checkPreflights({ handlers, expectsPreflights }: Layout): void {
   for (const handler of handlers) {
     const { entry, isPublic, role } = handler;
     if (isPublic || role !== undefined) continue;
-    const mayBeCors = expectsPreflights && !isAnswered && !isRoute(entry);
-    if (entry.method !== "OPTIONS" && !mayBeCors) continue;
-    throw middlewareError(
-      handler,
-      "browsers' CORS preflights",
-      'answer them yourself with `routes.options("*", publicRoute((c) => c.body(null, 204)))`',
+    const message = `${describe(handler)} isn't public, so it would stop browsers' CORS preflights`;
+    if (entry.method === "OPTIONS") throw invalidOption(message, `use ${publicFormOf(handler)}`);
+    if (!expectsPreflights || isAnswered || isRoute(entry)) continue;
+    throw invalidOption(
+      message,
+      "answer them first, with `beforeAuthentication: [cors({ origin: [] })]`. List any other " +
+        "sites that may call the service in `origin`, or move your existing `cors` there",
     );
   }
 }
 
-function middlewareError(
-  { entry }: OwnHandler,
-  stopped: string,
-  alternative = "give it a path that doesn't include that route",
-): Error {
-  const { method, path, handler } = entry;
-  const { name } = findTargetHandler(handler);
+function isLast({ entry, route }: OwnHandler): boolean {
+  return entry === route.at(-1);
+}
+
+function mayPassOn(route: OwnHandler["route"]): boolean {
+  return route.every(takesNext);
+}
+
+function describe({ entry }: OwnHandler): string {
+  const { name } = findTargetHandler(entry.handler);
+  return `the middleware ${name && `"${name}" `}for "${entry.path}"`;
+}
+
+function publicFormOf({ entry: { method, path } }: OwnHandler): string {
   const register = method === "ALL" ? "use" : method.toLowerCase();
-  return invalidOption(
-    `the middleware ${name && `"${name}" `}for "${path}" isn't public, so it would stop ${stopped}`,
-    "if it's safe to run for any caller, as logging, limits and headers are, wrap it: " +
-      `\`routes.${register}("${path}", publicRoute(middleware))\`. If it can serve private data ` +
-      `or run other routes, as \`mount\` and \`methodOverride\` can, ${alternative}`,
-  );
+  return `\`routes.${register}("${path}", publicRoute(middleware))\``;
 }

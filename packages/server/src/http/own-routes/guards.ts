@@ -7,7 +7,14 @@ import { matchedRoutes } from "hono/route";
 import type { AccessControl } from "../../access/access-control.ts";
 import { scopeOf } from "../context.ts";
 import { checkHealthAnonymously } from "../middleware/authentication.ts";
-import { declarationOf, type Entry, isRoute, type ListedRoute, wrapping } from "../route-list.ts";
+import {
+  declarationOf,
+  type Entry,
+  isRoute,
+  type ListedRoute,
+  takesNext,
+  wrapping,
+} from "../route-list.ts";
 import { isHealthCheck } from "../routes/probes.ts";
 import { entryRoleOf, needsUser, type OwnHandler } from "./own-handlers.ts";
 
@@ -23,8 +30,12 @@ type GuardParts = {
 export function addOwnRoutes(app: Hono, parts: GuardParts): void {
   const { own, handlers, access, publicApp } = parts;
   if (access.identifiesUsers) {
+    // Only a route that names a health check replaces it, and a pattern such as `/:page` doesn't.
+    const ownPaths = new Set(own.routes.filter(isRoute).map(({ path }) => path));
     app.use(async (c, next) => {
-      if (!isHealthCheck(c.req.path) || !isHeadingFor(publicApp, c)) return next();
+      const { method, path } = c.req;
+      const isRead = method === "GET" || method === "HEAD";
+      if (!isRead || !isHealthCheck(path) || ownPaths.has(path)) return next();
       return access.isOpen ? checkHealthAnonymously(c, publicApp) : publicApp.fetch(c.req.raw, {});
     });
   }
@@ -89,9 +100,9 @@ async function identify(c: Context): Promise<void> {
   await scopeOf(c).caller.permissions?.user();
 }
 
-/** Returns true if the first route that matches the request, ignoring middleware, is in `app`. */
+/** Returns true if the first handler for the request that has to respond is in `app`. */
 function isHeadingFor(app: Hono, c: Context): boolean {
-  const route = matchedRoutes(c).find(isRoute);
+  const route = matchedRoutes(c).find((entry) => !takesNext(entry));
   return route !== undefined && isPartOf(app, route);
 }
 

@@ -14,7 +14,6 @@ import {
   declaring,
   defaultRoleOf,
   type Entry,
-  isRoute,
   takesNext,
   wrapping,
 } from "../route-list.ts";
@@ -53,7 +52,7 @@ export function publicRoute<Own extends Handler>(handler: Own): Own {
 
 /**
  * Lists the handlers in the order in which they have to run. A role that's required for a path is
- * checked before anything that could respond, wherever it was registered.
+ * checked before any private middleware, because that could respond too.
  */
 export function ownHandlersOf(entries: readonly Entry[]): readonly OwnHandler[] {
   const handlers = groupByRoute(entries)
@@ -88,8 +87,7 @@ export function entryRoleOf({ role }: OwnHandler, method: string): Role {
 
 function mustPrecede(handler: OwnHandler, earlier: OwnHandler): boolean {
   if (!isPathRole(handler) || isPathRole(earlier)) return false;
-  const isPublicMiddleware = earlier.isPublic && !isRoute(earlier.entry);
-  return !isPublicMiddleware && overlaps(handler.entry.path, earlier.entry.path);
+  return !earlier.isPublic && overlaps(handler.entry.path, earlier.entry.path);
 }
 
 /**

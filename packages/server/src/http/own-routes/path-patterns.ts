@@ -2,14 +2,19 @@
 
 import { splitRoutingPath } from "hono/utils/url";
 
-/** Returns true if a path could match both patterns. It assumes that any regex can match. */
+const MAY_MATCH_SLASH = /[./]|\[\^|\\[SWD]/;
+
+/** Returns true if a path could match both patterns. When in doubt, it says that one could. */
 export function overlaps(first: string, second: string): boolean {
   const [left, right] = [splitRoutingPath(first), splitRoutingPath(second)];
   for (let index = 0; index < Math.max(left.length, right.length); index += 1) {
-    if (matchesRest(left, index) || matchesRest(right, index)) return true;
     const [one, other] = [left[index], right[index]];
-    if (one === undefined || other === undefined) return (one ?? other)?.endsWith("?") === true;
-    if (one !== other && !isVariable(one) && !isVariable(other)) return false;
+    const takesRest = matchesRest(left, index) || matchesRest(right, index);
+    if (one === undefined || other === undefined) {
+      return (one ?? other) === "*" || (one ?? other)?.endsWith("?") === true;
+    }
+    if (!couldMatch(one, other) && !couldMatch(other, one)) return false;
+    if (takesRest) return true;
   }
   return true;
 }
@@ -21,9 +26,20 @@ export function covers({ outer, inner }: Record<"outer" | "inner", string>): boo
 
 function matchesRest(segments: readonly string[], index: number): boolean {
   const segment = segments[index] ?? "";
-  return segment.includes("{") || (index === segments.length - 1 && segment.endsWith("*"));
+  const isLast = index === segments.length - 1;
+  return (isLast && segment.endsWith("*")) || MAY_MATCH_SLASH.test(regexOf(segment) ?? "");
 }
 
-function isVariable(segment: string): boolean {
-  return segment === "*" || segment.startsWith(":");
+/** Returns true if the `pattern` segment could match whatever the `other` segment stands for. */
+function couldMatch(pattern: string, other: string): boolean {
+  if (pattern.endsWith("*")) return other.startsWith(pattern.slice(0, -1));
+  if (!pattern.startsWith(":")) return pattern === other;
+  const regex = regexOf(pattern);
+  if (regex === undefined || MAY_MATCH_SLASH.test(regex) || /^:|\*$/.test(other)) return true;
+  return new RegExp(`^(?:${regex})$`).test(other);
+}
+
+/** Returns the regex in a segment such as `:id{[0-9]+}`. */
+function regexOf(segment: string): string | undefined {
+  return /^:[^{]*\{(.+)\}\??$/.exec(segment)?.[1];
 }
