@@ -60,7 +60,7 @@ async function release(): Promise<void> {
       rmSync(join(root, folder, "dist"), { recursive: true, force: true });
     }
     // Skip the documentation site, which is deployed by a separate workflow.
-    run("pnpm", ["run", "build", "--filter=!@quorate/docs", "--output-logs=errors-only"]);
+    run("turbo", ["run", "build", "--filter=!@quorate/docs", "--output-logs=errors-only"]);
   }
   using temporary = mkdtempDisposableSync(join(tmpdir(), "quorate-publish-"));
   // Pack everything before publishing anything, so that a packing error can't leave a partial
@@ -153,7 +153,8 @@ function prepare({ folder }: WorkspacePackage, source: Source, into: string): st
 }
 
 function run(program: string, args: readonly string[], cwd: string = root): void {
-  execFileSync(program, args, { cwd, stdio: "inherit" });
+  const env = { ...process.env, TURBO_TELEMETRY_DISABLED: "1" };
+  execFileSync(program, args, { cwd, env, stdio: "inherit" });
 }
 
 function outputOf(program: string, args: readonly string[]): string {

@@ -156,12 +156,7 @@ async function release(
   { checkout, publisher }: Rehearsal,
   more: NodeJS.ProcessEnv = {},
 ): Promise<readonly string[]> {
-  // Reuse the workspace's build cache, and stop pnpm from reinstalling dependencies, since the
-  // local registry doesn't have any third-party packages.
-  const reuse = {
-    TURBO_CACHE_DIR: join(root, ".turbo/cache"),
-    pnpm_config_verify_deps_before_run: "false",
-  };
+  const reuse = { TURBO_CACHE_DIR: join(root, ".turbo/cache") };
   const output = await run(["pnpm", "run", "release"], {
     cwd: checkout,
     env: { ...publisher, ...reuse, ...more },
