@@ -105,12 +105,14 @@ test("a node that closes straight after its first write still starts a branch", 
   expect(await histories(cluster)).toEqual(["abc", "abx"]);
 });
 
-test("an idle leader starts a branch when it sees a clone's writes", async () => {
-  const cluster = await archived("ab", 3, { archiveRetentionMs: 70_000 });
+test.each([1, 3])("an idle leader of %i notices a clone's writes within a minute", async (size) => {
+  const cluster = await archived("ab", size);
+  await cluster.clock.run(90_000);
   await runClone(cluster, "x");
 
-  await cluster.clock.run(15_000);
+  await cluster.clock.run(62_000);
 
+  await expect(cluster.restore()).rejects.toMatchObject(fork);
   expect(await histories(cluster)).toEqual(["ab", "abx"]);
 });
 

@@ -19,16 +19,16 @@ test("writes within a second share an object, and all nodes report them as archi
   expect(statuses).toMatchObject(cluster.ids.map(() => ({ archivedIndex, lagMs: 0 })));
 });
 
-test("an idle cluster stops making archive requests after one final check", async () => {
+test("an idle cluster only makes one list request a minute", async () => {
   const cluster = await new ArchivedCluster(1).startAll();
   await cluster.write("ab");
-  await cluster.clock.run(60_000);
+  await cluster.clock.run(90_000);
   const calls: string[] = [];
   cluster.before = (action) => void calls.push(action);
 
   await cluster.clock.run(120_000);
 
-  expect(calls).toEqual([]);
+  expect(calls).toEqual(["list", "list"]);
 });
 
 test("close uploads any remaining writes", async () => {

@@ -4,7 +4,7 @@
 
 import { type Archive, type Clock, QuorateError } from "@quorate/contracts";
 import { hasOtherBranch } from "../format/clusters.ts";
-import { objectsFrom } from "../format/keys.ts";
+import { objectsFrom, type Writer } from "../format/keys.ts";
 import { Retention } from "./retention.ts";
 import type { Source } from "./source.ts";
 import { diverged, type Survey, surveyBranch } from "./survey.ts";
@@ -39,6 +39,8 @@ const MIN_UPLOADS_PER_SURVEY = 30;
  */
 const GLANCE_INTERVAL_MS = 10_000;
 const MIN_UPLOADS_PER_GLANCE = 10;
+/** An idle leader glances too, because until it notices a clone, a restore returns the clone's data. */
+const IDLE_GLANCE_INTERVAL_MS = 60_000;
 
 export class Upkeep {
   /**
@@ -73,10 +75,7 @@ export class Upkeep {
    */
   async runIfDue(endIndex: number): Promise<void> {
     const { archive, source, clock, retentionMs } = this.#parts;
-    const needsGlance =
-      this.hasUploadedSinceGlance(endIndex) && this.isGlanceDue(this.#lastGlance.atMs);
-    const isDue = this.#isDue(endIndex) || (needsGlance && (await this.glance(archive, endIndex)));
-    if (!isDue) return;
+    if (!this.#isDue(endIndex) && !(await this.#glanceIfDue(endIndex))) return;
     const { snapshots, segments } = await this.checkEnd(endIndex);
     // A branch's older objects may also be the only copy of another branch's past.
     const isShared = () => hasOtherBranch(archive, source.branchId);
@@ -114,14 +113,36 @@ export class Upkeep {
   }
 
   /** Lists the newest segments, and returns true if any of them may be from another history. */
-  async glance(archive: Archive, endIndex: number): Promise<boolean> {
+  glance(archive: Archive, endIndex: number): Promise<boolean> {
+    const { source } = this.#parts;
+    const isSuccessor = ({ term, inheritedIndex }: Writer) =>
+      term > source.writer.term && inheritedIndex >= source.commitIndex;
+    return this.#findsOtherWriter(archive, endIndex, isSuccessor);
+  }
+
+  async #glanceIfDue(endIndex: number): Promise<boolean> {
+    const { archive, clock, uploadIntervalMs } = this.#parts;
+    const last = this.#lastGlance;
+    if (this.hasUploadedSinceGlance(endIndex)) {
+      return this.isGlanceDue(last.atMs) && this.glance(archive, endIndex);
+    }
+    const isIdle = this.#lastCheck !== undefined && endIndex === last.endIndex;
+    const intervalMs = Math.max(IDLE_GLANCE_INTERVAL_MS, MIN_UPLOADS_PER_SURVEY * uploadIntervalMs);
+    if (!isIdle || clock.now() - last.atMs < intervalMs) return false;
+    // A clone that has our whole log looks just like a successor, so don't excuse any writer.
+    return this.#findsOtherWriter(archive, endIndex, () => false);
+  }
+
+  async #findsOtherWriter(
+    archive: Archive,
+    endIndex: number,
+    isExcused: (writer: Writer) => boolean,
+  ): Promise<boolean> {
     const { source, clock } = this.#parts;
     const last = this.#lastGlance;
     const from = { clusterId: source.branchId, folder: "log", index: last.endIndex + 1 } as const;
     for await (const { writer } of objectsFrom(archive, from)) {
-      const isSuccessor =
-        writer.term > source.writer.term && writer.inheritedIndex >= source.commitIndex;
-      if (writer.id !== source.writer.id && !isSuccessor) return true;
+      if (writer.id !== source.writer.id && !isExcused(writer)) return true;
     }
     this.#lastGlance = { atMs: clock.now(), endIndex };
     return false;
