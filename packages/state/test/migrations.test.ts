@@ -173,12 +173,30 @@ test.each<[string, State, object]>([
 test.each<[string, State, string]>([
   ["renames a step", { notes: withSteps({ renamed: addOne }) }, "change the name back"],
   ["inserts a step", { notes: withSteps({ early: addOne, first: addOne }) }, "to the end"],
-  ["renames the stored table", { notes: inTable(table("texts")) }, 'table("notes")'],
 ])("a release that %s cannot migrate", (_what, next, remedy) => {
   const { completions, records } = deploy(next);
   const message = expect.stringContaining(remedy);
   expect(completions[0]).toMatchObject({ code: "QUORATE_MIGRATION_BLOCKED", message });
   expect(records).toEqual({ a: 1 });
+});
+
+test("a release that renames the stored table cannot migrate, even once it has records", () => {
+  const texts = table<number>("texts");
+  const both = defineState({
+    tables: { texts },
+    commands: { fill: (all) => all.texts.set("b", 0) },
+  });
+  const old = new Member({ notes: same, both });
+  const member = new Member({ notes: inTable(texts) });
+  old.run("notes.edit", { set: ["a"] });
+  old.run(migratePath, "notes.first");
+  old.run("both.fill");
+  old.commit(member);
+
+  const completion = member.run(migratePath, "texts.first");
+
+  const message = expect.stringContaining('table("notes")');
+  expect(completion).toMatchObject({ code: "QUORATE_MIGRATION_BLOCKED", message });
 });
 
 test.each<[State, string]>([

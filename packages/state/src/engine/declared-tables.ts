@@ -4,7 +4,8 @@
 // The records alone can't show this, because a rollback also leaves an undeclared table next to
 // tables that may be empty. So each release stores notes on its tables along with its first write. A
 // rename is then an undeclared table with records next to a *newer* one that has never had any,
-// however many releases or rollbacks came in between. See docs/reference/state-format.md.
+// however many releases or rollbacks came in between. Until there are notes, every empty table counts
+// as newer. See docs/reference/state-format.md.
 
 import { QuorateError } from "@quorate/contracts";
 import { decodeValue } from "../data/decoder.ts";
@@ -84,20 +85,24 @@ export class TableDeclarer {
 
 /**
  * Returns the pairs of tables that count as a rename whenever `from` has records and `to` doesn't.
- * The result only changes when the progress table does.
+ * The result only changes after a write to a table that the release doesn't know, such as the
+ * progress table.
  */
 export function possibleRenames(release: Release, store: RecordStore): Rename[] {
   const stored = storedNotesIn(store);
-  const renames = [...release.tables].flatMap(([path, to]) => {
-    // Without notes, the only evidence is a key in `tables` that differs from its table's name. Any
-    // other undeclared table counts as abandoned.
-    const key = path.slice(path.indexOf(".") + 1);
-    if (stored === undefined) return [key, path].map((from) => ({ from, to }));
+  const renames = [...release.tables.values()].flatMap((to) => {
+    if (stored === undefined) return filledTablesIn(store).map((from) => ({ from, to }));
     const { rank = Infinity, isUsed = false } = stored.find(({ name }) => name === to) ?? {};
     const older = isUsed ? [] : stored.filter((note) => note.rank < rank && !note.isDropped);
     return older.map(({ name: from }) => ({ from, to }));
   });
   return renames.filter(({ from }) => !release.knownTables.has(from));
+}
+
+/** Returns the stored names of the tables that have records, other than the built-in ones. */
+export function filledTablesIn(store: RecordStore): string[] {
+  const names = store.tables().map(({ name }) => name);
+  return names.filter((name) => !name.startsWith("quorate."));
 }
 
 export function tableRenamed({ from, to }: Rename): QuorateError {
@@ -108,22 +113,26 @@ export function tableRenamed({ from, to }: Rename): QuorateError {
       "longer declared",
     hint:
       `if you renamed the table, change it back to \`table("${from}")\`; its records are still ` +
-      `there. To abandon them instead, add a migration step with \`drop: "${from}"\``,
+      "there. Otherwise, declare that table as well to keep them, or abandon them by adding a " +
+      `migration step with \`drop: "${from}"\``,
   });
 }
 
 /** Returns the stored notes, updated for a release. */
 function notesOf(release: Release, store: RecordStore): readonly TableNote[] {
-  const stored = new Map(storedNotesIn(store)?.map((note) => [note.name, note]));
+  const notes = storedNotesIn(store);
+  const stored = new Map(notes?.map((note) => [note.name, note]));
   const declared = new Set(release.tables.values());
   const nextRank = 1 + Math.max(0, ...Array.from(stored.values(), ({ rank }) => rank));
-  const names = new Set([...stored.keys(), ...release.knownTables]);
+  // The first notes include undeclared tables, in case the next release finishes renaming one.
+  const earlier = notes === undefined ? filledTablesIn(store) : stored.keys();
+  const names = new Set([...earlier, ...release.knownTables]);
   return [...names].toSorted().map((name) => {
     const note = stored.get(name);
     const isDeclared = declared.has(name);
     return {
       name,
-      // A table that we only know from its drop step is older than all the others.
+      // A table that we only know from its records or its drop step is older than all the others.
       rank: note?.rank ?? (isDeclared ? nextRank : 0),
       isUsed: note?.isUsed === true || store.table(name).size > 0,
       isDropped: !isDeclared && (note?.isDropped === true || release.knownTables.has(name)),

@@ -14,6 +14,7 @@ import { CommandRunner, rejectedRun, type RunnerOptions } from "./command-runner
 import { CommittedTables } from "./committed-tables.ts";
 import {
   declarationBytes,
+  filledTablesIn,
   possibleRenames,
   type Rename,
   TableDeclarer,
@@ -79,7 +80,7 @@ export class TableEngine implements Engine<Call> {
   #pendingState: PendingState | undefined;
   /** The cached value of `migrations`, invalidated by any write to the progress table. */
   #migrations: MigrationStatus | undefined;
-  /** Cached in the same way as `#migrations`. */
+  /** Invalidated by any write to a table that this release doesn't know. */
   #possibleRenames: readonly Rename[] | undefined;
   /** True once the pending state has been given this release's table names. */
   #hasDeclaredTables = false;
@@ -243,8 +244,7 @@ export class TableEngine implements Engine<Call> {
 
   /** The stored names of the tables that have committed records, other than the built-in ones. */
   get filledTables(): readonly string[] {
-    const names = this.#committed.store.tables().map(({ name }) => name);
-    return names.filter((name) => !name.startsWith("quorate."));
+    return filledTablesIn(this.#committed.store);
   }
 
   get size(): StateSize {
@@ -349,10 +349,8 @@ export class TableEngine implements Engine<Call> {
   }
 
   readonly #onWrite = (table: string, key: string): void => {
-    if (table === progressTable) {
-      this.#migrations = undefined;
-      this.#possibleRenames = undefined;
-    }
+    if (table === progressTable) this.#migrations = undefined;
+    if (!this.#release.knownTables.has(table)) this.#possibleRenames = undefined;
     for (const listener of this.#listeners) {
       listener.onWrite?.(table, key);
     }

@@ -18,7 +18,10 @@ import {
   untilArchived,
 } from "./samples.ts";
 
-type Shop = StateNode<typeof shopState>;
+/** The sample has undeclared tables next to empty ones, so its upgrade step is to declare them. */
+const upgraded = { ...shopState, retired };
+
+type Shop = StateNode<typeof upgraded>;
 type Recorded = {
   readonly clusterId: string;
   readonly nodeId: string;
@@ -64,7 +67,7 @@ const hour = (count: number) => Date.UTC(2024, 0, 1, count);
 
 async function open(data: string, archive?: string): Promise<Shop> {
   const archiving = archive === undefined ? {} : { archive, archiveKey: "none" };
-  const options = { cluster: "shop", state: shopState, stateLimits, logger };
+  const options = { cluster: "shop", state: upgraded, stateLimits, logger };
   const node = await start({ ...options, ...archiving, data });
   onTestFinished(() => node.close());
   await node.ready();
@@ -107,13 +110,26 @@ describe.each([
     expect(await reopened.read.shop.all()).toMatchObject({ ...tables, orders });
   });
 
-  test("still has the records of tables that are no longer declared", async () => {
+  test("refuses undeclared tables next to empty ones, and keeps their records", async () => {
     const data = await dataOf();
-    const without = await open(data);
+    const options = { cluster: "shop", state: shopState, stateLimits, logger, data };
+    await using refusing = await start(options);
+    await expect(refusing.ready()).rejects.toMatchObject({
+      code: "QUORATE_STATE_INVALID",
+      message: expect.stringMatching(/records in table "(banners|coupons)"/),
+    });
+    await refusing.close();
+
+    // Once it has stored its notes, a release can leave the tables out again.
+    const declaring = await open(data);
+    await declaring.call.shop.enqueue("today");
+    await declaring.close();
+    await using without = await start(options);
+    await without.ready();
     await without.takeSnapshot();
     await without.close();
-    await using node = await start({ cluster: "shop", state: { ...shopState, retired }, data });
-    await node.ready();
+
+    const node = await open(data);
     expect(await node.read.retired.all()).toEqual([
       ["WELCOME", 10],
       ["home", "Sale"],
