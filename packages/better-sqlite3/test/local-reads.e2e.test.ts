@@ -128,6 +128,19 @@ test("each connection reads with its own pragmas and its last rowid", async () =
   expect(both("select * from latest")).toEqual(["2", "0"]);
 });
 
+test("defaults, checks and views get the connection's last rowid and change count", async () => {
+  const db = fresh();
+  db.exec(`create view counted as select changes();
+    create table lines (id default (last_insert_rowid()), n default (changes()), check (changes()))`);
+  const counted = () => db.prepare("select * from counted").pluck().get();
+  await untilLocal(counted);
+  expect(counted()).toBe(2);
+
+  db.prepare("insert into lines default values").run();
+
+  expect(db.prepare("select * from lines").all()).toEqual([{ id: 2, n: 2 }]);
+});
+
 test("a function runs once for each row, even if its statement fails later", async () => {
   const db = fresh();
   await untilLocal(() => db.prepare(ALL).all());

@@ -134,18 +134,20 @@ describe.each(["in the process", "over Hrana"])("every entrance %s", (way) => {
   });
 
   it("shows no rowid, count or context of another caller", async () => {
-    const { cluster, db, entrances } = await start(way);
+    const { cluster, db, entrances, failureOf } = await start(way);
     await cluster.settle(db.sql`insert into users (id) values (1000)`);
     const expected = [];
-    let rowidOfClient = 0;
+    let previous = { id: 0, changes: 0 };
 
     for (const [name, run] of entrances) {
       await cluster.settle(db.sql`insert into users (name) values (${name})`);
-      const insert = () => cluster.settle(run("insert into seen (user) values (current_user())"));
-      await user.run("ada", insert);
-      // A connection keeps its own rowid. A default does not see its earlier `changes()`.
-      expected.push({ id: hasState(way, name) ? rowidOfClient : 0, changes: 0, user: null });
-      if (hasState(way, name)) rowidOfClient = expected.length;
+      const insert = (sql: string) => user.run("ada", () => failureOf(run(sql)));
+      const failure = await insert("insert into seen (user) values (current_user())");
+      // A connection keeps its own rowid and count. The other entrances have to supply the values.
+      expect(failure).toMatch(hasState(way, name) ? /^none$/ : /shared between callers/);
+      if (!hasState(way, name)) await insert("insert into seen values (0, 0, current_user())");
+      expected.push({ id: 0, changes: 0, ...(hasState(way, name) && previous), user: null });
+      if (hasState(way, name)) previous = { id: expected.length, changes: 1 };
     }
 
     await expectEverywhere(cluster, "select * from seen", expected);

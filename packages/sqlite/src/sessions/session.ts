@@ -75,6 +75,7 @@ export class Session {
   #parent: Session | undefined;
   /** Sessions forked from this one whose transactions are still open. */
   readonly #forks = new Set<Session>();
+  #writesInFlight = 0;
   #isClosed = false;
 
   constructor(
@@ -359,7 +360,7 @@ export class Session {
   }
 
   async #run(statements: readonly Statement[]): Promise<readonly Result[]> {
-    const sent = this.#settings.attachTo(statements);
+    const sent = this.#settings.attachTo(statements, this.#writesInFlight > 0);
     try {
       const results = await (this.#transaction?.execute(sent) ??
         this.#router.read(sent, this.#bounds));
@@ -378,14 +379,20 @@ export class Session {
   }
 
   async #runAlone(work: Work, kind: Kind, position: Position): Promise<readonly Result[]> {
-    const statements = this.#settings.attachTo(work.statements);
+    const statements = this.#settings.attachTo(work.statements, this.#writesInFlight > 0);
     const timeoutMs = this.#router.link.migrationTimeoutMs;
     const bounds = work.place === "migration" ? { timeoutMs } : {};
     const send = (mark?: SequenceMark) =>
       this.#router.run({ ...work, statements }, { ...this.#bounds, ...bounds, mark }, position);
-    const results = await (kind === "write" ? this.#writes.run(send) : send());
-    this.#settings.record(statements, results);
-    return results;
+    const writeCount = kind === "read" ? 0 : 1;
+    this.#writesInFlight += writeCount;
+    try {
+      const results = await (kind === "write" ? this.#writes.run(send) : send());
+      this.#settings.record(statements, results);
+      return results;
+    } finally {
+      this.#writesInFlight -= writeCount;
+    }
   }
 
   #begin(mode: Mode | "lost", savepoints?: string[]): void {

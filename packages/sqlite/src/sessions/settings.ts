@@ -24,6 +24,8 @@ export type SavedSettings = {
   readonly knowsChanges: boolean;
 };
 
+const UNKNOWN = { rowid: null, changes: null };
+
 export class Settings {
   lastInsertRowid = 0n;
   #changes = 0;
@@ -106,24 +108,30 @@ export class Settings {
 
   /**
    * Attaches the session state to the first statement, so that whichever connection runs the
-   * statements can restore it.
+   * statements can restore it. While an earlier write is in flight, its rowid and count are unknown.
    */
-  attachTo(statements: readonly Statement[]): Statement[] {
+  attachTo(statements: readonly Statement[], isWriteInFlight: boolean): Statement[] {
     const [first, ...others] = statements;
     if (first === undefined) return [];
-    return [{ ...first, session: this.stateFor(statements) }, ...others];
+    const state = this.stateFor(statements);
+    const session = isWriteInFlight ? { ...state, previous: UNKNOWN } : state;
+    return [{ ...first, session }, ...others];
   }
 
   /** Returns the session state that these statements need. */
   stateFor(statements: readonly Statement[]): SessionState {
-    // Only send the change count when it's needed, because the writer has to modify that many rows
-    // to restore it.
+    // A leader on the previous release modifies this many rows to restore the count, even if it
+    // isn't needed.
     const changes = statements.some(asksForPreviousWrite) ? this.#changes : 0;
     const { lastInsertRowid } = this;
     const asksForRowid = statements.some(({ sql }) => /\blast_insert_rowid\W*\(/i.test(sql));
     const isBlank = !this.#knowsChanges || (!this.#knowsRowid && asksForRowid);
     const totalChanges = this.#totalChanges;
-    return { flags: this.#flags(), lastInsertRowid, changes, totalChanges, isBlank };
+    const previous = {
+      rowid: this.#knowsRowid ? lastInsertRowid : null,
+      changes: this.#knowsChanges ? this.#changes : null,
+    };
+    return { flags: this.#flags(), lastInsertRowid, changes, previous, totalChanges, isBlank };
   }
 
   /**

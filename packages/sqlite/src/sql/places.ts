@@ -4,6 +4,8 @@
 import type { QuorateError } from "@quorate/contracts";
 import type { Traits } from "./authorizer.ts";
 import { rejected } from "./errors.ts";
+import { callsIn } from "./previous-write.ts";
+import type { SessionState } from "./statement.ts";
 
 /**
  * The context in which a statement runs:
@@ -15,16 +17,21 @@ import { rejected } from "./errors.ts";
  */
 export type Place = "read" | "alone" | "transaction" | "migration";
 
+/** What the caller's earlier statements in the same call or transaction have done. */
+export type Written = {
+  /** True after any insert, update or delete, even one that didn't change a row. */
+  hasRunWrite: boolean;
+  hasRunInsert: boolean;
+  /** True once an insert has changed the last rowid. */
+  hasNewRowid: boolean;
+};
+
 /** Describes where a statement is about to run and what state its connection is in. */
 export type Situation = {
   readonly place: Place;
   readonly isInTransaction: boolean;
-  /** True once the open transaction has run an insert. */
-  readonly hasInserted: boolean;
-  /**
-   * True if the last rowid and change count on the connection come from the caller's own session.
-   */
-  readonly knowsPreviousWrite: boolean;
+  readonly written: Written;
+  readonly session: SessionState | undefined;
   readonly flags: { isOn(name: string): boolean };
   /** The number of migration steps applied by `migrate`, including the one in progress. */
   readonly stepCount: number;
@@ -65,7 +72,7 @@ export function checkPlace({ statement, traits }: Inspected, situation: Situatio
   }
   checkUserVersion(traits, situation);
   for (const name of reportsOnWrite ?? []) {
-    checkPreviousWrite(name, { statement, traits }, situation);
+    checkPreviousWrite(name, statement.sourceSQL, situation);
   }
   return setsFlag ? "skip" : "run";
 }
@@ -103,35 +110,33 @@ function checkUserVersion({ setsUserVersion }: Traits, { stepCount }: Situation)
 }
 
 /**
- * Rejects functions such as `last_insert_rowid()` when they refer to a write from an earlier call.
- * The value is reset to 0 for each call, so the statement would silently store 0 instead of the ID
- * it expects.
+ * Rejects functions such as `last_insert_rowid()` unless we know which of the caller's writes they
+ * refer to. The value is reset to 0 for each call, so the statement would silently store 0 instead
+ * of the ID it expects.
  */
-function checkPreviousWrite(name: string, inspected: Inspected, situation: Situation): void {
-  const { statement, traits } = inspected;
-  const { place, hasInserted, knowsPreviousWrite } = situation;
+function checkPreviousWrite(name: string, sql: string, { written, session }: Situation): void {
   // total-changes.ts has already substituted every call that it can, so any that remain would
   // return the wrong count.
   if (name === "total_changes") {
     throw rejected(
       "`total_changes()` would count every caller's writes because connections are shared",
       "use `changes()` instead, or call `total_changes()` on a new `libsql(db)` connection, " +
-        "outside any view or trigger",
+        "outside any view, trigger, default or `CHECK`",
     );
   }
-  if (knowsPreviousWrite) return;
-  // SQLite also reports the functions in a table's defaults and checks. Like a trigger's, they're
-  // only called by later writes.
-  if (traits.altersTable || (traits.createsTable && !traits.selects)) return;
-  const mayHaveWritten = place === "transaction" || place === "migration";
-  if (name === "last_insert_rowid" ? hasInserted : mayHaveWritten) return;
-  // Inside a trigger, the function refers to the statement that fired the trigger, which is safe.
-  // The authorizer can't tell a trigger from a common table expression, so check whether the call
-  // appears in the statement's own text.
-  if (!new RegExp(`\\b${name}\\W*\\(`, "i").test(statement.sourceSQL)) return;
+  const isDirect = callsIn(sql).includes(name);
+  const { rowid = null, changes = null } = session?.previous ?? {};
+  // A statement that makes the call itself may be prepared for an insert that was ignored.
+  const hasRowid = written.hasNewRowid || (isDirect && written.hasRunInsert) || rowid !== null;
+  const hasChanges = written.hasRunWrite || changes !== null;
+  if (name === "changes" ? hasChanges : hasRowid) return;
+  // The previous release's sessions only send their count if a statement's own text asks for it.
+  const isOlder = session?.isBlank === false && session.previous === undefined;
+  if (isOlder && (isDirect || name !== "changes")) return;
+  const origin = isDirect ? "" : ", which a default, `CHECK`, trigger or view calls,";
   throw rejected(
-    `\`${name}()\` refers to the connection's previous write, but connections are shared ` +
-      "between callers",
+    `\`${name}()\`${origin} refers to the connection's previous write, but connections are ` +
+      "shared between callers",
     "use `RETURNING` or the result of `execute()`, or run both statements in the same batch or " +
       "transaction",
   );

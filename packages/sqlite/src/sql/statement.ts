@@ -25,7 +25,13 @@ export type SessionState = {
   /** The values that the session has set for any of the `flagPragmas`. */
   readonly flags: Readonly<Record<string, boolean>>;
   readonly lastInsertRowid: bigint;
+  /** The change count, or 0 unless a statement's own text may ask for it. */
   readonly changes: number;
+  /**
+   * The last rowid and change count, each of which is null if it's uncertain. The previous
+   * release doesn't send this.
+   */
+  readonly previous?: { readonly rowid: bigint | null; readonly changes: number | null };
   /** The session's `total_changes()` count, or null if it's no longer known. */
   readonly totalChanges: number | null;
   /**

@@ -22,6 +22,13 @@ export class TotalChanges {
     if (this.ofCaller !== null) this.#ofConnection = this.#ask();
   }
 
+  /** Runs a dummy write without adding it to the caller's count. */
+  exclude(write: () => void): void {
+    const before = this.#ask();
+    write();
+    this.#ofConnection += this.#ask() - before;
+  }
+
   /**
    * Updates the count and returns the result with `indirectChanges` filled in. Must be called after
    * every statement.
