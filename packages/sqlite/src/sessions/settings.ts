@@ -108,7 +108,7 @@ export class Settings {
 
   /**
    * Attaches the session state to the first statement, so that whichever connection runs the
-   * statements can restore it. While an earlier write is in flight, its rowid and count are unknown.
+   * statements can restore it. The rowid and count are unknown while a write is in flight.
    */
   attachTo(statements: readonly Statement[], isWriteInFlight: boolean): Statement[] {
     const [first, ...others] = statements;

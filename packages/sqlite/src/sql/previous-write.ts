@@ -10,7 +10,7 @@ import { tokensOf } from "./tokens.ts";
 type Query = (sql: string, args?: readonly Value[]) => Iterable<readonly Value[]>;
 
 const DEFINITIONS = "select sql from sqlite_schema where sql is not null";
-/** Leaves out tables that don't have a rowid, since inserting into one doesn't set the last rowid. */
+/** Leaves out `WITHOUT ROWID` tables, since inserting into one doesn't set the last rowid. */
 const TRIGGER =
   "select sql from (select * from sqlite_schema union all select * from temp.sqlite_schema) " +
   "where type = 'trigger' and name = ? and not (select wr from pragma_table_list(tbl_name))";
@@ -36,7 +36,7 @@ export class PreviousWriteCalls {
     const { callsFunctionOnWrite, changedTables, altersTable } = traits;
     const category = categoryOf(sql);
     if (this.#isWriter) this.#noteSchema(category === "schema" ? sql : "");
-    // A write is sent to the writer after it has failed on a reader, so leave the decision until then.
+    // A write that fails on a reader is sent to the writer, so leave the decision until then.
     if (changedTables && !this.#isWriter) return [];
     if (category === "explain" || category === "pragma") return [];
     // SQLite tests the existing rows against a new `CHECK`, using a statement that we can't see.

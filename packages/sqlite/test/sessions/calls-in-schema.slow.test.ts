@@ -1,5 +1,5 @@
-// A default, `CHECK`, trigger or view that asks about the previous write gets the same value as on a
-// plain SQLite connection, or its statement is rejected.
+// A default, `CHECK`, trigger or view that asks about the previous write gets the same value as on
+// a plain SQLite connection, or its statement is rejected.
 
 import { DatabaseSync } from "node:sqlite";
 import { describe, expect, it } from "vitest";

@@ -4,8 +4,8 @@
 // The records alone can't show this, because a rollback also leaves an undeclared table next to
 // tables that may be empty. So each release stores notes on its tables along with its first write. A
 // rename is then an undeclared table with records next to a *newer* one that has never had any,
-// however many releases or rollbacks came in between. Until there are notes, every empty table counts
-// as newer. See docs/reference/state-format.md.
+// however many releases or rollbacks came in between. Until there are notes, every empty table
+// counts as newer. See docs/reference/state-format.md.
 
 import { QuorateError } from "@quorate/contracts";
 import { decodeValue } from "../data/decoder.ts";

@@ -39,7 +39,7 @@ const MIN_UPLOADS_PER_SURVEY = 30;
  */
 const GLANCE_INTERVAL_MS = 10_000;
 const MIN_UPLOADS_PER_GLANCE = 10;
-/** An idle leader glances too, because until it notices a clone, a restore returns the clone's data. */
+/** Until an idle leader notices a clone, a restore returns the clone's data. */
 const IDLE_GLANCE_INTERVAL_MS = 60_000;
 
 export class Upkeep {
