@@ -8,6 +8,7 @@ catalog:
   "@arethetypeswrong/cli": 0.18.6
   "@astrojs/starlight": 0.43.3
   "@aws-sdk/client-s3": ^3.1204.0
+  "@aws-sdk/credential-providers": ^3.1205.0
   "@biomejs/biome": 2.6.13
   "@changesets/cli": 3.2.0
   "@hono/node-server": 2.2.0

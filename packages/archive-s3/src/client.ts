@@ -2,30 +2,34 @@
 // application running its node in a worker doesn't load the SDK on the main thread as well.
 
 import type { S3 } from "@aws-sdk/client-s3";
+import { endpointCredentials } from "./credentials.ts";
 import { addListingCheck } from "./listing-check.ts";
 import type { S3ArchiveOptions } from "./options.ts";
-import { defaultRegion } from "./region.ts";
-
-/**
- * Without this, the SDK caches the credentials file, or a failure to read it, for the life of the
- * process.
- */
-const credentialFileOptions = { ignoreCache: true };
+import { readSettings } from "./settings.ts";
 
 export async function createClient(
   options: S3ArchiveOptions,
   requestHandler?: S3["config"]["requestHandler"],
 ): Promise<S3> {
   const sdk = await import("@aws-sdk/client-s3");
-  const { env } = process;
-  const { endpoint, credentials } = options;
-  const hasEndpoint = Boolean(endpoint || env["AWS_ENDPOINT_URL_S3"] || env["AWS_ENDPOINT_URL"]);
-  const region = options.region ?? (await defaultRegion(hasEndpoint));
+  const { endpoint, region, defaultsMode } = await readSettings(options);
+  const { credentials } = options;
+  const providerOptions = {
+    // Without this, the SDK caches the credentials file, or a failure to read it, for the life of
+    // the process.
+    ignoreCache: true,
+    // Credential providers create their own clients, for example to assume a role.
+    clientConfig: { defaultsMode },
+  };
   const client = new sdk.S3({
-    ...credentialFileOptions,
+    ...providerOptions,
     region,
+    defaultsMode,
     ...(requestHandler !== undefined && { requestHandler }),
-    ...(endpoint !== undefined && { endpoint }),
+    ...(endpoint !== undefined && {
+      endpoint,
+      credentials: await endpointCredentials(providerOptions),
+    }),
     // Pass a copy because the SDK mutates this object. An empty session token is treated as no
     // token.
     ...(credentials !== undefined && {
@@ -33,7 +37,7 @@ export async function createClient(
     }),
     // Default to path-style URLs for custom endpoints, since they rarely have a DNS name per
     // bucket.
-    forcePathStyle: options.forcePathStyle ?? hasEndpoint,
+    forcePathStyle: options.forcePathStyle ?? endpoint !== undefined,
     // Many S3-compatible servers reject the SDK's default checksums, so we send Content-MD5
     // instead.
     requestChecksumCalculation: "WHEN_REQUIRED",

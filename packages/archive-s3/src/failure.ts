@@ -21,7 +21,7 @@ const renewToken =
 const remedies: Readonly<Record<string, string>> = {
   CredentialsProviderError:
     "set `AWS_ACCESS_KEY_ID` and `AWS_SECRET_ACCESS_KEY`, set `AWS_PROFILE`, or attach an IAM " +
-    "role to the host",
+    "role to the host if you don't use a custom endpoint",
   InvalidAccessKeyId: correctKeys,
   SignatureDoesNotMatch: correctKeys,
   ExpiredToken: renewToken,

@@ -19,7 +19,8 @@ export type S3ArchiveOptions = {
    */
   readonly region?: string | undefined;
   /**
-   * The URL of an S3-compatible server. Defaults to `AWS_ENDPOINT_URL_S3` or `AWS_ENDPOINT_URL`.
+   * The URL of an S3-compatible server. Defaults to `AWS_ENDPOINT_URL_S3`, `AWS_ENDPOINT_URL` or
+   * the AWS profile's `endpoint_url`.
    */
   readonly endpoint?: string | undefined;
   /**
@@ -29,7 +30,7 @@ export type S3ArchiveOptions = {
   readonly forcePathStyle?: boolean | undefined;
   /**
    * Defaults to the SDK's credential chain: environment variables, profiles, then the host's IAM
-   * role.
+   * role. An EC2 instance's role isn't used if there's an endpoint.
    */
   readonly credentials?: S3Credentials | undefined;
   /** Defaults to `aws:kms` if `kmsKeyId` is set, and to the bucket's own setting otherwise. */
@@ -51,7 +52,7 @@ const credentialsSchema = exactObject<S3Credentials>({
 
 const optionsSchema = exactObject<S3ArchiveOptions>({
   bucket: is("a bucket name without a scheme or slashes", isName),
-  prefix: optional(is("a folder such as shop/production", isPrefix)),
+  prefix: optional(is("a folder such as shop/production, without variables", isPrefix)),
   region: optional(is("a region such as eu-west-1", isName)),
   endpoint: optional(is("an http:// or https:// URL without a username or password", isEndpoint)),
   forcePathStyle: optional(flag),
@@ -94,7 +95,12 @@ function parseUrl(url: string): S3ArchiveOptions {
       hint,
     );
   }
-  const parameters: Record<string, unknown> = Object.fromEntries(new URLSearchParams(query));
+  const given = new URLSearchParams(query);
+  const repeated = URL_PARAMETERS.find((name) => given.getAll(name).length > 1);
+  if (repeated !== undefined) {
+    throw invalidOption(`the archive URL repeats \`${repeated}\`.`, "remove all but one of them");
+  }
+  const parameters: Record<string, unknown> = Object.fromEntries(given);
   check(schema.onlyKeys(...URL_PARAMETERS), { name: "the URL's query", value: parameters, hint });
   const style = parameters["forcePathStyle"];
   if (style === "true" || style === "false") parameters["forcePathStyle"] = style === "true";
@@ -107,10 +113,10 @@ function isName(value: unknown): boolean {
 
 /**
  * Rejects `.` and `..` segments. Servers and proxies normalize them, so objects could end up in the
- * wrong folder.
+ * wrong folder. So could an unexpanded `$(NAME)` or `${NAME}`, which every deployment would share.
  */
 function isPrefix(value: unknown): boolean {
-  return typeof value === "string" && !/(^|\/)\.\.?(\/|$)/.test(value);
+  return typeof value === "string" && !/(^|\/)\.\.?(\/|$)|\$[({]/.test(value);
 }
 
 function isEndpoint(value: unknown): boolean {
