@@ -75,9 +75,9 @@ export const prefixRule: PrefixRule = {
 
 /**
  * Returns a function that reads the key from the input field given by `name`. If the input has any
- * other field that isn't listed in `others`, the function returns an empty list, which refuses the
- * request. The leader might be running a newer release, in which that extra field could give the
- * client access to a different key.
+ * other field that isn't listed in `others`, the key is undefined, which refuses the request. The
+ * leader might be running a newer release, in which that extra field could give the client access
+ * to a different key.
  */
 function field(name: string, others: readonly string[]): NamesOf {
   return (input) => {
@@ -85,8 +85,8 @@ function field(name: string, others: readonly string[]): NamesOf {
     if (typeof input !== "object" || input === null) return [];
     if (Array.isArray(input) || input instanceof Uint8Array) return [];
     const given = Object.entries(input).filter(([, value]) => value !== undefined);
-    if (given.some(([key]) => key !== name && !others.includes(key))) return [];
-    return given.filter(([key]) => key === name).map(([, value]) => value);
+    if (given.some(([key]) => key !== name && !others.includes(key))) return [undefined];
+    return [given.find(([key]) => key === name)?.[1]];
   };
 }
 

@@ -256,7 +256,52 @@ test("a manual run can't take a lock that belongs to something else", async () =
   const call = (name: string, body: object) =>
     send(withRole("leader"), "POST", { path: `/v1/call/locks/${name}`, body });
   expect(await call("startRun", { ...job, previousDueAt: 0 })).toContain("QUORATE_INPUT_INVALID");
-  expect(await call("retryRun", job)).toContain("QUORATE_FORBIDDEN");
+  expect(await call("retryRun", job)).toContain("QUORATE_INPUT_INVALID");
+});
+
+describe.each(["leader", "follower"])("a misspelled field at the %s", (role) => {
+  const increment = { type: "increment", name: "shop/typo" };
+  const writes = [increment, { ...increment, ttl: 1 }];
+  const gistOf = (response: string) => {
+    const { status, code, detail, field } = JSON.parse(response.slice(4));
+    return { status, code, detail, field };
+  };
+
+  test.each([
+    ["POST", "/v1/counters/shop%2Ftypo/increments", { by: 1, ttl: 1 }],
+    ["POST", "/v1/counters/bank%2Ftypo/increments", { by: 1, ttl: 1 }],
+    ["PUT", "/v1/registers/shop%2Ftypo", { valeu: 1 }],
+    ["POST", "/v1/call/counters/add", { nmae: "shop/typo" }],
+    ["POST", "/v1/call/locks/acquire", { ...claim, name: "shop/typo", wait: true }],
+    ["POST", "/v1/read/counters/list", { prefx: "shop/" }],
+    ["POST", "/v1/batch", { atomic: true, writes }],
+  ])("gets the same 400 as with any other token: %s %s", async (method, path, body) => {
+    const plain = await send(withRole(role), method, { path, body }, "admin");
+    const limited = await send(withRole(role), method, { path, body });
+    expect(limited).toMatch(/^400 /);
+    expect(gistOf(limited)).toEqual(gistOf(plain));
+  });
+
+  test("refuses its whole batch", async () => {
+    const response = await send(withRole(role), "POST", { path: "/v1/batch", body: { writes } });
+    expect(response).toMatch(/^400 .*step 1: .*ttl: unknown field/);
+    expect(await withRole(role).node.read.counters.get("shop/typo")).toBeUndefined();
+  });
+
+  test.each(["url", "clientUrl"] as const)("only fails its own call at the %s", async (port) => {
+    const { call } = clientOf(withRole(role)[port]);
+    const name = `shop/${role}/${port}`;
+    const inputs = [{ name, ttl: 1 }, { name }];
+    expect(await Promise.allSettled(inputs.map((each) => call.counters.add(each)))).toMatchObject([
+      { reason: { code: "QUORATE_INPUT_INVALID", details: { issues: [{ path: "ttl" }] } } },
+      { value: 1 },
+    ]);
+  });
+});
+
+test("a valid field that the rule doesn't list is forbidden", async () => {
+  const request = { path: "/v1/call/counters/deletePrefix", body: { all: true } };
+  expect(await send(withRole("leader"), "POST", request)).toMatch(/^403 /);
 });
 
 test("only the forbidden calls in a bundle fail", async () => {
