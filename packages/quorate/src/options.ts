@@ -57,7 +57,8 @@ export type OwnOptions = {
   readonly secret?: string | readonly (string | undefined)[] | undefined;
   /**
    * The port or `host:port` to listen on. Defaults to `QUORATE_LISTEN`, the port in `peers` or this
-   * node's address in `members`.
+   * node's address in `members`. Port 0 picks a free port, which suits a node that joins through
+   * `peers` without being listed there.
    */
   readonly listen?: string | number | undefined;
   /** The `host:port` that other nodes use to reach this one. Set this if the node is behind NAT. */

@@ -202,3 +202,37 @@ test("a node refuses to serve if the stored name of a table seems to have change
   const hint = expect.stringContaining('table("counts")');
   await expect(node.ready()).rejects.toMatchObject({ hint });
 });
+
+test.each([false, true])(
+  "a node with `listen: 0` joins a cluster and reports its port (worker: %s)",
+  async (worker) => {
+    const peers = (await threeAddresses()).slice(0, 1);
+    const first = await member({ peers, voters: 1, data: temporaryDirectory() });
+    await first.ready();
+
+    const data = temporaryDirectory();
+    const second = await member({ peers, voters: 1, listen: 0, worker, data });
+    await second.ready();
+
+    expect(await second.call.hits.add(1)).toBe(1);
+    expect(second.raft.currentStatus().address).toMatch(/"127\.0\.0\.1:[1-9]\d+"/);
+  },
+);
+
+test.each<Options>([{}, { id: "a", members: { a: "127.0.0.1:1" } }])(
+  "a single node with %j accepts `listen: 0`",
+  async (options) => {
+    const data = temporaryDirectory();
+    expect(await countOnce({ ...options, listen: 0, data })).toMatchObject({ count: 1 });
+  },
+);
+
+test.each<Options>([
+  { listen: 0, id: "a", members: { a: "127.0.0.1:1", b: "127.0.0.1:2" } },
+  { id: "a", members: { a: "127.0.0.1:0", b: "127.0.0.1:2" } },
+  { listen: "127.0.0.1:0", peers: "127.0.0.1:1", address: "127.0.0.1:2" },
+])("port 0 is refused if the other nodes would dial a different one: %j", async (options) => {
+  const data = temporaryDirectory();
+  await expect(member({ ...options, data })).rejects.toThrow("can't listen on port 0");
+  expect(readdirSync(data)).toEqual([]);
+});

@@ -17,6 +17,7 @@ import { connect } from "@quorate/client";
 import { replyOf, sampleService, type SampleState } from "@quorate/server/fixtures";
 import { Authority } from "@quorate/testkit/certificates";
 import { eventually } from "@quorate/testkit/eventually";
+import { findFreePorts } from "@quorate/testkit/ports";
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { checkConfig } from "../../src/config/check.ts";
 import type { Unchecked } from "../../src/config/json.ts";
@@ -77,6 +78,7 @@ test("the log reports ready with the addresses, as JSON lines that name the node
     cluster: "demo",
     node: "n1",
     http: server.url,
+    peer: expect.stringMatching(/^127\.0\.0\.1:[1-9]\d+$/),
     members: ["n1"],
   });
   expect((await fetch(`${server.url}/livez`)).status).toBe(200);
@@ -328,7 +330,9 @@ test("data of another cluster is rejected, but the list of members may change", 
     n1: { peer: "127.0.0.1:7101", http: "127.0.0.1:8101" },
     n2: { peer: "127.0.0.1:7102", http: "127.0.0.1:8102" },
   };
-  await (await start({ members })).close();
+  const [port] = await findFreePorts(1);
+  const listen = { peer: `127.0.0.1:${port}`, http: "127.0.0.1:0" };
+  await (await start({ members, listen })).close();
 });
 
 test("a body over the limit is 413 whether its length is announced or not", async () => {

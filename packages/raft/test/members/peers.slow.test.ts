@@ -247,7 +247,8 @@ describe("options", () => {
     [{ transport: undefined }, "transport"],
     [{ peers: "_app._tcp.internal" }, "`peers` doesn't specify a single port"],
     [{ peers: ["a:1", "a:2"] }, "`peers` doesn't specify a single port"],
-    [{ listen: 0 }, "listen"],
+    [{ listen: -1 }, "listen"],
+    [{ listen: 0, address: "a:1" }, "can't listen on port 0"],
     [{ address: "10.0.0.1" }, "address"],
     [{ advertise: { http: "{host}:80" } }, "advertise.http"],
   ])("%j is rejected", async (options, text) => {

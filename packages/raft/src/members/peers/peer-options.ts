@@ -109,8 +109,9 @@ export const placeOptions: OptionTable<keyof MembersOptions | keyof PeersOptions
       templates(value, path) ?? addressSchema(advertisedAt("host", value as Advertised), path),
   },
   listen: {
-    check: is('a port or host:port, such as 7101 or "127.0.0.1:7101"', (value) =>
-      isAddress(typeof value === "number" ? `host:${value}` : value),
-    ),
+    check: is('a port or host:port, such as 7101 or "127.0.0.1:7101"', (value) => {
+      const address = typeof value === "number" ? `host:${value}` : value;
+      return typeof address === "string" && parseHostPort(address, 0) !== undefined;
+    }),
   },
 };
