@@ -18,4 +18,9 @@ export const allowList: readonly Allowance[] = [
     path: "packages/better-sqlite3/src/variables.ts",
     reason: "The QUORATE_ strings in this file are environment variables, not error codes.",
   },
+  {
+    rule: "errorCodes",
+    path: "packages/contracts/src/internal/unused-variables.ts",
+    reason: "The QUORATE_ strings in this file are environment variables, not error codes.",
+  },
 ];

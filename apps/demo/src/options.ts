@@ -2,6 +2,7 @@
 
 import { parseArgs } from "node:util";
 import { messageOf, QuorateError } from "@quorate/contracts";
+import { checkPath, rejectRepeatedOptions } from "@quorate/contracts/internal";
 import { networkQualities, type NetworkQuality } from "./network.ts";
 
 export type DemoOptions = {
@@ -129,7 +130,11 @@ function serveOptions({ port, data }: Record<"port" | "data", string>): ServeOpt
 function parse(args: readonly string[]) {
   try {
     // pnpm passes the "--" separator through to the script, so strip it.
-    return parseArgs({ args: args.filter((arg) => arg !== "--"), options: flags, tokens: true });
+    const words = args.filter((arg) => arg !== "--");
+    const parsed = parseArgs({ args: words, options: flags, tokens: true });
+    rejectRepeatedOptions(parsed.tokens);
+    checkPath("--data", parsed.values.data);
+    return parsed;
   } catch (error) {
     throw usageError(messageOf(error));
   }

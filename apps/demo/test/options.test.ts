@@ -68,6 +68,8 @@ describe("options", () => {
     [["--serve", "--port", "80"], "`--port` must be an integer from 1024 to 65000"],
     [["--serve", "--data", ""], "`--data` must be a directory"],
     [["--data", "kept"], "`--data` requires `--serve`"],
+    [["--serve", "--data", "a/${USER}"], "contains a variable"],
+    [["--nodes", "3", "--nodes=5"], "`--nodes` can only be given once"],
     [["--nodes"], "--nodes"],
     [["--nodes", "0"], "from 1 to 9"],
     [["--nodes", "2.5"], "from 1 to 9"],

@@ -56,7 +56,7 @@ test.each(["false", "true"])(
     const ended = await project.launch(WRITE, { ...keyless, ...variables }).ended;
 
     expect(ended.exitCode).toBe(1);
-    expect(ended.output).toMatch(/QUORATE_ARCHIVE_KEY_FILE=.*QUORATE_ARCHIVE_KEY=none/);
+    expect(ended.output).toMatch(/QUORATE_ARCHIV_KEY is set[^]*rename it to QUORATE_ARCHIVE_KEY/);
     expect(readdirSync(archive)).toEqual([]);
     expect(readPlain(project.file)).toEqual(["old"]);
   },

@@ -4,6 +4,7 @@
 
 import { type Archive, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { check, invalidOption, schema } from "@quorate/contracts/adapter-kit";
+import { checkPath } from "@quorate/contracts/internal";
 import type { Adapters } from "./adapters.ts";
 
 /** An entry of the adapter table, bound to the URL that selected it. */
@@ -31,6 +32,7 @@ export function selectArchive(
   if (scheme === undefined) return undefined;
   const factory = Object.hasOwn(archives, scheme) ? archives[scheme] : undefined;
   if (factory !== undefined) {
+    checkPath("archive", location);
     return { scheme, create: () => createArchive(scheme, () => factory({ url: location })) };
   }
   if (BUILT_IN_SCHEMES.includes(scheme)) return undefined;

@@ -3,7 +3,7 @@
 import { createInterface } from "node:readline/promises";
 import { parseArgs } from "node:util";
 import { codeOf, QuorateError } from "@quorate/contracts";
-import { oneLine, shellWord } from "@quorate/contracts/internal";
+import { oneLine, rejectRepeatedOptions, shellWord } from "@quorate/contracts/internal";
 import { type NewPackage, reject, templates } from "./create-package.ts";
 
 const templateList = Object.entries(templates)
@@ -31,7 +31,8 @@ export function reportError(error: unknown): void {
 
 /** Collects the user's choices, passes them to `create`, and prints the next steps. */
 export async function runCommand(create: (wanted: NewPackage) => unknown): Promise<void> {
-  const { values, positionals } = parseArgs({
+  const { values, positionals, tokens } = parseArgs({
+    tokens: true,
     allowPositionals: true,
     options: {
       template: { type: "string" },
@@ -39,6 +40,7 @@ export async function runCommand(create: (wanted: NewPackage) => unknown): Promi
       help: { type: "boolean", short: "h" },
     },
   });
+  rejectRepeatedOptions(tokens);
   if (positionals.length > 1) {
     reject(
       `Expected one directory, but got ${positionals.join(" and ")}.`,

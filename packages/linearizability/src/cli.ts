@@ -83,10 +83,10 @@ try {
   process.exitCode = exitCodes.badInput;
 }
 
-/** Runs the command and returns its exit code. */
-function run(): number {
-  const { values, positionals } = parseArgs({
+function readArguments() {
+  const parsed = parseArgs({
     allowPositionals: true,
+    tokens: true,
     options: {
       model: { type: "string", short: "m" },
       independent: { type: "boolean", default: false },
@@ -96,6 +96,19 @@ function run(): number {
       help: { type: "boolean", short: "h" },
     },
   });
+  // `parseArgs` would silently keep a repeated option's last value.
+  const seen = new Set<string>();
+  for (const token of parsed.tokens) {
+    if (token.kind !== "option" || token.value === undefined) continue;
+    if (seen.has(token.name)) throw new UsageError(`\`--${token.name}\` can only be given once`);
+    seen.add(token.name);
+  }
+  return parsed;
+}
+
+/** Runs the command and returns its exit code. */
+function run(): number {
+  const { values, positionals } = readArguments();
   if (values.help === true) {
     process.stdout.write(usage);
     return 0;

@@ -135,6 +135,12 @@ test.each([
   });
 });
 
+test("an option that takes one value can't be repeated", () => {
+  const { status, stderr } = run(["check", "-m", "lock", "--model", "register", "-"], lines(wrong));
+  expect(stderr).toContain("`--model` can only be given once");
+  expect(status).toBe(3);
+});
+
 test("standard input is read for the file -", () => {
   const { status } = run(["check", "--model", "register", "-"], lines(wrong));
   expect(status).toBe(1);

@@ -2,9 +2,13 @@
 // option's variable is declared in its entry in the options table.
 
 import { isQuorateError } from "@quorate/contracts";
-import { checkVariableEncoding, copyError, type OptionRow } from "@quorate/contracts/internal";
+import {
+  checkVariableEncoding,
+  copyError,
+  type OptionRow,
+  rejectUnusedVariables,
+} from "@quorate/contracts/internal";
 import { IN_MEMORY, usesDefaultTcp } from "./adapters.ts";
-import { rejectMisspelledVariables } from "./misspelled-variables.ts";
 import { type OwnOptions, parseAddress, startOptions } from "./options.ts";
 import { hasOwnCredentials } from "./unused-secret.ts";
 
@@ -14,18 +18,22 @@ type Defaults = Readonly<Record<string, unknown>>;
 /**
  * Fills in defaults from the environment and passes the resulting options to `run`. If `run`
  * rejects a value that came from an environment variable, the variable's name is added to the
- * error.
+ * error. Any other `QUORATE_*` variable is refused, unless it's one of the `callerVariables`.
  */
 export async function withEnvironment<Options extends OwnOptions, Result>(
   options: Options,
   environment: Environment,
   run: (options: Options) => Promise<Result>,
+  callerVariables: readonly string[] = [],
 ): Promise<Result> {
   if (options.data === IN_MEMORY) return run(options);
   checkVariableEncoding(environment);
+  const ownVariables = Object.values(startOptions).flatMap(({ variable }) => variable?.name ?? []);
+  const used = [...ownVariables, ...callerVariables];
+  const alternative = `Other options have to be set in code; the node only reads ${used.join(", ")}`;
+  rejectUnusedVariables(environment, { used, alternative });
   const defaults = defaultsFor(options, environment);
   const complete = { ...options, ...defaults };
-  if (complete.data !== IN_MEMORY) rejectMisspelledVariables(complete, Object.keys(environment));
   try {
     return await run(complete);
   } catch (error) {

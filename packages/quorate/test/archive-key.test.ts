@@ -34,7 +34,7 @@ test.each([
 });
 
 test.each([
-  ["a misspelled variable", {}, { QUORATE_ARCHIV_KEY: right }, /neither `archiveKey` nor/],
+  ["a misspelled variable", {}, { QUORATE_ARCHIV_KEY: right }, /QUORATE_ARCHIV_KEY is set/],
   [
     "a key without an archive",
     { archive: undefined },

@@ -23,6 +23,8 @@ test.each([
   ["data ", "whitespace"],
   ["~/data", '"~'],
   ["$HOME/data", "a variable"],
+  ["data/$(POD_NAME)", "a variable"],
+  ["data-${HOSTNAME}/raft", "a variable"],
   ["%APPDATA%/data", "a variable"],
 ])("the path %j is refused before anything is created", async (path, cause) => {
   await expect(startWith({ data: path })).rejects.toThrow(cause);

@@ -10,7 +10,7 @@ import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { Worker } from "node:worker_threads";
 import { messageOf } from "@quorate/contracts";
-import { exitIfRuntimeUnsupported } from "@quorate/contracts/internal";
+import { exitIfRuntimeUnsupported, rejectRepeatedOptions } from "@quorate/contracts/internal";
 import { checkBuilds, presentBuild } from "./builds/build.ts";
 import { addTotals, describeTotals, emptyTotals, missedGoals } from "./cli/totals.ts";
 import { type CliTask, loadBuilds, type SeedReport } from "./cli/worker.ts";
@@ -150,6 +150,7 @@ async function runSeeds(options: ReturnType<typeof readOptions>): Promise<number
 function readOptions() {
   try {
     const { values, tokens } = parseArgs({ options: flags, tokens: true });
+    rejectRepeatedOptions(tokens);
     const given = tokens.flatMap((token) => (token.kind === "option" ? [token.name] : []));
     const misplaced = values.deploys && given.find((name) => onlyForRegisters.includes(name));
     if (misplaced) throw new RangeError(`\`--${misplaced}\` can't be combined with \`--deploys\``);

@@ -42,6 +42,7 @@ describe("quorate-simulate", () => {
   test.each([
     { args: ["--seeds", "many"], words: /`--seeds` .* got "many"/ },
     { args: ["--faults", "rain=1"], words: /`--faults` .*"rain=1"/ },
+    { args: ["--seeds", "1", "--seeds", "1"], words: /`--seeds` can only be given once/ },
     { args: ["--unknown"], words: /--unknown/ },
   ])("exits with 2 and the usage on wrong arguments: $words", async ({ args, words }) => {
     const ended = await run(...args);

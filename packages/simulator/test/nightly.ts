@@ -3,6 +3,10 @@
 import { chooseNightlySeed, moveSeed } from "@quorate/repo/seeds";
 
 console.log(`QUORATE_SEED=${chooseNightlySeed()}`);
-const seeds = [`--first=${moveSeed(1)}`, "--seeds=200000"];
-process.argv.splice(2, 0, ...seeds, "--keep-going", "--goals=100");
+const defaults = { "--first": moveSeed(1), "--seeds": 200_000, "--goals": 100 };
+const given = new Set(process.argv.map((word) => word.split("=")[0]));
+for (const [flag, value] of Object.entries(defaults)) {
+  if (!given.has(flag)) process.argv.push(`${flag}=${value}`);
+}
+process.argv.push("--keep-going");
 await import("../src/cli.ts");

@@ -76,6 +76,12 @@ type OwnOptions<S extends State> = {
    * @internal
    */
   readonly liveness?: Int32Array;
+  /**
+   * The `QUORATE_*` variables that the caller reads itself, so that they aren't refused as unused.
+   *
+   * @internal
+   */
+  readonly callerVariables?: readonly string[];
 };
 
 /** Options for `openDatabase`, including those inherited from `start`. */
@@ -111,6 +117,7 @@ const internalRows = {
   keepsContext: internal,
   allowsLongWrites: internal,
   liveness: internal,
+  callerVariables: internal,
 };
 /** Options that `start` accepts but `openDatabase` doesn't. */
 const reserved = new Set(["clock", "random", "host"]);

@@ -46,6 +46,15 @@ describe("a node that runs alone", () => {
     },
   );
 
+  it.each(["QUORATE_DATABASE", "QUORATE_STANDBY", "QUORATE_MEMBERS"])(
+    "refuses %s, which it wouldn't use",
+    async (name) => {
+      vi.stubEnv(name, "true");
+      onTestFinished(() => void vi.unstubAllEnvs());
+      await expect(openDatabase({ data: temporaryDirectory() })).rejects.toThrow(`${name} is set`);
+    },
+  );
+
   it("rejects an unknown level of reads, as an option and as a variable", async () => {
     const data = temporaryDirectory();
     // @ts-expect-error -- Stale reads have their own methods.

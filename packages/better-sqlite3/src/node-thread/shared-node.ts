@@ -5,6 +5,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { setTimeout as delay } from "node:timers/promises";
 import { QuorateError } from "@quorate/contracts";
+import { driverVariables } from "@quorate/contracts/internal";
 import { type Locks, locks } from "@quorate/locks";
 import { type Database, type DatabaseOptions, openDatabase } from "@quorate/sqlite";
 import { Lender } from "@quorate/sqlite/internal";
@@ -171,6 +172,7 @@ export class SharedNode {
       // `Callbacks` relies on the async context to find out which link issued a read.
       keepsContext: true,
       allowsLongWrites: true,
+      callerVariables: driverVariables,
       liveness: this.#liveness,
       signal: this.#closing.signal,
       timeoutMs,

@@ -7,7 +7,7 @@ import { configOptions } from "../config/flags.ts";
 import { describeBootstrap } from "../config/bootstrap.ts";
 import type { Unchecked } from "../config/json.ts";
 import { loadConfigs } from "../config/load.ts";
-import type { Cli } from "../program/cli.ts";
+import { type Cli, UsageError } from "../program/cli.ts";
 import { addOutputOption } from "../program/options.ts";
 import { checkAdapters } from "../service/compose.ts";
 
@@ -34,6 +34,9 @@ export function addConfigCommands(cli: Cli, adapters: Adapters): void {
         "configuration for every member",
     )
     .action((file: string | undefined, flags: Flags) => {
+      if (file !== undefined && flags.config !== undefined) {
+        throw new UsageError("can't check two config files at once", "Remove `--config`.");
+      }
       const program = { env: cli.io.env, adapters };
       return check(cli, loadConfigs(file ?? fileOf(cli, flags), flags, program));
     });

@@ -1,13 +1,12 @@
 // Exposes every config key as a flag and an environment variable, both named after the key. For
 // example, raft.heartbeatMs becomes --raft-heartbeat-ms and QUORATE_RAFT_HEARTBEAT_MS.
 
-import { QuorateError } from "@quorate/contracts";
 import { InvalidArgumentError, Option } from "commander";
-import { checkPath } from "@quorate/contracts/internal";
+import { checkPath, rejectUnusedVariables } from "@quorate/contracts/internal";
 import { parseOption } from "quorate/internal";
 import { isObject, type Unchecked, valueAt, withValue } from "./json.ts";
 import { type ConfigKey, configKeys, pathKeys } from "./keys.ts";
-import { nearest, Problems } from "./problems.ts";
+import { Problems } from "./problems.ts";
 import { findRepeatedKey } from "./repeated-keys.ts";
 
 export type Environment = Readonly<Record<string, string | undefined>>;
@@ -31,8 +30,6 @@ const specialParsers: Readonly<Record<string, Parser>> = {
  * config file could take effect and turn encryption off.
  */
 const KEYS_THAT_KEEP_EMPTY = ["archiveKey", "archiveKeyFile"];
-/** Ignoring a typo in one of these would start the node without its data, backups or peers. */
-const KEYS_THAT_LOCATE_DATA = ["data", "archive", "peers"];
 
 /** Maps nested config keys to the top-level names that `start` uses for the same options. */
 const namesOfStart: Readonly<Record<string, string>> = {
@@ -113,28 +110,13 @@ function withSections(file: Unchecked): Unchecked {
 }
 
 /**
- * Returns a warning for each environment variable that looks like a misspelled config key. Other
- * unknown variables are ignored, because they may belong to another command or to Kubernetes.
- * Throws `QUORATE_CONFIG_INVALID` if the typo leaves `keys` without a data directory, archive or peers.
+ * Throws `QUORATE_OPTIONS_INVALID` if a `QUORATE_*` variable is neither a config key's nor one of
+ * the `others`.
  */
-export function misspelledVariables(env: Environment, keys: Unchecked): readonly string[] {
-  const flagNames = configKeys.flatMap(flagNamesOf);
-  return Object.keys(env).flatMap((variable) => {
-    // QUORATE_CERT_FILE looks like a typo for QUORATE_SECRET_FILE, but other commands use it.
-    if (!variable.startsWith(VARIABLE_PREFIX) || variable === variableOf("cert-file")) return [];
-    const meant = nearest(variable.slice(VARIABLE_PREFIX.length).replaceAll("_", "-"), flagNames);
-    if (meant === undefined || variableOf(meant) === variable) return [];
-    const isSet = keys[meant] !== undefined || (meant === "peers" && keys["members"] !== undefined);
-    if (KEYS_THAT_LOCATE_DATA.includes(meant) && !isSet) {
-      throw new QuorateError<string>({
-        code: "QUORATE_CONFIG_INVALID",
-        message: `unknown variable ${variable} looks like \`${meant}\`, which isn't set`,
-        hint: `If that's a typo, rename it to ${variableOf(meant)}. Otherwise, unset it.`,
-      });
-    }
-    return [
-      `ignoring unknown environment variable ${variable}; did you mean ${variableOf(meant)}?`,
-    ];
+export function checkVariableNames(env: Environment, others: readonly string[] = []): void {
+  rejectUnusedVariables(env, {
+    used: [variableOf("config"), ...configKeys.flatMap(variablesOf), ...others],
+    alternative: "Run the command with `--help` to see its settings.",
   });
 }
 

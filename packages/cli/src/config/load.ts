@@ -9,11 +9,11 @@
 
 import { readFileSync } from "node:fs";
 import { codeOf, messageOf, QuorateError } from "@quorate/contracts";
-import { decodeFile, describePath } from "@quorate/contracts/internal";
+import { checkPath, decodeFile, describePath } from "@quorate/contracts/internal";
 import { type Adapters, defaultAdapters } from "../adapters.ts";
 import { checkConfig } from "./check.ts";
 import { hasRandomId } from "./combinations.ts";
-import { type Environment, mergeSources, misspelledVariables, readSources } from "./flags.ts";
+import { checkVariableNames, type Environment, mergeSources, readSources } from "./flags.ts";
 import { isObject, type Unchecked, valueAt, withValue } from "./json.ts";
 import { pathKeys } from "./keys.ts";
 import { withoutLeftovers } from "./leftovers.ts";
@@ -94,6 +94,7 @@ export function loadRaw(file: string | undefined): Unchecked {
 }
 
 function merge(file: string | undefined, flags: Unchecked, { env, adapters }: Program): Merged {
+  checkVariableNames(env);
   const given = readSources(loadRaw(file), env, flags);
   const { sources, warnings } = withoutLeftovers(given, adapters);
   const hasVariables = Object.keys(given.variables).length > 0;
@@ -101,7 +102,7 @@ function merge(file: string | undefined, flags: Unchecked, { env, adapters }: Pr
   return {
     keys,
     source: `${file ?? "command line"}${hasVariables ? " and QUORATE_… environment variables" : ""}`,
-    warnings: [...warnings, ...misspelledVariables(env, keys)],
+    warnings,
   };
 }
 
@@ -123,6 +124,8 @@ function fillInId(unchecked: Unchecked, source: string, adapters: Adapters): Unc
   for (const { path, name } of pathKeys) {
     const value = valueAt(unchecked, path);
     if (typeof value !== "string" || !value.includes("{id}")) continue;
+    // Check the path first, or `${id}` would turn into a name such as `$n1`.
+    problems.collect(() => checkPath(name, value));
     if (hasRandomId(unchecked, adapters)) {
       problems.add({
         path: name,

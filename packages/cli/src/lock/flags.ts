@@ -10,6 +10,7 @@ export type LockFlags = {
   readonly owner?: string;
   /** How long to wait for the lock, in milliseconds, or false if `--no-wait` was given. */
   readonly wait?: number | false;
+  readonly timeout?: number;
   readonly nonblock?: boolean;
   readonly conflictExitCode?: number;
   readonly command?: string;
@@ -52,9 +53,8 @@ export function addLockOptions(command: Command): Command {
   const addHidden = (flags: string) => command.addOption(new Option(flags).hideHelp());
   // Accept flock's aliases for --no-wait and --wait.
   addHidden("--nb, --nonblock");
-  command.addOption(new Option("--timeout <seconds>").argParser(parseSeconds).hideHelp());
-  command.on("option:timeout", (text: string) =>
-    command.setOptionValue("wait", parseSeconds(text)),
+  command.addOption(
+    new Option("--timeout <seconds>").argParser(parseSeconds).conflicts("wait").hideHelp(),
   );
   // Accept and ignore these flock options, since they ask for behaviour that we always provide.
   for (const flags of ["-x, --exclusive", "-e", "--close"]) addHidden(flags);
@@ -67,7 +67,7 @@ export function addLockOptions(command: Command): Command {
 }
 
 /** Returns how long to wait, in milliseconds, if someone else holds the lock. */
-export function waitMsOf({ wait = Infinity, nonblock }: LockFlags): number {
+export function waitMsOf({ timeout = Infinity, wait = timeout, nonblock }: LockFlags): number {
   return wait === false || nonblock === true ? 0 : wait;
 }
 

@@ -3,19 +3,24 @@
 import { checkPath } from "@quorate/contracts/internal";
 import type { Command } from "commander";
 
-const PLACEHOLDER = /<(?:file|directory|folder|path)>/;
+const PLACEHOLDER = /[<[](?:file|directory|folder|path)(?:\.{3})?[>\]]/;
 
 /** Throws `QUORATE_OPTIONS_INVALID` if a path that was given to `command` fails `checkPath`. */
 export function checkPathArguments(command: Command): void {
   const values = command.optsWithGlobals();
   for (const option of command.options) {
-    const value: unknown = values[option.attributeName()];
-    if (typeof value !== "string" || !PLACEHOLDER.test(option.flags)) continue;
-    checkPath(`--${option.name()}`, value);
+    if (PLACEHOLDER.test(option.flags)) {
+      checkPaths(`--${option.name()}`, values[option.attributeName()]);
+    }
   }
   for (const [at, argument] of command.registeredArguments.entries()) {
-    const value: unknown = command.processedArgs[at];
     const name = `<${argument.name()}>`;
-    if (typeof value === "string" && PLACEHOLDER.test(name)) checkPath(name, value);
+    if (PLACEHOLDER.test(name)) checkPaths(name, command.processedArgs[at]);
+  }
+}
+
+function checkPaths(name: string, value: unknown): void {
+  for (const path of [value].flat()) {
+    if (typeof path === "string") checkPath(name, path);
   }
 }

@@ -1,6 +1,10 @@
 // Registers all the CLI's commands and runs the one that was requested.
 
-import { checkVariableEncoding } from "@quorate/contracts/internal";
+import {
+  checkVariableEncoding,
+  databaseVariables,
+  driverVariables,
+} from "@quorate/contracts/internal";
 import type { State } from "@quorate/state";
 import type { Command } from "commander";
 import { defaultAdapters } from "../adapters.ts";
@@ -12,6 +16,7 @@ import { addDiskCommands } from "../commands/disk.ts";
 import { addDoctorCommand } from "../commands/doctor.ts";
 import { addJobCommands } from "../commands/jobs.ts";
 import { addLeaderCommands } from "../commands/leader.ts";
+import { checkVariableNames } from "../config/flags.ts";
 import { separateProgram } from "../lock/flags.ts";
 import { addLockCommand } from "../lock/lock-command.ts";
 import { addLockCommands } from "../commands/locks.ts";
@@ -29,6 +34,7 @@ import { separateValues } from "./dashed-values.ts";
 import { exitCodeOfFailure, reportFailure } from "./failure.ts";
 import { addClusterOptions } from "./options.ts";
 import { checkPathArguments } from "./path-arguments.ts";
+import { refuseRepeatedOptions } from "./repeated-options.ts";
 import { withoutValues } from "./usage-text.ts";
 
 /** The `admin` port used by applications generated with `npm create quorate`. */
@@ -62,9 +68,12 @@ export async function runCommand<S extends State>(
     .showHelpAfterError("(run with --help to list commands and options)");
   cli.program.hook("preAction", (_program, command) => {
     checkVariableEncoding(io.env);
+    // Commands often run with a node's environment, whichever kind of node that is.
+    checkVariableNames(io.env, [...databaseVariables, ...driverVariables]);
     checkPathArguments(command);
   });
   await addCommands(cli, options);
+  refuseRepeatedOptions(cli.program);
   try {
     checkArgumentBytes(argv, io.env);
     const words = hasLocks(options.state) ? separateProgram(argv) : argv;

@@ -188,7 +188,8 @@ describe("quorate tls init never drops or ignores a name", () => {
   ])("but fails without changing anything if it's given %j", async (args, message) => {
     await forDemo();
     const before = String(certificate("n1.pem"));
-    const { exitCode, stderr } = await forDemo(...args);
+    const cluster = args.includes("--cluster") ? [] : ["--cluster", "demo"];
+    const { exitCode, stderr } = await init(...cluster, "--nodes", "n1,n2", ...args);
     expect({ exitCode, stderr }).toEqual({ exitCode: 2, stderr: expect.stringContaining(message) });
     expect(String(certificate("n1.pem"))).toBe(before);
   });

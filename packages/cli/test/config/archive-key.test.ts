@@ -32,7 +32,7 @@ test.each([
 
 test.each([
   ["an archive without a key", {}, {}, "QUORATE_ARCHIVE_KEY=none"],
-  ["a misspelled variable", {}, { QUORATE_ARCHIV_KEY: right }, "QUORATE_ARCHIVE_KEY=none"],
+  ["a misspelled variable", {}, { QUORATE_ARCHIV_KEY: right }, "rename it to QUORATE_ARCHIVE_KEY"],
   ["a key without an archive", { archive: undefined, archiveKey: right }, {}, "but no archive"],
   [
     "a misspelled archive variable",

@@ -126,8 +126,11 @@ test.each<[Unchecked, RegExp]>([
   expect(() => load(file)).toThrow(message);
 });
 
-test("a misspelled QUORATE_PEERS is refused unless the members are named", () => {
+test("a misspelled QUORATE_PEERS is refused", () => {
   const env = { QUORATE_PEER: "quorate.internal:7101" };
-  expect(() => load({ ...unnamed, transport: nats }, { env })).toThrow(/looks like `peers`/);
-  expect(load({}, { env }).warnings).toEqual([expect.stringContaining("mean QUORATE_PEERS?")]);
+  expect(() => load({ ...unnamed, transport: nats }, { env })).toThrow("QUORATE_PEER is set");
+});
+
+test("a path in the config file can't contain ${id}", () => {
+  expect(() => load({ data: "data/${id}" })).toThrow("contains a variable");
 });

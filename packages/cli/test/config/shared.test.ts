@@ -83,7 +83,7 @@ test("config check accepts a shared file for every member, and ignores the varia
   const env = {
     QUORATE_TOKEN: "x",
     QUORATE_ENDPOINTS: "x",
-    QUORATE_PORT: "x",
+    QUORATE_PORT: "tcp://10.0.0.1:8101",
     QUORATE_CA_FILE: "x",
   };
   expect(await check(env)).toEqual({
@@ -98,7 +98,10 @@ test.each([
   [{ QUORATE_MEMBERS: "{" }, 2, "QUORATE_MEMBERS: invalid value"],
   [{ QUORATE_RAFT_HEARTBEAT_MS: "0" }, 2, "variables: invalid value for `raft.heartbeatMs`: 0"],
   [{ QUORATE_ID: "n4" }, 2, '"n4" is not a member'],
-  [{ QUORATE_RAFT_HEARTBEAT: "9" }, 0, "did you mean QUORATE_RAFT_HEARTBEAT_MS?"],
+  [{ QUORATE_RAFT_HEARTBEAT: "9" }, 2, "rename it to QUORATE_RAFT_HEARTBEAT_MS"],
+  [{ QUORATE_DATA_DIR: "/data" }, 2, "rename it to QUORATE_DATA"],
+  [{ QUORATE_STANDBY: "true" }, 2, "QUORATE_STANDBY is set"],
+  [{ QUORATE_LISTEN: "0" }, 2, "can't listen on port 0"],
 ])("config check with %j ends with %i and explains why", async (env, exitCode, text) => {
   expect(await check(env)).toMatchObject({ exitCode, stderr: expect.stringContaining(text) });
 });

@@ -14,6 +14,11 @@ test.each<[string[], Record<string, string>, string]>([
   [["status", "--token-file", '"token"'], {}, "`--token-file` starts or ends with a quote"],
   [["status"], { QUORATE_CA_FILE: "ca.pem\r" }, "`QUORATE_CA_FILE` contains a carriage return"],
   [["config", "check"], { QUORATE_CONFIG: "~/a.json" }, '`QUORATE_CONFIG` starts with "~"'],
+  [["log", "show", "data/$(POD)"], {}, "`<directory>` contains a variable"],
+  [["archive", "list", "s3://shop/${STAGE}"], {}, "contains a variable"],
+  [["restore", "backup"], { QUORATE_DATA_DIR: "/data" }, "QUORATE_DATA_DIR is set"],
+  [["status"], { QUORATE_ENDPOINT: "a:1" }, "rename it to QUORATE_ENDPOINTS"],
+  [["config", "check", "a.json", "--config", "b.json"], {}, "two config files"],
   [["status"], { QUORATE_TOKEN_FILE: token }, "token file isn't UTF-8"],
   [["status"], { "\uFEFFQUORATE_TOKEN": "token" }, "byte order mark"],
 ])("%j with the variables %j is refused", async (argv, env, message) => {

@@ -143,8 +143,8 @@ test.each([
   ["QUORATE_KEY_FILE", "status"],
   ["QUORATE_CONFIG", "config check"],
   ["QUORATE_SECRTE", "config check"],
-  ["QUORATE_ARCHIVE_KEY", "archive list --archive ."],
-  ["QUORATE_ARCHIVE_KEY_FILE", "archive list --archive ."],
+  ["QUORATE_ARCHIVE_KEY", "archive list ."],
+  ["QUORATE_ARCHIVE_KEY_FILE", "archive list ."],
 ])("%s hides a secret from `%s`", async (variable, line) => {
   const leaks = await leaksOfEach(secretTexts, (text) =>
     leaksOf(line.split(" "), { QUORATE_ENDPOINTS: "127.0.0.1:1", [variable]: text }),

@@ -31,7 +31,13 @@ const MISTAKES = [
     fix: "write out the full path",
   },
   {
-    pattern: /^(\$[\w{]|%\w+%)/,
+    pattern: /\$[({]/,
+    problem: "contains a variable that wasn't expanded",
+    culprit: "a variable",
+    fix: "write out the full path, or in Kubernetes, define the variable earlier in the `env` list",
+  },
+  {
+    pattern: /^(\$\w|%\w+%)/,
     problem: "starts with a variable, which only a shell can expand",
     culprit: "a variable at the start",
     fix: "write out the full path",

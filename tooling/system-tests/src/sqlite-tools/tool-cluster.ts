@@ -58,14 +58,15 @@ export async function startToolCluster(project: string, program: string): Promis
   const startNode = (position: number, args: readonly string[], variables = {}) =>
     startServer(project, args, {
       ...variables,
-      QUORATE_STANDBY: "false",
       QUORATE_PEERS: peers.join(),
       QUORATE_LISTEN: peers[position],
       QUORATE_DATA: "data",
     });
   // The `libsql(db)` program calls `openDatabase` itself, so it doesn't need the preloaded driver.
   const preload =
-    program === "drizzle-libsql" ? {} : { NODE_OPTIONS: PRELOAD, QUORATE_DATABASE: "app.db" };
+    program === "drizzle-libsql"
+      ? {}
+      : { NODE_OPTIONS: PRELOAD, QUORATE_DATABASE: "app.db", QUORATE_STANDBY: "false" };
   const [leader, follower, tool] = await Promise.all([
     startNode(0, [plainNode]),
     startNode(1, [plainNode]),

@@ -89,7 +89,6 @@ export class Machine {
       QUORATE_ARCHIVE: undefined,
       QUORATE_DATA: undefined,
       QUORATE_LISTEN: `127.0.0.1:${this.peerPort}`,
-      QUORATE_ADDRESS: `127.0.0.1:${this.proxyPort}`,
       STORED_EDITS_FILE: join(files.folder, "stored-edits"),
     });
   }
