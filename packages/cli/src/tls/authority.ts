@@ -13,11 +13,14 @@ import { pathExists } from "@quorate/storage-file/internal";
 import { rejectOtherFile, writeOutputFile } from "../files/output-file.ts";
 import { readTextFile } from "../files/system-errors.ts";
 
-const { pki, md } = forge;
+const { asn1, pki, md, util } = forge;
 const generateKeys = promisify(generateKeyPair);
 
 /** The CA's validity period, as a multiple of the validity period of the certificates it signs. */
 const AUTHORITY_LIFETIMES = 10;
+
+// oxlint-disable-next-line typescript/no-unsafe-enum-assignment -- node-forge's types give `valueTagClass` the wrong enum.
+const UTF8_STRING: forge.asn1.Class = asn1.Type.UTF8 as number;
 
 const MINUTE_MS = 60_000;
 const DAY_MS = 24 * 60 * MINUTE_MS;
@@ -174,10 +177,24 @@ async function sign(options: {
   // Backdate the certificate in case other hosts' clocks are running behind.
   certificate.validity.notBefore = new Date(Date.now() - 5 * MINUTE_MS);
   certificate.validity.notAfter = new Date(Date.now() + validDays * DAY_MS);
-  certificate.setSubject(subject === undefined ? [] : [{ name: "commonName", value: subject }]);
-  const issuer = authority === undefined ? certificate : pki.certificateFromPem(authority.cert);
-  certificate.setIssuer(issuer.subject.attributes);
+  // node-forge defaults to PrintableString, which can't hold characters such as "_". Go refuses to
+  // parse a certificate that breaks this rule.
+  const name =
+    subject === undefined
+      ? []
+      : [{ name: "commonName", value: subject, valueTagClass: UTF8_STRING }];
+  certificate.setSubject(name);
+  certificate.setIssuer(authority === undefined ? name : nameOf(authority));
   certificate.setExtensions(extensions);
   certificate.sign(pki.privateKeyFromPem(authority?.key ?? privateKey), md.sha256.create());
   return { cert: pki.certificateToPem(certificate), key: privateKey };
+}
+
+/** Returns a CA's name with its original string types, because verifiers compare the bytes. */
+function nameOf(authority: Pair): forge.pki.CertificateField[] {
+  // node-forge encodes UTF-8 when it writes a name, but doesn't decode it when it reads one.
+  return pki.certificateFromPem(authority.cert).subject.attributes.map((field) => {
+    const isUtf8 = field.valueTagClass === UTF8_STRING;
+    return isUtf8 ? { ...field, value: util.decodeUtf8(String(field.value)) } : field;
+  });
 }

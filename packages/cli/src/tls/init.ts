@@ -72,10 +72,13 @@ export async function initTls(options: InitOptions): Promise<InitResult> {
   }
   const plans = nodeIds.map((id) => ({ id, names: namesOfNode(id, options) }));
 
-  await nodeFileSystem.makeDirectory(directory);
   const caFiles = filesOf(directory, "ca");
   const existingAuthority = readAuthority(caFiles);
   const isNewAuthority = existingAuthority === undefined;
+  // A cluster that already has certificates can't change its name, and still has to renew them.
+  if (isNewAuthority) rejectEmptyLabel(cluster);
+
+  await nodeFileSystem.makeDirectory(directory);
   const authority = existingAuthority ?? (await createAuthority(options));
   if (isNewAuthority) {
     await writePair(caFiles, authority);
@@ -195,6 +198,15 @@ function rejectInvalidNames(names: readonly string[]): void {
   const invalid = names.find((name) => !namePattern.test(name));
   if (invalid === undefined) return;
   throw invalidName(`"${invalid}" is not a valid name.`, nameHint);
+}
+
+/** The cluster name is the host in a node's URI, and Go can't parse a host with an empty label. */
+function rejectEmptyLabel(cluster: string): void {
+  if (!cluster.split(".").includes("")) return;
+  throw invalidName(
+    `The cluster name "${cluster}" would make certificates that Go programs can't parse.`,
+    "Choose a name that doesn't end with a dot or contain two dots in a row.",
+  );
 }
 
 /**

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { X509Certificate } from "node:crypto";
 import { Authority } from "@quorate/testkit/certificates";
 import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
+import forge from "node-forge";
 import { beforeEach, describe, expect, test } from "vitest";
 import { run } from "../support/run.ts";
 
@@ -19,6 +20,7 @@ const init = (...args: readonly string[]) =>
 const forDemo = (...args: readonly string[]) =>
   init("--cluster", "demo", "--nodes", "n1,n2", ...args);
 const certificate = (name: string) => new X509Certificate(readFileSync(join(directory, name)));
+const parsed = (name: string) => forge.pki.certificateFromPem(String(certificate(name)));
 
 describe("quorate tls init", () => {
   test("creates an authority, and for each node a certificate that names cluster and node", async () => {
@@ -68,6 +70,46 @@ describe("quorate tls init", () => {
       true,
     );
   });
+
+  test("writes names as UTF-8, because Go rejects an underscore in a PrintableString", async () => {
+    await init("--cluster", "order_service", "--nodes", "n_1", "--clients", "my_app");
+    const types = ["ca.pem", "n_1.pem", "client-my_app.pem"].flatMap((name) => {
+      const { subject, issuer } = parsed(name);
+      return [...subject.attributes, ...issuer.attributes].map((each) => each.valueTagClass);
+    });
+    expect(types).toEqual(Array(6).fill(forge.asn1.Type.UTF8));
+  });
+
+  test.each([
+    ["order_service", forge.asn1.Type.PRINTABLESTRING],
+    ["Müller 公司", forge.asn1.Type.UTF8],
+  ])("names an existing authority called %s exactly as it names itself", async (value, type) => {
+    await forDemo();
+    const ca = parsed("ca.pem");
+    // node-forge's types give `valueTagClass` the wrong enum.
+    const attributes = [{ name: "commonName", value, valueTagClass: type as never }];
+    ca.setSubject(attributes);
+    ca.setIssuer(attributes);
+    const key = forge.pki.privateKeyFromPem(readFileSync(join(directory, "ca-key.pem"), "utf8"));
+    ca.sign(key, forge.md.sha256.create());
+    writeFileSync(join(directory, "ca.pem"), forge.pki.certificateToPem(ca));
+
+    expect(await forDemo("--renew")).toMatchObject({ exitCode: 0 });
+
+    expect(parsed("n1.pem").issuer.attributes).toEqual(parsed("ca.pem").subject.attributes);
+    expect(certificate("n1.pem").checkIssued(certificate("ca.pem"))).toBe(true);
+  });
+
+  test.each(["shop.", "shop..eu"])(
+    "only accepts the cluster name %s, which Go can't parse, if the authority already exists",
+    async (cluster) => {
+      const { exitCode, stderr } = await init("--cluster", cluster, "--nodes", "n1");
+      expect(stderr).toContain(`"${cluster}"`);
+      expect({ exitCode, files: readdirSync(directory) }).toEqual({ exitCode: 2, files: [] });
+      await forDemo();
+      expect(await init("--cluster", cluster, "--nodes", "n3")).toMatchObject({ exitCode: 0 });
+    },
+  );
 
   test("makes the keys readable only by their owner", async () => {
     await forDemo();
