@@ -28,6 +28,7 @@ type Mistake =
   | "none"
   | "claims that it is durable"
   | "initialises twice"
+  | "never replaces its identity"
   | "forgets the metadata"
   | "drops metadata in flight when it closes"
   | "forgets the identity"
@@ -102,7 +103,11 @@ class ArrayStorage implements LogStorage {
 
   async initialise(identity: StoreIdentity): Promise<void> {
     this.#checkOpen();
-    const isAllowed = this.#disk.identity === undefined || this.#mistake === "initialises twice";
+    const { hardState, base, entries } = this.#disk;
+    const hasData = hardState.term > 0 || base.index + entries.length > 0;
+    const isFixed = hasData || this.#mistake === "never replaces its identity";
+    const isAllowed =
+      this.#disk.identity === undefined || !isFixed || this.#mistake === "initialises twice";
     if (!isAllowed) throw reject("QUORATE_STORAGE_REJECTED", "alreadyInitialised");
     this.#disk.identity = identity;
   }
@@ -276,7 +281,11 @@ async function brokenLaws(mistake: Mistake): Promise<readonly string[]> {
 /** The law that each mistake breaks. */
 const caught: readonly { readonly mistake: Mistake; readonly law: string }[] = [
   { mistake: "claims that it is durable", law: "reports the expected guarantees" },
-  { mistake: "initialises twice", law: "rejects a second call to initialise()" },
+  { mistake: "initialises twice", law: "rejects a second call to initialise() after a vote" },
+  {
+    mistake: "never replaces its identity",
+    law: "initialise() replaces the identity until there is a term or an entry",
+  },
   {
     mistake: "forgets the metadata",
     law: "writeMetadata() replaces earlier metadata without affecting the log, term or vote",

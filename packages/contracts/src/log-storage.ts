@@ -6,8 +6,9 @@
 import type { Entry, EntryId, HardState, LogSummary } from "@quorate/core";
 
 /**
- * Identifies the node that owns a store. The node writes this once and verifies it on every
- * startup, because it must never use another node's votes or log entries.
+ * Identifies the node that owns a store. Once the store holds a term or an entry, this never
+ * changes. The node verifies it on every startup, because it must never use another node's votes or
+ * log entries.
  */
 export type StoreIdentity = {
   readonly clusterName: string;
@@ -124,7 +125,10 @@ export type LogStorage = {
    */
   load(): Promise<StoredState>;
   /**
-   * Persists a new store's identity. May be called before or after the first writes. Rejects with
+   * Persists the store's identity. May be called before or after the first writes.
+   *
+   * While the store's term and last index are both 0, this atomically replaces any earlier
+   * identity, so that a mistyped name can be corrected. After that, it rejects with
    * `QUORATE_STORAGE_REJECTED/alreadyInitialised` if the store already has an identity.
    */
   initialise(identity: StoreIdentity): Promise<void>;

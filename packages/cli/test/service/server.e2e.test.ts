@@ -322,7 +322,9 @@ test("a data directory in use is rejected", async () => {
 });
 
 test("data of another cluster is rejected, but the list of members may change", async () => {
-  await (await start()).close();
+  const first = await start();
+  await increment(first);
+  await first.close();
   await expect(start({ cluster: "other" })).rejects.toMatchObject({
     code: "QUORATE_CLUSTER_MISMATCH",
   });

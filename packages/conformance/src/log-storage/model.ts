@@ -61,7 +61,7 @@ export class LogModel {
   }
 
   take(call: StorageCall): void {
-    if (call.type === "initialise") this.identity ??= call.identity;
+    if (call.type === "initialise") this.identity = call.identity;
     if (call.type === "writeMetadata") this.metadata = call.metadata;
     if (call.type === "write") {
       const { hardState = this.hardState, truncateFrom = Infinity, entries: appended } = call.write;

@@ -112,9 +112,15 @@ function declareLifetimeLaws(suite: LogSuite): void {
     );
   });
 
-  law("rejects a second call to initialise()", async ({ store }) => {
-    await store.initialise(someIdentity);
-    const second = store.initialise({ ...someIdentity, nodeId: "n2" });
+  law("initialise() replaces the identity until there is a term or an entry", async (session) => {
+    const identity = { clusterName: "corrected", nodeId: "n3", incarnation: "incarnation-2" };
+    await run(session, initialise, metadata("a note"), restart);
+    await run(session, { type: "initialise", identity }, restart);
+  });
+
+  law("rejects a second call to initialise() after a vote", async (session) => {
+    await run(session, initialise, vote(1, "n2"));
+    const second = session.store.initialise({ ...someIdentity, nodeId: "n2" });
     await assertRejects(
       second,
       "QUORATE_STORAGE_REJECTED/alreadyInitialised",
@@ -125,7 +131,7 @@ function declareLifetimeLaws(suite: LogSuite): void {
   law(
     "rejects a second call to initialise() after a restart, and keeps the original identity",
     async (session) => {
-      await run(session, initialise, restart);
+      await run(session, initialise, vote(1, "n2"), restart);
       const second = session.store.initialise({ ...someIdentity, incarnation: "incarnation-2" });
       await assertRejects(
         second,
@@ -136,8 +142,13 @@ function declareLifetimeLaws(suite: LogSuite): void {
     },
   );
 
-  law("initialise() can be called after the first write", async (session) => {
+  law("initialise() can be called after the first write, but only once", async (session) => {
     await run(session, append([entry(1, 1)]), initialise, restart);
+    await assertRejects(
+      session.store.initialise({ ...someIdentity, nodeId: "n2" }),
+      "QUORATE_STORAGE_REJECTED/alreadyInitialised",
+      "a second call to `initialise`",
+    );
   });
 
   law(

@@ -54,8 +54,13 @@ export function changeLog(content: LogContent, change: LogChange): void {
   if ("write" in change) applyWrite(content, change.write);
   else if ("compact" in change) applyCompaction(content, change.compact);
   else if ("writeMetadata" in change) content.metadata = change.writeMetadata;
-  else if (content.identity === undefined) content.identity = change.initialise;
-  else throw alreadyInitialised(content.identity);
+  else applyIdentity(content, change.initialise);
+}
+
+function applyIdentity(content: LogContent, identity: StoreIdentity): void {
+  const hasData = content.hardState.term > 0 || content.base.index + content.entries.length > 0;
+  if (content.identity !== undefined && hasData) throw alreadyInitialised(content.identity);
+  content.identity = identity;
 }
 
 /**

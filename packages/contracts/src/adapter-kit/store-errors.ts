@@ -174,7 +174,7 @@ export function dataLocked(details: {
 
 /**
  * Creates the `QUORATE_STORAGE_REJECTED/alreadyInitialised` error that `initialise` throws when the
- * store already belongs to `identity`.
+ * store already holds data that belongs to `identity`.
  */
 export function alreadyInitialised(identity: StoreIdentity): QuorateError {
   const { clusterName, nodeId, incarnation } = identity;

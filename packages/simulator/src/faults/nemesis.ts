@@ -221,9 +221,8 @@ export class Nemesis {
         return this.operator.recover(machine, action);
       case "wrongCluster":
         machine.crash();
-        // A disk with no identity would accept any cluster name, so use the correct name in that
-        // case.
-        machine.start(disk.durable.identity && "another");
+        // A blank disk would accept any cluster name, so use the correct name in that case.
+        machine.start(disk.durable.hasFixedIdentity ? "another" : undefined);
         return true;
     }
   }

@@ -53,7 +53,7 @@ export class Operator {
   mountClone(machine: Machine, { of }: ActionOf<"clonedStore">): boolean {
     const original = this.#cluster.machines.find(({ id }) => id === of)?.durable;
     const owner = original?.identity?.nodeId ?? machine.id;
-    if (original === undefined || owner === machine.id) return false;
+    if (original?.hasFixedIdentity !== true || owner === machine.id) return false;
     if (!this.#mayReplaceDisk(machine)) return false;
     machine.mount(original);
     machine.start();

@@ -89,6 +89,12 @@ export class LogImage implements LogContent {
     return this.parsedMetadata.history?.generation ?? 0;
   }
 
+  /** True once the store would refuse a node that has a different ID or cluster name. */
+  get hasFixedIdentity(): boolean {
+    const hasData = this.hardState.term > 0 || this.lastIndex > 0 || this.snapshot !== undefined;
+    return this.identity !== undefined && hasData;
+  }
+
   get lastIndex(): number {
     return this.base.index + this.entries.length;
   }

@@ -72,7 +72,8 @@ export function simulatedStorage(handle: Handle): LogStorage {
       }),
     initialise: (identity) =>
       whileOpen(() => {
-        if (disk.visible.identity !== undefined) throw alreadyInitialised(disk.visible.identity);
+        const { identity: current, hasFixedIdentity } = disk.visible;
+        if (current !== undefined && hasFixedIdentity) throw alreadyInitialised(current);
         return submit(handle, { kind: "initialise", identity });
       }),
     write: (write) =>

@@ -1,5 +1,5 @@
 // Reads and writes `raft-log.file`, which holds the store's identity and its log ID. The file is
-// written once, atomically, so a crash can't leave a partial identity.
+// written atomically, so a crash can't leave a partial identity.
 
 import { join } from "node:path";
 import { crc32 } from "node:zlib";

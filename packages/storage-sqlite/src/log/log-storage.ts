@@ -119,6 +119,7 @@ class SqliteLogStorage implements LogStorage {
   readonly #sealAfterMs: number;
   readonly #lifecycle: StoreLifecycle<LoadedLog>;
   #identity: StoreIdentity | undefined;
+  #term = 0;
   readonly #waiting: Call[] = [];
   #waitingBytes = 0;
   /** Resolves once all queued calls have finished. Undefined while the store is idle. */
@@ -160,6 +161,7 @@ class SqliteLogStorage implements LogStorage {
       const worker: Link = new WorkerLink(this.#start);
       const { hasLeftovers, ...found } = await worker.load();
       this.#identity = found.identity;
+      this.#term = found.hardState.term;
       this.#hasLeftovers = hasLeftovers;
       return { link: worker, stored: found, outline: new LogOutline(found.log) };
     });
@@ -168,8 +170,9 @@ class SqliteLogStorage implements LogStorage {
   }
 
   async initialise(identity: StoreIdentity): Promise<void> {
-    this.#lifecycle.use();
-    if (this.#identity !== undefined) throw alreadyInitialised(this.#identity);
+    const { outline } = this.#lifecycle.use();
+    const hasData = this.#term > 0 || outline.lastIndex > 0;
+    if (this.#identity !== undefined && hasData) throw alreadyInitialised(this.#identity);
     this.#identity = identity;
     await this.#enqueue({ type: "initialise", identity });
   }
@@ -185,6 +188,7 @@ class SqliteLogStorage implements LogStorage {
     // could never succeed.
     if (this.#waitingBytes > 0 && queue.queuedBytes > queue.maxQueuedBytes) throw queueFull(queue);
     outline.write(write);
+    this.#term = hardState?.term ?? this.#term;
     await this.#enqueue(
       { type: "write", hardState, truncateFrom, entries: packEntries(entries) },
       bytes,
