@@ -15,7 +15,7 @@ const broker = await NatsServer.start(); // in production, use your existing NAT
 const transports = {
   "in memory": (id: string) => network.transport(id),
   "over TCP": () => tcp({ codec: msgpackCodec() }),
-  "over NATS": () => nats({ servers: broker.url, subjectPrefix: "raft", codec: msgpackCodec() }),
+  "over NATS": () => nats({ servers: broker.url, codec: msgpackCodec() }),
 };
 
 for (const [name, transportOf] of Object.entries(transports)) {

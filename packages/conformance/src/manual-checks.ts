@@ -27,7 +27,7 @@ const rules = {
     "Unknown senders get a bounded amount of memory, and never at the expense of peers.",
     "Strings from a remote sender go through `printable` before they're logged or put in events.",
     "A failure that no retry can fix is reported in a `transportFailed` event.",
-    "`isRemote` is true if the options point to another host.",
+    "`isRemote` is only false if the transport knows that it can't reach another host.",
     LAZY_FACTORY,
   ],
   archive: [

@@ -206,6 +206,10 @@ class FaultyTransport implements Transport {
     return this.#inner.isRemote;
   }
 
+  get isInProcess(): boolean | undefined {
+    return this.#inner.isInProcess;
+  }
+
   get warnings(): Transport["warnings"] {
     return this.#inner.warnings;
   }

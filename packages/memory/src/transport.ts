@@ -152,6 +152,7 @@ function memoryTransport(
 
   const transport: Transport = {
     name: "memory",
+    isInProcess: true,
     maxMessageBytes: Number.MAX_SAFE_INTEGER,
     async start(receiver) {
       const { nodeId } = receiver.identity;

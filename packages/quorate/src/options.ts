@@ -65,8 +65,8 @@ export type OwnOptions = {
   readonly address?: string | undefined;
   /**
    * A timestamp such as `"2027-01-15T12:00Z"`. Empty nodes can only bootstrap a new cluster during
-   * the 24 hours before this time. Required unless all addresses are loopback addresses. Defaults
-   * to `QUORATE_BOOTSTRAP_UNTIL`.
+   * the 24 hours before this time. Required unless the whole cluster is known to be on this host.
+   * Defaults to `QUORATE_BOOTSTRAP_UNTIL`.
    */
   readonly bootstrapUntil?: string | undefined;
   /**

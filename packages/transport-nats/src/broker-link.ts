@@ -10,7 +10,7 @@ import { Liveness } from "./liveness.ts";
 import type { BrokerOptions, Settings } from "./options.ts";
 import { OwnedSockets } from "./owned-sockets.ts";
 import { checkLoginFiles } from "./login-files.ts";
-import { plainTextRefusal, tlsRequired } from "./plain-text.ts";
+import { plainTextRefusal } from "./plain-text.ts";
 import { connectionClosed, hasEnded, untilEnded } from "./shared-connection.ts";
 
 /**
@@ -203,16 +203,10 @@ export class BrokerLink {
     const { settings, clientName } = this.#owner;
     const dialler = new Dialler({
       connectTo,
-      insecure: settings.insecure,
       timeouts: settings.timeouts,
       clientName,
       sockets: this.#sockets,
       closing: this.#closing.signal,
-      onSkipped: (address) => {
-        const { code, message, hint } = tlsRequired(address);
-        const detail = `${message}, which the NATS cluster advertises`;
-        this.#emit({ type: "incident", code, reason: "required", detail, hint });
-      },
     });
     let hasConnected = false;
     while (!this.#isClosed) {
@@ -221,7 +215,7 @@ export class BrokerLink {
         const connection = await dialler.dial();
         hasConnected = true;
         if (this.#isClosed) await connection.close();
-        else await this.#use(connection, dialler);
+        else await this.#use(connection);
         if (!this.#isClosed) this.#connection = undefined;
       } catch (cause) {
         const failure = this.#describe(cause);
@@ -237,7 +231,7 @@ export class BrokerLink {
    * Uses a connection and tracks its status, returning once it's permanently closed. Only the
    * application's connection reconnects by itself.
    */
-  async #use(connection: NatsConnection, dialler?: Dialler): Promise<void> {
+  async #use(connection: NatsConnection): Promise<void> {
     this.#connection = connection;
     this.#subscriptions.clear();
     this.#statuses = connection.status();
@@ -253,7 +247,6 @@ export class BrokerLink {
       if (status.type === "disconnect") {
         this.#lose(isSilent ? "the broker stopped responding" : "the connection was lost");
       }
-      if (status.type === "update") dialler?.rememberAdvertised(connection);
       if (status.type === "error") this.#onError(status.error);
       if (status.type === "reconnect") {
         isSilent = false;
@@ -441,9 +434,10 @@ export class BrokerLink {
     return describeBrokerError(error, { broker: this.broker, inbox: this.#owner.inbox });
   }
 
-  /** The addresses of the other brokers in the NATS cluster we're connected to. */
-  get otherBrokers(): readonly string[] {
-    return this.#connection?.info?.connect_urls ?? [];
+  /** True if the broker belongs to a NATS cluster, or undefined while there's no broker to ask. */
+  get isClustered(): boolean | undefined {
+    const info = this.#connection?.info;
+    return info === undefined ? undefined : info.cluster !== undefined;
   }
 
   /** This node's IP address as seen by the broker. */

@@ -96,7 +96,8 @@ type CommonOptions = {
    * stream, such as `orders.>`, or that stream will store all of the Raft traffic.
    *
    * You can only omit the prefix if the broker is on a loopback address and all nodes run on the
-   * same host with the same working directory. In that case it defaults to `raft`.
+   * same host with the same working directory. In that case it defaults to `raft`. If you set it,
+   * empty nodes need `bootstrapUntil` to bootstrap a cluster.
    */
   readonly subjectPrefix?: string | undefined;
   /**
@@ -118,12 +119,6 @@ export type NatsOwnConnection = {
    * Non-loopback brokers require either encryption or `insecure`.
    */
   readonly servers: string | readonly string[];
-  /**
-   * If true, the transport also reconnects to other servers that the NATS cluster advertises.
-   * Defaults to false, because each unreachable address would delay reconnecting by
-   * `timeouts.connectMs`. Non-loopback addresses are skipped unless you use TLS or `insecure`.
-   */
-  readonly discoversServers?: boolean;
   /** The path to a `.creds` file containing a user JWT and seed. */
   readonly credentialsFile?: string;
   /**
@@ -212,7 +207,6 @@ const tlsSchema = exactObject({
 const transportOptions = exactObject<CommonOptions & NatsOwnConnection>({
   // `readOwnConnection` validates the URLs.
   servers: () => undefined,
-  discoversServers: optional(schema.flag),
   credentialsFile: optional(schema.text),
   authenticator: optional(schema.callback),
   tls: optional(tlsSchema),
@@ -310,7 +304,7 @@ function checkIsOnLoopback(connectTo: Settings["connectTo"]): void {
  * be dangerous, since a user who sets `tls` would assume that the traffic is encrypted.
  */
 function checkNoOwnConnection(options: object): void {
-  for (const name of ["servers", "discoversServers", "credentialsFile", "authenticator", "tls"]) {
+  for (const name of ["servers", "credentialsFile", "authenticator", "tls"]) {
     if (Reflect.get(options, name) === undefined) continue;
     const message = `\`${name}\` can't be combined with \`connection\`; remove one of them.`;
     throw new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint });
@@ -367,7 +361,6 @@ function delaysOf<Name extends string>(
  */
 export function readOwnConnection({
   servers,
-  discoversServers = false,
   credentialsFile,
   authenticator,
   tls,
@@ -394,7 +387,6 @@ export function readOwnConnection({
   const isTls = tls !== undefined || urls.some((url) => url.protocol === "tls:");
   return {
     servers: urls.map((url) => `${url.hostname}:${url.port === "" ? defaultPort : url.port}`),
-    ...(discoversServers ? { ignoreClusterUpdates: false } : {}),
     ...login,
     ...(authenticator === undefined ? {} : { authenticator }),
     ...(credentialsFile === undefined ? {} : { credentialsFile }),

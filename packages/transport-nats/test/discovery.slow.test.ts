@@ -2,10 +2,12 @@
 
 import { readFileSync } from "node:fs";
 import { connect } from "@nats-io/transport-node";
+import { Authority } from "@quorate/testkit/certificates";
 import { eventually } from "@quorate/testkit/eventually";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
 import { beforeEach, expect, test, vi } from "vitest";
 import { nats } from "../src/index.ts";
+import { tlsConfig } from "./host-names.ts";
 import { type Actor, eventsOf, Stage } from "./stage.ts";
 
 beforeEach(skipWithoutNatsServer);
@@ -53,6 +55,37 @@ test("noise is reported, and a node on another machine makes a local broker remo
   await other.drain();
   await eventually(() => expect(n1.transport.isRemote).toBe(true));
   await eventually(() => expect(eventsOf(n1, "garbageReceived")).not.toEqual([]));
+});
+
+test("a local broker isn't known to be local until it has answered", async () => {
+  await using stage = await Stage.open();
+  const n1 = stage.prepare("n1");
+  expect(n1.transport.isRemote).toBeUndefined();
+  await n1.start();
+  await eventually(() => expect(n1.transport.isRemote).toBe(false));
+});
+
+test.each(["plain text", "TLS", "the application's connection"])(
+  "a local broker in a NATS cluster is remote over %s, even while the other brokers are down",
+  async (route) => {
+    const authority = new Authority();
+    const isTls = route === "TLS";
+    const cluster = 'cluster { name: c, listen: "127.0.0.1:-1" }';
+    await using stage = await Stage.open(`${cluster}\n${isTls ? tlsConfig(authority) : ""}`);
+    const n1 = await stage.start("n1", {
+      ...(isTls && { servers: `tls://localhost:${stage.broker.port}`, tls: { ca: authority.pem } }),
+      ...(route.endsWith("connection") && { connection: await stage.connect() }),
+    });
+    await eventually(() => expect(n1.transport.isConnected).toBe(true));
+    expect(n1.transport.isRemote).toBe(true);
+  },
+);
+
+test("with subjectPrefix, a local broker is remote, because it may be a leaf node", async () => {
+  await using stage = await Stage.open('leafnodes { listen: "127.0.0.1:-1" }');
+  const n1 = await stage.start("n1", { subjectPrefix: "raft.shop" });
+  await eventually(() => expect(n1.transport.isConnected).toBe(true));
+  expect(n1.transport.isRemote).toBe(true);
 });
 
 test("a broker beyond loopback requires subjectPrefix, because others may use it too", () => {

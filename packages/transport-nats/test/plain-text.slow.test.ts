@@ -1,11 +1,13 @@
 // A non-loopback broker needs TLS or `insecure`. The tests only ever dial "broker.test", which
 // doesn't count as a loopback address but is made to resolve to one.
 
+import { wsconnect } from "@nats-io/transport-node";
 import { plainCodec } from "@quorate/conformance";
 import { Authority } from "@quorate/testkit/certificates";
 import { eventually } from "@quorate/testkit/eventually";
+import { findFreePorts } from "@quorate/testkit/ports";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
-import { beforeEach, describe, expect, test } from "vitest";
+import { beforeEach, describe, expect, onTestFinished, test } from "vitest";
 import { nats } from "../src/index.ts";
 import { resolveToLoopback, tlsConfig } from "./host-names.ts";
 import { eventsOf, Stage } from "./stage.ts";
@@ -80,6 +82,28 @@ describe("with a broker", () => {
     const connection = await stage.connect({ ...options, tls: { ca: authority.pem } });
     const n1 = await stage.start("n1", { ...named, connection });
     await eventually(() => expect(n1.transport.isConnected).toBe(true));
+  });
+
+  /** Opens a WebSocket that's known by `url`, but really leads to a local port without TLS. */
+  async function connectThroughProxy(url: string, port: number) {
+    const wsFactory = async () => ({
+      socket: new WebSocket(`ws://127.0.0.1:${port}`),
+      encrypted: url.startsWith("wss:"),
+    });
+    const connection = await wsconnect({ servers: url, wsFactory });
+    onTestFinished(() => connection.close());
+    return connection;
+  }
+
+  test("a WebSocket's URL decides whether it's encrypted", async () => {
+    const [port = 0] = await findFreePorts(1);
+    await using _ = await Stage.open(`websocket { listen: "127.0.0.1:${port}", no_tls: true }`);
+    const connection = await connectThroughProxy("wss://broker.test", port);
+    expect(nats({ ...common, connection }).warnings).toEqual([]);
+
+    const plain = await connectThroughProxy("ws://broker.test", port);
+    Object.assign(plain.info ?? {}, { tls_required: true });
+    expect(() => nats({ ...common, connection: plain })).toThrow(expect.objectContaining(required));
   });
 
   test("the transport fails if the application's connection moves to a remote broker", async () => {

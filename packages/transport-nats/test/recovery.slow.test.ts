@@ -1,17 +1,15 @@
 // The transport finds a working broker again, whatever happened to the others or to the clock.
 
 import { once } from "node:events";
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { writeFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
-import { join } from "node:path";
 import { Authority } from "@quorate/testkit/certificates";
 import { eventually } from "@quorate/testkit/eventually";
 import { skipWithoutNatsServer } from "@quorate/testkit/provide-nats-server";
-import { temporaryDirectory } from "@quorate/testkit/temporary-directory";
 import { beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { readOptions } from "../src/options.ts";
 import { NatsServer } from "../src/test-server.ts";
-import { resolveToLoopback, tlsConfig, write } from "./host-names.ts";
+import { tlsConfig, write } from "./host-names.ts";
 import { type Actor, eventsOf, Stage } from "./stage.ts";
 
 beforeEach(skipWithoutNatsServer);
@@ -83,36 +81,6 @@ test("a certificate file that was broken and then renewed is used for the next c
   writeFileSync(ca, renewed.pem);
   await eventually(() => expect(eventsOf(n1, "brokerConnected")).toHaveLength(2));
 });
-
-test("a broker that joins later is discovered, and verified against the listed hostname", async () => {
-  const authority = new Authority();
-  const portsDirectory = temporaryDirectory();
-  // "localhost" wouldn't prove anything, because Node.js falls back to it when there's no name.
-  resolveToLoopback();
-  const common = tlsConfig(authority, "broker.test");
-  const cluster = `cluster { name: c, listen: "127.0.0.1:-1"`;
-  await using stage = await Stage.open(
-    `${common}\n${cluster} }\nports_file_dir: "${portsDirectory}"`,
-  );
-  const servers = `tls://broker.test:${stage.broker.port}`;
-  const settings = { tls: { ca: authority.pem }, subjectPrefix: "raft" };
-  const n1 = await stage.start("n1", { ...settings, servers, discoversServers: true });
-  const route = await eventually(() => routeIn(portsDirectory));
-  await using other = await NatsServer.start({
-    config: `${common}\n${cluster}, routes: ["${route}"] }`,
-  });
-  const n2 = await stage.start("n2", { ...settings, servers: `broker.test:${other.port}` });
-  await stage.untilDelivered(n2, n1);
-  await stage.broker.kill();
-  await untilConnectedTo(n1, other);
-  expect(n1.transport.isConnected).toBe(true);
-});
-
-/** Reads a broker's cluster address from the file that it writes to `ports_file_dir`. */
-function routeIn(directory: string): string {
-  const [file = ""] = readdirSync(directory);
-  return JSON.parse(readFileSync(join(directory, file), "utf8")).cluster[0];
-}
 
 test("a node leaves a broker that refuses its subscriptions for one that accepts them", async () => {
   await using stage = await Stage.open();

@@ -78,7 +78,16 @@ export class Bridge implements Transport {
   }
 
   get isRemote(): boolean | undefined {
-    return this.#other.isRemote === true ? true : (this.#sender.isRemote ?? this.#other.isRemote);
+    const answers = [this.#sender.isRemote, this.#other.isRemote];
+    if (answers.includes(true)) return true;
+    const isLocal = ({ isRemote, isInProcess }: Transport) => isRemote === false || isInProcess;
+    return answers.includes(false) && [this.#sender, this.#other].every(isLocal)
+      ? false
+      : undefined;
+  }
+
+  get isInProcess(): boolean {
+    return this.#sender.isInProcess === true && this.#other.isInProcess === true;
   }
 
   get warnings(): readonly string[] {

@@ -134,7 +134,8 @@ export class Cluster {
     const { maxMessageBytes } = transport;
     const start: Transport["start"] = (receiver) => transport.start(receiver);
     const setPeers: Transport["setPeers"] = (peers) => transport.setPeers(peers);
-    return { maxMessageBytes, start, setPeers, send, close: () => transport.close() };
+    const close = () => transport.close();
+    return { isInProcess: true, maxMessageBytes, start, setPeers, send, close };
   }
 
   /** Lets time pass until the promise is settled. */

@@ -14,6 +14,7 @@ function prepare(onStart: (receiver: TransportReceiver) => void = () => {}) {
   const events: NodeEvent[] = [];
   const started = Promise.withResolvers<TransportReceiver>();
   const transport = {
+    isInProcess: true,
     maxMessageBytes: 1 << 20,
     async start(receiver) {
       started.resolve(receiver);

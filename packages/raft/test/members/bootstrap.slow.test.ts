@@ -198,6 +198,24 @@ describe("bootstrapUntil", () => {
     },
   );
 
+  test.each([
+    [{}, false, false],
+    [{ peer: "a" }, false, false],
+    [{ http: "http://localhost" }, false, false],
+    [{ peer: "127.0.0.1:7100" }, true, false],
+    [{ peer: "127.0.0.1:7100" }, false, true],
+  ])(
+    "is unset, so if a transport doesn't say how far it reaches, %j (broker: %s) bootstraps: %s",
+    async (address, usesBroker, bootstraps) => {
+      const { isInProcess: _, ...inner } = memoryNetwork().transport("a");
+      const discovery = { usesBroker, resolve: async () => [], identify: () => Promise.reject() };
+      const transport = { ...inner, discovery };
+      const a = await site.start("a", { members: { a: address }, transport });
+      await site.run(500);
+      expect(a.raft.clusterId !== undefined).toBe(bootstraps);
+    },
+  );
+
   test("prevents bootstrapping if it has passed on any one initial voter", async () => {
     const a = await site.start("a", { bootstrapUntil: "2027-01-01T00:00Z" });
     const others = await startEach("bc");

@@ -107,6 +107,7 @@ export class Network {
     let identity: TransportReceiver["identity"] | undefined;
     const book = new AddressBook();
     return {
+      isInProcess: true,
       maxMessageBytes,
       start: async (receiver) => {
         identity = receiver.identity;

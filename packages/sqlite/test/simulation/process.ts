@@ -88,6 +88,7 @@ export class Process implements Clock {
     const { network, wires } = this.#world;
     const inner = network.wrap(wires.transport(id));
     return {
+      isInProcess: true,
       maxMessageBytes: inner.maxMessageBytes,
       start: (receiver) =>
         inner.start({

@@ -33,6 +33,7 @@ async function startNode(id: string, servers: readonly string[]) {
   const node = await RaftNode.start({
     id,
     members,
+    bootstrapUntil: new Date(Date.now() + 3_600_000).toISOString(),
     storage: files(temporaryDirectory()),
     transport: nats({ servers, codec: msgpackCodec() }),
     stateMachine: {

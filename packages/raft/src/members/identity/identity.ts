@@ -391,7 +391,7 @@ export class Identity {
   #permission(): EmptyNode["permission"] {
     const { wallClock, bootstrapUntilMs, deployment } = this.#dependencies;
     if (deployment.isAlone) return "granted";
-    if (bootstrapUntilMs === undefined && deployment.isBeyondLoopback) return "missing";
+    if (bootstrapUntilMs === undefined && !deployment.isOnOneHost) return "missing";
     return permissionAt(wallClock(), bootstrapUntilMs);
   }
 }

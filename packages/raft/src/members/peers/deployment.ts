@@ -4,12 +4,12 @@
 // A broker takes the place of `peers`. It can't tell us which nodes are missing, so all the rules
 // treat it like a DNS name that may return partial results.
 
-import { isRemoteAddress } from "@quorate/contracts/adapter-kit";
+import { isLoopback, isRemoteAddress } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { Loop } from "../../loop/loop.ts";
 import type { RaftNodeOptions } from "../../start/options.ts";
 import type { DiscoveredNodes } from "../bootstrap/initial-voters.ts";
-import { addressOf, decodeAddress, encodeOwnAddress } from "./addresses.ts";
+import { addressOf, encodeOwnAddress } from "./addresses.ts";
 import { PeerDiscovery } from "./peer-discovery.ts";
 import type { PeersOptions } from "./peer-options.ts";
 import type { PeerRegistry } from "./peer-registry.ts";
@@ -40,6 +40,8 @@ export class Deployment {
   readonly #loop: Loop;
   readonly #usesBroker: boolean;
   readonly #listsRemotePeer: boolean;
+  /** True if every node is listed with a `peer` address on loopback. */
+  readonly #listsOnlyLoopback: boolean;
   /** True if a member that has no peer address serves HTTP on a non-loopback address. */
   readonly #listsRemoteHttp: boolean;
   #ownAddress: string | undefined;
@@ -60,10 +62,10 @@ export class Deployment {
       if (own !== undefined) this.#ownAddress = encodeOwnAddress(own, advertise);
       onChange();
     };
-    const named = (configuration.records ?? []).map(
-      (record) => decodeAddress(record.address ?? "") ?? {},
-    );
-    this.#listsRemotePeer = [names, ...named.map(({ peer }) => peer)].flat().some(isRemoteAddress);
+    const named = placement.type === "members" ? [...placement.members.values()] : [];
+    const listed = placement.type === "members" ? named.map(({ peer }) => peer) : [names].flat();
+    this.#listsRemotePeer = [...listed, address].some(isRemoteAddress);
+    this.#listsOnlyLoopback = listed.every((peer) => peer !== undefined && isLoopback(peer));
     this.#listsRemoteHttp = named.some(({ peer, http }) => !peer && isRemoteAddress(http));
     this.#usesBroker = usesBroker;
     this.#loop = loop;
@@ -92,14 +94,17 @@ export class Deployment {
     return this.#ownAddress;
   }
 
-  /** False only if every node runs on this host, where a volume can't go missing by accident. */
-  get isBeyondLoopback(): boolean {
-    const { isRemote } = this.#loop.transport;
+  /**
+   * True only if there's evidence that every node runs on this host, where a volume can't go missing
+   * by accident. A transport that can't tell, or doesn't say, isn't evidence.
+   */
+  get isOnOneHost(): boolean {
+    const { isRemote, isInProcess, discovery } = this.#loop.transport;
     const isDns = !this.#usesBroker && this.peerDiscovery?.result.isDns === true;
-    if (isDns || this.#listsRemotePeer || isRemote === true) return true;
-    // `isRemote` is false for a broker on this host, which could still relay to other hosts. It's
-    // undefined for an in-memory network, which can't.
-    return isRemote === false && this.#listsRemoteHttp;
+    if (isDns || this.#listsRemotePeer || isRemote === true) return false;
+    if (isRemote === false) return !this.#listsRemoteHttp;
+    // A broker ignores the nodes' addresses, so they say nothing about where the nodes run.
+    return isInProcess === true || (this.#listsOnlyLoopback && discovery?.usesBroker !== true);
   }
 
   /** The nodes discovered through `peers` or a broker, or undefined if neither is in use. */
