@@ -96,8 +96,8 @@ type CommonOptions = {
    * stream, such as `orders.>`, or that stream will store all of the Raft traffic.
    *
    * You can only omit the prefix if the broker is on a loopback address and all nodes run on the
-   * same host with the same working directory. In that case it defaults to `raft`. If you set it,
-   * empty nodes need `bootstrapUntil` to bootstrap a cluster.
+   * same host with the same working directory. In that case it defaults to `raft`. With any other
+   * prefix, named `members` need `bootstrapUntil` to bootstrap a cluster.
    */
   readonly subjectPrefix?: string | undefined;
   /**
@@ -190,13 +190,16 @@ const pem = optional(
   ),
 );
 
+/** The default subject prefix, which is for a cluster on one host. */
+export const LOCAL_PREFIX = "raft";
+
 const tlsSchema = exactObject({
   ca: pem,
   cert: pem,
   key: pem,
-  caFile: optional(schema.text),
-  certFile: optional(schema.text),
-  keyFile: optional(schema.text),
+  caFile: optional(schema.filePath),
+  certFile: optional(schema.filePath),
+  keyFile: optional(schema.filePath),
   handshakeFirst: optional(schema.flag),
   servername: optional(schema.text),
 });
@@ -207,7 +210,7 @@ const tlsSchema = exactObject({
 const transportOptions = exactObject<CommonOptions & NatsOwnConnection>({
   // `readOwnConnection` validates the URLs.
   servers: () => undefined,
-  credentialsFile: optional(schema.text),
+  credentialsFile: optional(schema.filePath),
   authenticator: optional(schema.callback),
   tls: optional(tlsSchema),
   insecure: optional(schema.flag),
@@ -260,7 +263,7 @@ export function readOptions(options: NatsTransportOptions): Settings {
     connectTo,
     insecure,
     codec: options.codec,
-    subjectPrefix: subjectPrefix ?? "raft",
+    subjectPrefix: subjectPrefix ?? LOCAL_PREFIX,
     directory: subjectPrefix === undefined ? process.cwd() : undefined,
     limits,
     timeouts: readTimeouts(options.timeouts),

@@ -81,11 +81,23 @@ test.each(["plain text", "TLS", "the application's connection"])(
   },
 );
 
-test("with subjectPrefix, a local broker is remote, because it may be a leaf node", async () => {
-  await using stage = await Stage.open('leafnodes { listen: "127.0.0.1:-1" }');
-  const n1 = await stage.start("n1", { subjectPrefix: "raft.shop" });
-  await eventually(() => expect(n1.transport.isConnected).toBe(true));
-  expect(n1.transport.isRemote).toBe(true);
+test.each([
+  [{ subjectPrefix: "raft.shop" }, true],
+  [{ subjectPrefix: "raft" }, false],
+  [{ subjectPrefix: "raft.shop", isDiscoverable: true }, false],
+])(
+  "a local broker may be a leaf node, so with %j, `isRemote` is %s",
+  async (settings, isRemote) => {
+    await using stage = await Stage.open('leafnodes { listen: "127.0.0.1:-1" }');
+    const n1 = await stage.start("n1", settings);
+    await eventually(() => expect(n1.transport.isConnected).toBe(true));
+    expect(n1.transport.isRemote).toBe(isRemote);
+  },
+);
+
+test("a path with an unexpanded variable is refused", () => {
+  const credentialsFile = "/run/${APP}/nats.creds";
+  expect(() => nats({ servers: "nats://127.0.0.1", credentialsFile })).toThrow("credentialsFile");
 });
 
 test("a broker beyond loopback requires subjectPrefix, because others may use it too", () => {
