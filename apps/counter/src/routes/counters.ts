@@ -13,6 +13,8 @@ import {
   responseSchema,
   validateQuery,
 } from "@quorate/server/http";
+// oxlint-disable-next-line no-restricted-imports -- only needed so that `{}` can retry `{"by": 1}`
+import { scopeOf } from "@quorate/server/http/internal";
 import type { Page } from "@quorate/state";
 import * as v from "valibot";
 import { addFields, counters } from "../state/counters.ts";
@@ -76,6 +78,7 @@ counterRoutes.post(
     const name = nameParam(c, "name");
     // Fill in the default here so that `{}` and `{"by": 1}` count as the same request when an
     // idempotency key is reused.
+    scopeOf(c).isBodyInCall = true;
     const body = { by: 1, ...(await readFields(c)) };
     const value = await call.counters.add(inputOf(body, { name }), c);
     return respond(c, { name, value });

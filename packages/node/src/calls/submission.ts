@@ -2,7 +2,13 @@
 // creates them, and the code in leader/ queues them, executes them and reports their results.
 
 import type { EntryId, QuorateError } from "@quorate/contracts";
-import { bundleSize, type RequestId, type Request, traceBytesOf } from "@quorate/state/protocol";
+import {
+  bundleSize,
+  type CallOrigin,
+  type RequestId,
+  type Request,
+  traceBytesOf,
+} from "@quorate/state/protocol";
 
 /** A committed completion that hasn't been decoded yet. Provisional completions have index 0. */
 export type EncodedResult = EntryId & {
@@ -45,6 +51,10 @@ export type Destination<Item extends Submission = Submission> = {
 /** Returns the call's session and sequence number, which are the same for all of its attempts. */
 export function requestIdOf({ request }: Submission): RequestId | undefined {
   return request.type === "call" ? request.requestId : undefined;
+}
+
+export function withOrigin(request: Request, origin: CallOrigin | undefined): Request {
+  return origin !== undefined && request.type === "call" ? { ...request, origin } : request;
 }
 
 /** Returns the number of writes that a request represents, for use in metrics. */

@@ -4,12 +4,14 @@ import { QuorateError, systemClock } from "@quorate/contracts";
 import type { State, StateLimits } from "@quorate/state";
 import { resolveLimits } from "@quorate/state/internal";
 import {
+  type CallOrigin,
   type CallResult,
   decodeCompletion,
   decodeRequest,
   resultOf,
 } from "@quorate/state/protocol";
 import { encodeEntry } from "../../src/calls/format/entries.ts";
+import { withOrigin } from "../../src/calls/submission.ts";
 import { ReplicatedState } from "../../src/state/replicated-state.ts";
 
 /** The term of all entries. The first entry is the leader's barrier. */
@@ -49,10 +51,10 @@ export class InstantState {
   }
 
   /** Like `StateNode.runRequest`, but resolves with the result alone. */
-  runRequest(data: Uint8Array): Promise<CallResult> {
+  runRequest(data: Uint8Array, origin?: CallOrigin): Promise<CallResult> {
     return new Promise((resolve, reject) => {
       this.machine.layer.submit({
-        request: decodeRequest(data),
+        request: withOrigin(decodeRequest(data), origin),
         isCancelled: false,
         onResult: (end) => resolve(resultOf(decodeCompletion(end.completion), end, end.replayed)),
         onFailure: reject,

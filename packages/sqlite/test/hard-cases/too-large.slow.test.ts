@@ -72,6 +72,18 @@ describe("on disks that cannot finish it", () => {
     await expectEqualFiles(cluster);
   });
 
+  it("a write with an idempotency key succeeds once there's space", async () => {
+    const { cluster, follower, free } = await start(800, "all");
+    const write = () => cluster.settle(follower.execute(backfill, [], { idempotencyKey: "k" }));
+    await expect(write()).rejects.toMatchObject(full);
+    free.clear();
+    await cluster.clock.run(1100);
+
+    await write();
+
+    await expectEverywhere(cluster, totals, [{ n: 100, flags: 100 }]);
+  });
+
   it("growth ends at the reserve, where deleting rows makes room for new rows", async () => {
     const { cluster, leader } = await start(150, "all");
 

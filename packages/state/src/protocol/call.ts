@@ -52,6 +52,11 @@ export function callsIn(body: Call | CallBatch): readonly Call[] {
   return "path" in body ? [body] : body.calls;
 }
 
+/** Returns true if an encoded body contains a batch. Only the first byte is inspected. */
+export function isBatchBody(body: Uint8Array): boolean {
+  return body[0] !== SINGLE_CALL;
+}
+
 /**
  * Copies a call so that it isn't affected if the input is modified later. Throws
  * `QUORATE_INPUT_INVALID/notPlainData`.

@@ -72,6 +72,11 @@ export function decodeCompletion(bytes: Uint8Array): Completion {
   return readCompletion(new Decoder(bytes));
 }
 
+/** Returns true if an encoded completion is a rejection. Only the first byte is inspected. */
+export function isRejectedCompletion(bytes: Uint8Array): boolean {
+  return bytes[0] !== kinds.ok;
+}
+
 /**
  * Decodes the result of a batch or bundle into the completions of its individual calls.
  *

@@ -13,8 +13,10 @@ export {
   errorOf,
   rejectedWith,
 } from "./completion.ts";
+export { refusalIn } from "./refusals.ts";
 export {
   type CallIdentity,
+  type CallOrigin,
   type CallRequest,
   callsOf,
   decodeCall,

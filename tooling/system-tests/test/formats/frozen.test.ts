@@ -14,6 +14,7 @@ const hashes: Readonly<Record<string, string>> = {
   "format-1": "3251cf63209edc153573347f4f558c98a68fbcb86c34032af3b27ee3f0f0c43c",
   "format-2": "22bbcf99f22efb7addecf0df5c83ca58913ce7f61c5913aaee7e0a2a077f2aa4",
   "format-3": "8bebc1a046206de4479946b6018494a3ccde5cb40205fa5fb21fbd0a84602ef8",
+  "format-4": "5d8189e895845a7a0a0d5e392a149a78f74562bd4cff67034a137f11ca01a7af",
 };
 
 function hashOf(format: string): string {

@@ -3,6 +3,7 @@
 
 import { text } from "node:stream/consumers";
 import type { CommittedCommand } from "@quorate/raft";
+import { callersOf, Hono } from "@quorate/server/http";
 import { defineState, locks, rejection, table } from "quorate";
 
 export type Order = { readonly item: string; readonly count: number; readonly currency?: string };
@@ -51,6 +52,20 @@ export const shop = defineState({
 });
 
 export const shopState = { shop, locks: locks.state };
+
+const { call } = callersOf({ shop });
+
+/** Orders each item in a JSON body or form with its own call. */
+export const shopRoutes = new Hono().post("/orders/:id", async (c) => {
+  const isJson = c.req.header("content-type") === "application/json";
+  const reading = isJson ? c.req.json() : c.req.parseBody({ all: true });
+  const { items } = (await reading) as { readonly items: readonly string[] };
+  const ordered = [];
+  for (const item of items) {
+    ordered.push(await call.shop.order({ id: `${c.req.param("id")}/${item}`, item, count: 1 }, c));
+  }
+  return c.json(ordered);
+});
 
 /** Tables that an earlier release of the shop declared. Their records are still in the samples. */
 export const retired = defineState({

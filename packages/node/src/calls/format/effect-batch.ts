@@ -5,6 +5,7 @@ import { Decoder, Encoder } from "@quorate/state/internal";
 import { CacheChanges } from "./cache-changes.ts";
 import { type BatchName, encodeEntry, readName } from "./entries.ts";
 import { split } from "./fragments.ts";
+import { notesOf, readNotes, writeNotes } from "./key-notes.ts";
 
 /** The engine number that identifies the database in requests, batches and snapshots. */
 export const DATABASE = 1;
@@ -33,6 +34,7 @@ export function encodeEffectBatch(batch: EffectBatch, fragmentBytes: number): Ui
   results.write(writer);
   writer.value(sections.length);
   for (const section of sections) writer.block(section);
+  writeNotes(writer, notesOf(results.keys));
   const entries = split(batch.name, writer.view(), fragmentBytes).map(encodeEntry);
   writer.clear();
   return entries;
@@ -40,7 +42,7 @@ export function encodeEffectBatch(batch: EffectBatch, fragmentBytes: number): Ui
 
 export function decodeEffectBatch(name: BatchName, bytes: Uint8Array): EffectBatch {
   const reader = new Decoder(bytes);
-  return {
+  const batch = {
     name,
     predecessor: readName(reader),
     elapsedMs: reader.wholeNumber(0),
@@ -49,4 +51,9 @@ export function decodeEffectBatch(name: BatchName, bytes: Uint8Array): EffectBat
     results: CacheChanges.read(reader),
     sections: reader.list(() => reader.block()),
   };
+  for (const [key, note] of readNotes(reader)) {
+    const result = batch.results.keys.get(key);
+    if (result !== undefined) result.note = note;
+  }
+  return batch;
 }

@@ -1,7 +1,7 @@
 // Saves and loads snapshots of a `CommittedState`. The encoding is deterministic, so equal states
 // produce identical bytes. A snapshot has the following sections, in order:
 //
-//   position    the last effect batch, the revision and the cluster time
+//   position    the last effect batch, the revision and the cluster time, and then any key notes
 //   fragments   the fragments of an incomplete batch, if there is one
 //   results     sessions and cached results
 //   engines     one section per engine
@@ -27,6 +27,7 @@ import {
   versionUnknown,
 } from "./entries.ts";
 import { framed, FrameReader, snapshotCorrupt } from "./frames.ts";
+import { type KeyNote, notesOf, readNotes, writeNotes } from "./key-notes.ts";
 
 const FORMAT = "quorate-calls-1";
 /**
@@ -35,6 +36,7 @@ const FORMAT = "quorate-calls-1";
  */
 export const DATABASE_PREFIX = "QSQL";
 const CHUNK_BYTES = 16 * 1024;
+const NOTES_PER_CHUNK = 256;
 /** An engine's section ID is `firstEngine` plus its engine number. */
 const sections = { position: 0, fragments: 1, results: 2, firstEngine: 16 } as const;
 /** Record types in the `results` section. */
@@ -58,6 +60,7 @@ export function takeSnapshot(state: CommittedState): IterableIterator<Uint8Array
   function* allChunks(): Generator<Uint8Array, undefined> {
     try {
       yield* framed(sections.position, [position]);
+      yield* framed(sections.position, encodeNotes(position, keys));
       for (const fragment of fragments) yield* framed(sections.fragments, [encodeEntry(fragment)]);
       yield* framed(sections.results, encodeResults(sessions, keys));
       for (const [number, chunks] of engines.entries()) {
@@ -110,11 +113,18 @@ async function loadSections(
   }
   state.results = new ResultCache();
   state.assembler.discard();
-  for await (const chunk of frames.chunks(sections.position)) loadPosition(state, chunk);
+  const notes = new Map<string, KeyNote>();
+  for await (const chunk of frames.chunks(sections.position)) {
+    const reader = new Decoder(chunk);
+    loadPosition(state, reader);
+    for (const [key, note] of readNotes(reader)) notes.set(key, note);
+  }
   for await (const chunk of frames.chunks(sections.fragments)) {
     state.assembler.add(decodeFragment(chunk));
   }
-  for await (const chunk of frames.chunks(sections.results)) loadResults(state.results, chunk);
+  for await (const chunk of frames.chunks(sections.results)) {
+    loadResults(state.results, chunk, notes);
+  }
   for (const [number, engine] of state.engines.entries()) {
     await engine.restore(frames.chunks(sections.firstEngine + number));
   }
@@ -130,8 +140,20 @@ function encodePosition(state: CommittedState): Uint8Array {
   return writer.take();
 }
 
-function loadPosition(state: CommittedState<CopyingEngine>, chunk: Uint8Array): void {
-  const reader = new Decoder(chunk);
+/** Every chunk repeats the position, because that's all that a release without notes reads. */
+function* encodeNotes(position: Uint8Array, keys: readonly CachedKey[]): Generator<Uint8Array> {
+  const writer = new Encoder();
+  for (let start = 0; start < keys.length; start += NOTES_PER_CHUNK) {
+    const slice = keys.slice(start, start + NOTES_PER_CHUNK);
+    const notes = notesOf(slice.map(({ key, result }) => [key, result]));
+    if (notes.length === 0) continue;
+    writer.raw(position);
+    writeNotes(writer, notes);
+    yield writer.take();
+  }
+}
+
+function loadPosition(state: CommittedState<CopyingEngine>, reader: Decoder): void {
   const format = reader.string();
   if (format !== FORMAT) throw versionUnknown(`a snapshot in format "${format}"`);
   state.lastBatch = readName(reader);
@@ -177,7 +199,11 @@ function* encodeResults(
   if (writer.length > 0) yield writer.take();
 }
 
-function loadResults(results: ResultCache, chunk: Uint8Array): void {
+function loadResults(
+  results: ResultCache,
+  chunk: Uint8Array,
+  notes: ReadonlyMap<string, KeyNote>,
+): void {
   const reader: Decoder = new Decoder(chunk);
   while (!reader.isAtEnd) {
     const kind = reader.byte();
@@ -191,13 +217,12 @@ function loadResults(results: ResultCache, chunk: Uint8Array): void {
       if (session === undefined) reader.fail("found a result for an unknown session");
       results.save(session, reader.wholeNumber(1), readPlacedResult(reader));
     } else if (kind === records.keyedResult) {
-      results.keys.add({
-        key: reader.string(),
-        windowMs: reader.wholeNumber(1),
-        keptUntilMs: reader.wholeNumber(0),
-        result: readPlacedResult(reader),
-        isReplaced: false,
-      });
+      const key = reader.string();
+      const windowMs = reader.wholeNumber(1);
+      const keptUntilMs = reader.wholeNumber(0);
+      const result = readPlacedResult(reader);
+      if (notes.has(key)) result.note = notes.get(key);
+      results.keys.add({ key, result, windowMs, keptUntilMs, isReplaced: false });
     } else {
       reader.fail(`unknown record kind ${kind}`);
     }

@@ -9,6 +9,7 @@ import type { StateLimits } from "@quorate/state";
 import { tooLateForKey } from "@quorate/state/internal";
 import {
   type Completion,
+  type CallOrigin,
   type CallRequest,
   type RequestId,
   rejectedWith,
@@ -19,6 +20,7 @@ import type { ResultCache, Session } from "../committed/result-cache.ts";
 import { CacheChanges, type CachedResult, sizeOf } from "../format/cache-changes.ts";
 import { sortedHashBytesOf } from "../format/sorted-hash.ts";
 import { keyWindowFor, limitedBytesOf } from "./key-window.ts";
+import { verdictAfterRefusal } from "./refused-keys.ts";
 import { isReordered } from "./reordered-retries.ts";
 
 /** The result of looking up a call by sequence number and idempotency key. */
@@ -82,20 +84,11 @@ export class Deduplicator {
 
   /** Looks up a call by sequence number first, then by idempotency key. */
   lookUp(request: CallRequest, requestHash: number, elapsedMs: number): Lookup {
-    const { requestId, key, beganMs = 0 } = request;
+    const { requestId, key } = request;
     const byId = requestId === undefined ? unknownCall : this.#lookUpId(requestId, requestHash);
     if (byId.type !== "new") return byId;
-    const keyed = key === undefined ? undefined : this.#findKey(key);
-    const isRetryInOtherOrder =
-      keyed !== undefined && keyed.requestHash !== requestHash && isReordered(keyed, request);
-    const byKey = compare(keyed, isRetryInOtherOrder ? keyed.requestHash : requestHash, true);
+    const byKey = this.#lookUpKey(request, requestHash, elapsedMs);
     if (byKey.type !== "new") return byKey;
-    // The idempotency key may have expired while this call was in flight or queued, in which case
-    // we can't tell whether the call is a duplicate.
-    const { completeSinceMs } = this.#committed.keys;
-    if (key !== undefined && beganMs < completeSinceMs) {
-      return { type: "rejected", completion: tooLateForKey({ elapsedMs, completeSinceMs }) };
-    }
     // Reject new calls when the cache is full. Evicting a result instead could let its call run
     // twice.
     const { maxResultBytes } = this.#limits;
@@ -228,6 +221,38 @@ export class Deduplicator {
     return laterBytes > 0 && this.#sizeBytes - laterBytes < 2 * this.#limits.maxResultBytes;
   }
 
+  #lookUpKey(request: CallRequest, requestHash: number, elapsedMs: number): Lookup {
+    const { key, origin, beganMs = 0 } = request;
+    if (key === undefined) return unknownCall;
+    let keyed = this.#findKey(key);
+    let { completeSinceMs } = this.#committed.keys;
+    if (keyed?.note?.isRefusal === true) {
+      const savedAtMs = keyed.index === 0 ? undefined : this.#committed.keys.savedAtMs(key);
+      const refusedAtMs = savedAtMs ?? elapsedMs;
+      const verdict = verdictAfterRefusal(request, { refusedAtMs, elapsedMs });
+      if (verdict !== "replay") keyed = undefined;
+      if (verdict === "ask") completeSinceMs = Math.max(completeSinceMs, refusedAtMs + 1);
+    }
+    const first = origin?.firstKey === undefined ? keyed : this.#findKey(origin.firstKey);
+    if (isOtherRequest(first?.note, origin)) return keyTaken(requestHash);
+    const byKey = compareByKey(keyed, request, requestHash);
+    if (byKey.type !== "new") return byKey;
+    // A retry may have replayed its first call just before all of the request's results expired.
+    const hasFirstResult = first?.completion !== undefined && first.note?.isRefusal !== true;
+    if (origin?.firstKey !== undefined && !hasFirstResult) {
+      const message =
+        "the call was not run because its request's idempotency key has expired since the " +
+        "previous call; an earlier attempt at the request may have taken effect";
+      return rejected("QUORATE_RESULT_DISCARDED", message);
+    }
+    // The idempotency key may have expired while this call was in flight or queued, in which case
+    // we can't tell whether the call is a duplicate.
+    if (beganMs < completeSinceMs) {
+      return { type: "rejected", completion: tooLateForKey({ elapsedMs, completeSinceMs }) };
+    }
+    return byKey;
+  }
+
   #lookUpId(requestId: RequestId, requestHash: number): Lookup {
     const { sequence } = requestId;
     const session = this.#findSession(requestId);
@@ -289,21 +314,42 @@ function keyBytesOf({ keys }: CacheChanges): number {
 function compare(result: CachedResult | undefined, requestHash: number, isByKey: boolean): Lookup {
   if (result === undefined) return unknownCall;
   if (result.requestHash !== requestHash) {
-    const code = "QUORATE_KEY_REUSED";
-    if (!isByKey) {
-      return rejected(
-        code,
-        "this sequence number was already used for a different request in the same session",
-      );
-    }
-    const completion = rejectedWith(
-      code,
-      "this idempotency key was already used for a different request",
+    if (isByKey) return keyTaken(requestHash);
+    return rejected(
+      "QUORATE_KEY_REUSED",
+      "this sequence number was already used for a different request in the same session",
     );
-    return { type: "keyTaken", completion, requestHash };
   }
   if (result.completion === undefined) return { type: "new", started: result };
   return { type: "duplicate", result, completion: result.completion, isByKey };
+}
+
+function compareByKey(
+  keyed: CachedResult | undefined,
+  request: CallRequest,
+  requestHash: number,
+): Lookup {
+  const isRetryInOtherOrder =
+    keyed !== undefined && keyed.requestHash !== requestHash && isReordered(keyed, request);
+  return compare(keyed, isRetryInOtherOrder ? keyed.requestHash : requestHash, true);
+}
+
+/**
+ * Only compares the hashes that both sides have, so a call can be retried with or without HTTP, and
+ * a key that was stored without hashes is still replayed.
+ */
+function isOtherRequest(stored: CallOrigin | undefined, given: CallOrigin | undefined): boolean {
+  if (stored === undefined || given === undefined) return false;
+  return differ(stored.targetHash, given.targetHash) || differ(stored.bodyHash, given.bodyHash);
+}
+
+function differ(one: number | undefined, other: number | undefined): boolean {
+  return one !== undefined && other !== undefined && one !== other;
+}
+
+function keyTaken(requestHash: number): Lookup {
+  const message = "this idempotency key was already used for a different request";
+  return { type: "keyTaken", completion: rejectedWith("QUORATE_KEY_REUSED", message), requestHash };
 }
 
 /** Compares in constant time to prevent timing attacks on the session secret. */

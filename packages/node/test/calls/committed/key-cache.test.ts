@@ -80,3 +80,17 @@ test("one batch deletes a limited number of keys, and replaced keys do not count
   cache.expire(16);
   expect(cache.size).toBe(0);
 });
+
+test.each(["first", "second"])("a request's keys are all deleted when its %s expires", (oldest) => {
+  const later = { ...result, note: { firstKey: "first" } };
+  const keyOf = (key: string) => (key === oldest ? kept(key, 10) : kept(key, 1000, 1000));
+  // A snapshot lists keys by their window, so the first one may come last.
+  const cache = cacheOf(
+    { ...keyOf("second"), result: later },
+    { ...keyOf("third"), result: later },
+    keyOf("first"),
+    keyOf("other"),
+  );
+  cache.expire(16);
+  expect([keysOf(cache), cache.size, cache.sizeBytes]).toEqual([["other"], 1, 415]);
+});

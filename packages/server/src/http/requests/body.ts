@@ -154,6 +154,23 @@ export async function readBytes(c: Context, maxBytes: number): Promise<Uint8Arra
   }
 }
 
+/**
+ * Returns the body without taking it from the route. Returns undefined if the route has consumed
+ * `c.req.raw` itself, or if the body is unread and too large to buffer.
+ */
+export async function peekBytes(c: Context): Promise<Uint8Array | undefined> {
+  const { bodyCache, raw } = c.req;
+  if (bodyCache.arrayBuffer !== undefined) return c.req.bytes();
+  if (bodyCache.text !== undefined) return Buffer.from(await c.req.text());
+  if (!mayHaveBody(c)) return new Uint8Array(0);
+  if (raw.bodyUsed || Number(c.req.header("content-length")) > MAX_BODY_BYTES) return undefined;
+  const copy = raw.clone().body;
+  const bytes = await readChunks(copy?.values({ preventCancel: true }) ?? [], MAX_BODY_BYTES);
+  // Don't wait for this, because it only settles once the route has finished with its own copy.
+  copy?.cancel().catch(() => {});
+  return bytes;
+}
+
 /** Throws `QUORATE_REQUEST_INVALID/contentType` if the body is compressed. */
 export function rejectContentCoding(c: Context): void {
   const codings = c.req.header("content-encoding");
@@ -203,15 +220,23 @@ function takeArrivedBody(c: Context, length: number): Uint8Array | undefined {
 
 /** Returns undefined as soon as the body exceeds `maxBytes`, without reading the rest. */
 async function readStream({ body }: Request, maxBytes: number): Promise<Uint8Array | undefined> {
+  const bytes = await readChunks(body ?? [], maxBytes);
+  // Lock the stream again, as `Request.text` leaves it. Otherwise it would look like an empty body.
+  body?.getReader();
+  return bytes;
+}
+
+async function readChunks(
+  source: AsyncIterable<Uint8Array> | Iterable<Uint8Array>,
+  maxBytes: number,
+): Promise<Uint8Array | undefined> {
   const chunks: Uint8Array[] = [];
   let sizeBytes = 0;
-  for await (const chunk of body ?? []) {
+  for await (const chunk of source) {
     chunks.push(chunk);
     sizeBytes += chunk.length;
     if (sizeBytes > maxBytes) break;
   }
-  // Lock the stream again, as `Request.text` leaves it. Otherwise it would look like an empty body.
-  body?.getReader();
   return sizeBytes > maxBytes ? undefined : Buffer.concat(chunks);
 }
 
