@@ -117,10 +117,20 @@ test("`allow` doesn't let in outside callers by itself, because they'd all be ad
     expect.objectContaining(needsAccess),
   );
 
-  const { url, handle } = await start({ http: 0, authorize });
+  const { url } = await start({ http: 0, authorize });
   const proxied = await get(`${url}/v1/cluster/snapshot`, { "x-forwarded-for": "10.0.0.9" });
-  const mounted = await handle(new Request("http://localhost/own"));
-  expect([JSON.parse(proxied.body), await mounted.json()]).toMatchObject([localOnly, localOnly]);
+  expect(JSON.parse(proxied.body)).toMatchObject(localOnly);
+});
+
+test.each([
+  ["http://localhost/own", {}, 200],
+  ["http://localhost/own", { "x-forwarded-for": "10.0.0.9" }, 403],
+  ["http://shop.example/own", {}, 403],
+  ["http://203.0.113.7/own", {}, 403],
+  ["http://localhost/v1/cluster/snapshot", {}, 403],
+])("with only `allow`, `handle` answers %s and %j with %i", async (url, headers, status) => {
+  const { handle } = await start({ authorize: { allow: () => true } });
+  expect(await handle(new Request(url, { headers }))).toHaveProperty("status", status);
 });
 
 const identify = () => ({ id: "ann" });

@@ -42,7 +42,8 @@ export function rejectOtherSites(c: Context, service: Service, rules: SiteRules)
   const { hostRules, onOriginRejected } = rules;
   // Exempt health checks, because load balancers send them with arbitrary host names.
   if (isHealthCheck(c.req.path)) return;
-  if (hostRules.rejectsOtherHosts) checkHost(c, service, hostRules);
+  const { isLocalOnly } = scopeOf(c).caller.control;
+  if (hostRules.rejectsOtherHosts || isLocalOnly) checkHost(c, service, hostRules);
   if (safeMethods.includes(c.req.method) || !isFromPage(c.req.raw)) return;
   if (isFromOwnPage(service, c.req.raw, hostRules)) return;
 
