@@ -1,27 +1,34 @@
-// A bridge only says that it's confined to this host if both of its transports do.
+// A bridge only says that it's confined to this host if both of its transports are.
 
 import { expect, test } from "vitest";
 import { bridgeTransports } from "../src/bridge/bridge-transports.ts";
 import type { Transport } from "../src/index.ts";
 
-type Reach = Pick<Transport, "isRemote" | "isInProcess">;
+const methods = {
+  maxMessageBytes: 65_536,
+  async start() {},
+  setPeers() {},
+  send() {},
+  async close() {},
+};
+const discovery = { usesBroker: true, resolve: async () => [], identify: () => Promise.reject() };
+const reaches = {
+  local: { isRemote: false },
+  remote: { isRemote: true },
+  "in memory": {},
+  "waiting for its broker": { discovery },
+} satisfies Record<string, Partial<Transport>>;
 
-function transportWith(reach: Reach): Transport {
-  const methods = { async start() {}, setPeers() {}, send() {}, async close() {} };
-  return { maxMessageBytes: 65_536, ...methods, ...reach };
-}
-
-test.each<[Reach, Reach, Reach]>([
-  [{ isRemote: false }, { isRemote: false }, { isRemote: false, isInProcess: false }],
-  [{ isRemote: false }, { isRemote: true }, { isRemote: true, isInProcess: false }],
-  [{ isRemote: false }, {}, { isRemote: undefined, isInProcess: false }],
-  [{ isInProcess: true }, {}, { isRemote: undefined, isInProcess: false }],
-  [{ isInProcess: true }, { isRemote: false }, { isRemote: false, isInProcess: false }],
-  [{ isInProcess: true }, { isInProcess: true }, { isRemote: undefined, isInProcess: true }],
-])("a bridge between %j and %j reports %j", (first, second, expected) => {
+test.each([
+  ["local", "local", false],
+  ["local", "remote", true],
+  ["local", "in memory", false],
+  ["local", "waiting for its broker", true],
+  ["in memory", "in memory", undefined],
+] as const)("if one transport is %s and the other %s, `isRemote` is %s", (one, other, expected) => {
   for (const sendOn of ["old", "new"] as const) {
-    const parts = { old: transportWith(first), new: transportWith(second), sendOn };
-    const { isRemote, isInProcess } = bridgeTransports(parts);
-    expect({ isRemote, isInProcess }).toEqual(expected);
+    const old = { ...methods, ...reaches[one] };
+    const bridge = bridgeTransports({ old, new: { ...methods, ...reaches[other] }, sendOn });
+    expect(bridge.isRemote).toBe(expected);
   }
 });

@@ -206,10 +206,6 @@ class FaultyTransport implements Transport {
     return this.#inner.isRemote;
   }
 
-  get isInProcess(): boolean | undefined {
-    return this.#inner.isInProcess;
-  }
-
   get warnings(): Transport["warnings"] {
     return this.#inner.warnings;
   }

@@ -152,7 +152,6 @@ function memoryTransport(
 
   const transport: Transport = {
     name: "memory",
-    isInProcess: true,
     maxMessageBytes: Number.MAX_SAFE_INTEGER,
     async start(receiver) {
       const { nodeId } = receiver.identity;

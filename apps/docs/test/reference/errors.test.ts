@@ -33,7 +33,7 @@ test("every code that a source names has a page", () => {
   const code =
     /(?<!(?:env|variables)\["|name: "|checkPath\(")(?<=")QUORATE_[A-Z]+(?:_[A-Z]+)*(?=")/g;
   const named = sourcesWith(/"QUORATE_/)
-    .filter(({ path }) => path !== "packages/better-sqlite3/src/variables.ts")
+    .filter(({ path }) => !path.endsWith("variables.ts"))
     .flatMap(({ text }) => text.match(code) ?? []);
   expect(new Set(entries.map((entry) => entry.code))).toEqual(new Set(named));
 });

@@ -78,16 +78,9 @@ export class Bridge implements Transport {
   }
 
   get isRemote(): boolean | undefined {
-    const answers = [this.#sender.isRemote, this.#other.isRemote];
-    if (answers.includes(true)) return true;
-    const isLocal = ({ isRemote, isInProcess }: Transport) => isRemote === false || isInProcess;
-    return answers.includes(false) && [this.#sender, this.#other].every(isLocal)
-      ? false
-      : undefined;
-  }
-
-  get isInProcess(): boolean {
-    return this.#sender.isInProcess === true && this.#other.isInProcess === true;
+    const transports = [this.#sender, this.#other];
+    if (transports.some((each) => each.isRemote ?? usesBroker(each))) return true;
+    return this.#sender.isRemote ?? this.#other.isRemote;
   }
 
   get warnings(): readonly string[] {

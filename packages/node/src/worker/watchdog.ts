@@ -151,7 +151,6 @@ export function rejectingTransfers(transport: Transport, isHanging: () => boolea
     get isRemote() {
       return transport.isRemote;
     },
-    isInProcess: transport.isInProcess,
     isBridge: transport.isBridge,
     codec: transport.codec,
     discovery: transport.discovery,

@@ -17,7 +17,6 @@ async function duplicated(send: (follower: Node) => Promise<unknown>, disk: "kep
   const requests: Message[] = [];
   const follower = await cluster.start(id, counters, {
     transport: {
-      isInProcess: true,
       maxMessageBytes: transport.maxMessageBytes,
       start: (receiver) => transport.start(receiver),
       setPeers: (peers) => transport.setPeers(peers),

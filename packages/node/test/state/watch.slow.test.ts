@@ -20,7 +20,6 @@ afterEach(async () => {
 function transportOf(id: string): Transport {
   const transport = cluster.network.transport(id);
   return {
-    isInProcess: true,
     maxMessageBytes: transport.maxMessageBytes,
     start: (receiver) => transport.start(receiver),
     setPeers: (peers) => transport.setPeers(peers),

@@ -134,8 +134,7 @@ export class Cluster {
     const { maxMessageBytes } = transport;
     const start: Transport["start"] = (receiver) => transport.start(receiver);
     const setPeers: Transport["setPeers"] = (peers) => transport.setPeers(peers);
-    const close = () => transport.close();
-    return { isInProcess: true, maxMessageBytes, start, setPeers, send, close };
+    return { maxMessageBytes, start, setPeers, send, close: () => transport.close() };
   }
 
   /** Lets time pass until the promise is settled. */

@@ -25,7 +25,6 @@ export function broadcast({ network }: { readonly network: string }): () => Tran
   const post = channel.postMessage.bind(channel);
   let incarnation = "";
   return () => ({
-    isInProcess: true,
     maxMessageBytes: 2 ** 21,
     async start(receiver) {
       incarnation = receiver.identity.incarnation;

@@ -273,7 +273,6 @@ test("P75 a hung connection to one peer doesn't delay the others", async () => {
     const close = () => transport.close();
     await cluster.start(id, {
       transport: {
-        isInProcess: true,
         maxMessageBytes,
         setPeers: () => {},
         send,

@@ -109,7 +109,6 @@ test("a removed member stays a peer so it can be told, and is forgotten once sto
     await cluster.start(id, {
       raft: { electionTimeoutMs: [150, 300] },
       transport: {
-        isInProcess: true,
         maxMessageBytes,
         setPeers,
         send: (message) => transport.send(message),

@@ -14,7 +14,6 @@ function prepare(onStart: (receiver: TransportReceiver) => void = () => {}) {
   const events: NodeEvent[] = [];
   const started = Promise.withResolvers<TransportReceiver>();
   const transport = {
-    isInProcess: true,
     maxMessageBytes: 1 << 20,
     async start(receiver) {
       started.resolve(receiver);

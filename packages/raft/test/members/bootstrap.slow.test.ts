@@ -199,15 +199,14 @@ describe("bootstrapUntil", () => {
   );
 
   test.each([
-    [{}, false, false],
-    [{ peer: "a" }, false, false],
-    [{ http: "http://localhost" }, false, false],
+    [{}, true, false],
     [{ peer: "127.0.0.1:7100" }, true, false],
-    [{ peer: "127.0.0.1:7100" }, false, true],
+    [{ peer: "10.0.0.1:7100" }, false, false],
+    [{}, false, true],
   ])(
-    "is unset, so if a transport doesn't say how far it reaches, %j (broker: %s) bootstraps: %s",
+    "is unset, so if a transport leaves out `isRemote`, %j (broker: %s) bootstraps: %s",
     async (address, usesBroker, bootstraps) => {
-      const { isInProcess: _, ...inner } = memoryNetwork().transport("a");
+      const inner = memoryNetwork().transport("a");
       const discovery = { usesBroker, resolve: async () => [], identify: () => Promise.reject() };
       const transport = { ...inner, discovery };
       const a = await site.start("a", { members: { a: address }, transport });

@@ -136,7 +136,6 @@ test("snapshot chunks shrink to fit the transport's message size limit", async (
   const small = (id: string): Transport => {
     const transport = cluster.network.transport(id);
     return {
-      isInProcess: true,
       maxMessageBytes,
       start: (receiver) => transport.start(receiver),
       setPeers: (peers) => transport.setPeers(peers),

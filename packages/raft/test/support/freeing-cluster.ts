@@ -68,7 +68,6 @@ export class FreeingCluster extends TestCluster {
     const inner = this.faults.wrap(this.network.transport(id));
     return {
       name: inner.name,
-      isInProcess: true,
       maxMessageBytes: inner.maxMessageBytes,
       setPeers: (peers) => inner.setPeers(peers),
       close: () => inner.close(),

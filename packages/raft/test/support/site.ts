@@ -160,7 +160,6 @@ export class Site<Node extends Member = RaftMember> {
     let directory: PeerDirectory = new Map();
     const isPluggedIn = () => own !== undefined && listeners.get(address) === own;
     return {
-      isInProcess: true,
       maxMessageBytes: 8 * 1024 * 1024,
       start: async (receiver) => {
         own = receiver;

@@ -14,7 +14,6 @@ async function startLossy(isLost: (message: Message) => boolean) {
   const transportOf = (id: string): Transport => {
     const transport = network.transport(id);
     return {
-      isInProcess: true,
       maxMessageBytes: transport.maxMessageBytes,
       start: (receiver) => transport.start(receiver),
       setPeers: (peers) => transport.setPeers(peers),

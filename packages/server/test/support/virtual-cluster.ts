@@ -165,7 +165,6 @@ export class VirtualCluster implements AsyncDisposable {
   #transport(id: string): Transport {
     const transport = this.#network.transport(id);
     return {
-      isInProcess: true,
       maxMessageBytes: transport.maxMessageBytes,
       start: (receiver) => {
         this.#receivers.set(id, receiver);

@@ -52,7 +52,6 @@ export class AddressNetwork {
     let peers: PeerDirectory = new Map();
     let self: Listener | undefined;
     return {
-      isInProcess: true,
       maxMessageBytes: 1024 * 1024,
       discovery: {
         resolve: () => later(host.process, this.#delayMs(), host.lookUp),

@@ -107,7 +107,6 @@ export class Network {
     let identity: TransportReceiver["identity"] | undefined;
     const book = new AddressBook();
     return {
-      isInProcess: true,
       maxMessageBytes,
       start: async (receiver) => {
         identity = receiver.identity;

@@ -88,7 +88,6 @@ export class Process implements Clock {
     const { network, wires } = this.#world;
     const inner = network.wrap(wires.transport(id));
     return {
-      isInProcess: true,
       maxMessageBytes: inner.maxMessageBytes,
       start: (receiver) =>
         inner.start({

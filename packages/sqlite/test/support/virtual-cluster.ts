@@ -254,7 +254,6 @@ export class VirtualCluster {
   #transport(id: string): Transport {
     const transport = this.network.transport(id);
     return {
-      isInProcess: true,
       maxMessageBytes: transport.maxMessageBytes,
       start: (receiver) => transport.start(receiver),
       setPeers: (peers) => transport.setPeers(peers),

@@ -4,7 +4,7 @@
 // A broker takes the place of `peers`. It can't tell us which nodes are missing, so all the rules
 // treat it like a DNS name that may return partial results.
 
-import { isLoopback, isRemoteAddress } from "@quorate/contracts/adapter-kit";
+import { isRemoteAddress } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { Loop } from "../../loop/loop.ts";
 import type { RaftNodeOptions } from "../../start/options.ts";
@@ -40,8 +40,6 @@ export class Deployment {
   readonly #loop: Loop;
   readonly #usesBroker: boolean;
   readonly #listsRemotePeer: boolean;
-  /** True if every node is listed with a `peer` address on loopback. */
-  readonly #listsOnlyLoopback: boolean;
   /** True if a member that has no peer address serves HTTP on a non-loopback address. */
   readonly #listsRemoteHttp: boolean;
   #ownAddress: string | undefined;
@@ -65,7 +63,6 @@ export class Deployment {
     const named = placement.type === "members" ? [...placement.members.values()] : [];
     const listed = placement.type === "members" ? named.map(({ peer }) => peer) : [names].flat();
     this.#listsRemotePeer = [...listed, address].some(isRemoteAddress);
-    this.#listsOnlyLoopback = listed.every((peer) => peer !== undefined && isLoopback(peer));
     this.#listsRemoteHttp = named.some(({ peer, http }) => !peer && isRemoteAddress(http));
     this.#usesBroker = usesBroker;
     this.#loop = loop;
@@ -96,15 +93,15 @@ export class Deployment {
 
   /**
    * True only if there's evidence that every node runs on this host, where a volume can't go missing
-   * by accident. A transport that can't tell, or doesn't say, isn't evidence.
+   * by accident. A broker that hasn't said where it leads isn't evidence.
    */
   get isOnOneHost(): boolean {
-    const { isRemote, isInProcess, discovery } = this.#loop.transport;
+    const { isRemote, discovery } = this.#loop.transport;
     const isDns = !this.#usesBroker && this.peerDiscovery?.result.isDns === true;
     if (isDns || this.#listsRemotePeer || isRemote === true) return false;
     if (isRemote === false) return !this.#listsRemoteHttp;
-    // A broker ignores the nodes' addresses, so they say nothing about where the nodes run.
-    return isInProcess === true || (this.#listsOnlyLoopback && discovery?.usesBroker !== true);
+    // Without a broker, undefined means that the transport doesn't use the network.
+    return discovery?.usesBroker !== true;
   }
 
   /** The nodes discovered through `peers` or a broker, or undefined if neither is in use. */
