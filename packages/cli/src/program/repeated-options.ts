@@ -25,7 +25,7 @@ function watchOption(command: Command, option: Option): void {
     if (earlier !== undefined && !hasGrown(earlier, items)) {
       throw new UsageError(
         `\`${option.long ?? option.short}\` can only be given once`,
-        "Remove all but one of them.",
+        "Remove all but one of them. If the option takes a list, separate its values with commas.",
       );
     }
     earlier = items;

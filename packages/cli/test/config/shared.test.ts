@@ -99,7 +99,7 @@ test.each([
   [{ QUORATE_RAFT_HEARTBEAT_MS: "0" }, 2, "variables: invalid value for `raft.heartbeatMs`: 0"],
   [{ QUORATE_ID: "n4" }, 2, '"n4" is not a member'],
   [{ QUORATE_RAFT_HEARTBEAT: "9" }, 2, "rename it to QUORATE_RAFT_HEARTBEAT_MS"],
-  [{ QUORATE_DATA_DIR: "/data" }, 2, "rename it to QUORATE_DATA"],
+  [{ QUORATE_DATA_DIR: "/data" }, 2, "rename it to QUORATE_DATA, after moving"],
   [{ QUORATE_STANDBY: "true" }, 2, "QUORATE_STANDBY is set"],
   [{ QUORATE_LISTEN: "0" }, 2, "can't listen on port 0"],
 ])("config check with %j ends with %i and explains why", async (env, exitCode, text) => {

@@ -57,8 +57,11 @@ export function rejectUnusedVariables(
   // If a line of an env file is missing its "=", the name may include a secret.
   const names = unused.map((name) => name.replace(/\W.*/s, "…"));
   const meant = likelyMeant(first.toUpperCase(), known);
+  const move = meant === "QUORATE_DATA" ? ", after moving any data that the node already has" : "";
   const suggestion =
-    meant === undefined ? "" : `if ${names[0]} is a mistake, rename it to ${meant}. Otherwise, `;
+    meant === undefined
+      ? ""
+      : `if ${names[0]} is a mistake, rename it to ${meant}${move}. Otherwise, `;
   throw invalidOption(
     names.length === 1
       ? `the environment variable ${names[0]} is set, but this program doesn't use it`

@@ -48,7 +48,8 @@ export function problemResponse(
 ): Response {
   const scope = findScope(c);
   const thrown = publicErrorOf(error, service.onDefect);
-  const failure = scope?.writes.mayHaveEffect === true ? afterWrite(thrown) : thrown;
+  const hasKey = scope?.keyedCalls !== undefined;
+  const failure = scope?.writes.mayHaveEffect === true ? afterWrite(thrown, { hasKey }) : thrown;
   if (scope !== undefined) {
     scope.errorWithoutEffect = failure.outcome === "none" ? failure : undefined;
   }
@@ -166,13 +167,14 @@ export function pathOf(url: string): string {
  * Changes the outcome to `unknown` for an error thrown after a write, because `none` would promise
  * that the whole request had no effect.
  */
-function afterWrite(error: QuorateError): QuorateError {
+function afterWrite(error: QuorateError, { hasKey }: { readonly hasKey: boolean }): QuorateError {
   // Application errors have an unknown outcome by default, so we can't assume that their
   // `retryable` flag takes the earlier write into account.
   const invitesRetry = error.retryable && !Object.hasOwn(errorCatalogue, error.code);
   if (error.outcome === "unknown" && !invitesRetry) return error;
-  const hint =
-    "This request made a write that may have taken effect. Read the data to check before you " +
-    "retry.";
+  const advice = hasKey
+    ? "Once the cause is fixed, resend it with the same Idempotency-Key to finish its commands."
+    : "Read the data to check before you retry.";
+  const hint = `This request made a write that may have taken effect. ${advice}`;
   return copyError(error, { hint, retryable: false, outcome: "unknown" });
 }
