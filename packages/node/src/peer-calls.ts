@@ -18,7 +18,7 @@ export const callTypes = {
   stateHash: 0x06,
   forwardedForClients: 0x07,
   memberReport: 0x08,
-  forwardedForRoutes: 0x09,
+  forwardedWithKeys: 0x09,
 } as const;
 
 /**

@@ -12,7 +12,7 @@ import { VirtualCluster } from "./support/virtual-cluster.ts";
 const { call } = callersOf(sampleState);
 /** Keys are deleted after one and a half windows. */
 const KEPT_MS = 6000;
-const FORWARDED_FOR_ROUTES = 0x09;
+const FORWARDED_WITH_KEYS = 0x09;
 
 class Bank extends VirtualCluster {
   /** Runs between the debit and the credit of the next transfer. */
@@ -108,7 +108,7 @@ describe.each(["n1", "n2"])("with a first attempt on %s", (id) => {
 
 test("a follower forwards keyed calls to a leader from before origins were forwarded", async () => {
   const bank = await startBank();
-  Reflect.deleteProperty(bank.service("n1").node.peerHandlers, FORWARDED_FOR_ROUTES);
+  Reflect.deleteProperty(bank.service("n1").node.peerHandlers, FORWARDED_WITH_KEYS);
 
   expect(await bank.settle(bank.transfer("n2"))).toMatchObject({ status: 200 });
   await bank.lead("n3");

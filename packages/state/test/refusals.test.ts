@@ -5,7 +5,7 @@ import { refusalIn, rejectedWith } from "../src/protocol/index.ts";
 
 test.each([
   ["QUORATE_STATE_FULL", true],
-  ["QUORATE_TOO_LARGE", true],
+  ["QUORATE_TOO_LARGE", false],
   ["QUORATE_BUSY", true],
   ["QUORATE_MIGRATION_BLOCKED", true],
   ["QUORATE_RELEASE_OUTDATED", true],

@@ -1,9 +1,12 @@
 // A call is refused because the state is full, and is sent again with the same key once there's
 // room.
 
+import { dispatchCall } from "@quorate/raft/internal";
 import { type CallIdentity, encodeCall } from "@quorate/state/protocol";
 import { defineState, table } from "@quorate/state";
+import { Encoder } from "@quorate/state/internal";
 import { expect, test } from "vitest";
+import { callTypes } from "../../src/peer-calls.ts";
 import { Cluster } from "../support/state-cluster.ts";
 
 const files = defineState({
@@ -64,4 +67,18 @@ test("a delayed duplicate of the refused call never runs", async () => {
   expect(await send({ beganMs: start.beganMs, isRetry: true })).toMatchObject(full);
   expect(start.correctBy(await send({ beganMs: start.beganMs }))).toBe(false);
   expect(await cluster.settle(node.read.files.has("new"))).toBe(false);
+});
+
+test("a refusal sticks for an older follower, whose route may have undone its earlier calls", async () => {
+  const { cluster, node, makeRoom, send } = await fullNode();
+  const request = encodeCall({ path: "files.store", input: "new" }, { key: "k" });
+  const writer = new Encoder();
+  writer.values(callTypes.forwardedForClients, node.raft.currentStatus().term, "b");
+  writer.block(request);
+  await cluster.settle(dispatchCall(writer.take(), node.peerHandlers));
+  await makeRoom();
+  await cluster.clock.run(5000);
+
+  const { beganMs } = node.machine.layer.noteStart();
+  expect(await send({ beganMs })).toMatchObject({ ...full, replayed: true });
 });

@@ -74,8 +74,6 @@ function progressAfter(result: CallResult, call: Call | CallBatch, position: num
   // Earlier releases stored their refusals, which then have a position like any other result.
   const refusal = result.replayed ? undefined : refusalIn(result, "calls" in call);
   if (refusal === undefined) return { position: position + 1 };
-  // Let the handler fall back to a smaller write, because waiting won't help this one.
-  if (refusal.code === "QUORATE_TOO_LARGE") return { position };
   return { position, failure: { error: errorOf(refusal), call } };
 }
 

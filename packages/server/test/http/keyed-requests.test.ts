@@ -180,7 +180,11 @@ describe("a refusal", () => {
 
   test("of a write that's too large lets the handler make a smaller one", async () => {
     const { send, sold } = setUp((c) =>
-      call.shop.store({ id: "a", size: 450_000 }, c).catch(() => call.shop.sell("tea", c)),
+      call.shop
+        .store({ id: "a", size: 450_000 }, c)
+        .catch((error) =>
+          error.code === "QUORATE_TOO_LARGE" ? call.shop.sell("tea", c) : Promise.reject(error),
+        ),
     );
 
     expect([(await send()).status, (await send()).status]).toEqual([200, 200]);

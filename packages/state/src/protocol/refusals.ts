@@ -12,6 +12,7 @@ const causedByCall = new Set([
   "QUORATE_KEY_REUSED",
   "QUORATE_POISON_COMMAND",
   "QUORATE_SQL_REJECTED",
+  "QUORATE_TOO_LARGE",
 ]);
 /** SQLite's other errors, such as a constraint violation, are the result of the statement. */
 const causedByHost = /^SQLITE_(?:BUSY|CANTOPEN|CORRUPT|FULL|IOERR|NOMEM|NOTADB|PROTOCOL)/;

@@ -11,6 +11,9 @@ import { isBatchBody, isRejectedCompletion } from "@quorate/state/internal";
 const UNCERTAIN_MS = 1000;
 
 export function isRefused(request: CallRequest, completion: Uint8Array): boolean {
+  // That node's routes carry on after a refusal, perhaps to undo an earlier call, so a retry that ran
+  // the refused call would complete only half of the request.
+  if (request.isFromOlderNode === true) return false;
   const isBatch = request.engine === TABLES && !request.isBundle && isBatchBody(request.body);
   if (!isBatch && !isRejectedCompletion(completion)) return false;
   return refusalIn(decodeCompletion(completion), isBatch) !== undefined;
