@@ -1,6 +1,7 @@
 // The public API of @quorate/counter.
 
 export { counters } from "./state/counters.ts";
+export type { Increment } from "./state/increments.ts";
 export { registers } from "./state/registers.ts";
 export type { ExpectedRevision, Revisions } from "./state/conditions.ts";
 export type { Deletion, DeletionRequest } from "./state/prefix-deletion.ts";

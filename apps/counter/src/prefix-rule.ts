@@ -10,6 +10,7 @@ const routes = [
   "GET /v1/counters",
   "DELETE /v1/counters",
   "GET /v1/counters/:name",
+  "PUT /v1/counters/:name",
   "DELETE /v1/counters/:name",
   "POST /v1/counters/:name/increments",
   "GET /v1/registers",
@@ -31,17 +32,21 @@ const routes = [
 
 const wholeInput: NamesOf = (input) => [input];
 const page = field("prefix", ["after", "limit"]);
+const increment = field("name", ["by", "ttlMs", "min", "max", "clamp"]);
 const claim = ["id", "owner", "ttlMs"];
 const run = [...claim, "dueAt", "noOverlap", "maxAttempts", "maxRuns", "minGapMs"];
 const watchedClaim = field("key", ["token"]);
 
 const actions = new Map<string, NamesOf>([
-  ["call counters.add", field("name", ["by", "ttlMs"])],
+  ["call counters.add", increment],
+  ["call counters.increment", increment],
+  ["call counters.set", field("name", ["value", "ttlMs"])],
   ["call counters.delete", field("name", [])],
   ["call counters.deletePrefix", page],
   ["query counters.get", wholeInput],
   ["query counters.inspect", wholeInput],
   ["query counters.list", page],
+  ["query counters.inspectPage", page],
 
   ["call registers.set", field("key", ["value", "ttlMs", "expected"])],
   ["call registers.compareAndSet", field("key", ["value", "ttlMs", "expected"])],

@@ -1,4 +1,4 @@
-// Implements `quorate-counter counter get|ttl|add|delete|delete-prefix|list|watch`.
+// Implements `quorate-counter counter get|ttl|add|set|delete|delete-prefix|list|watch`.
 
 import { addReadOptions, checkName, type ReadFlags } from "@quorate/cli";
 import { QuorateError } from "@quorate/contracts";
@@ -6,6 +6,13 @@ import { type Context, parseInteger, parseTtl } from "./arguments.ts";
 import { addListCommands } from "./lists.ts";
 import { addDeletePrefixCommand } from "./prefix-deletion.ts";
 import { read } from "./reads.ts";
+
+type AddFlags = {
+  readonly ttlMs?: number;
+  readonly min?: number;
+  readonly max?: number;
+  readonly clamp?: boolean;
+};
 
 export function addCounterCommands(cli: Context): void {
   const counter = cli.program.command("counter").description("read and update counters");
@@ -33,12 +40,22 @@ export function addCounterCommands(cli: Context): void {
       "expire the counter after this long (only applies to a new counter)",
       parseTtl,
     )
-    .action(async (name: string, by: number, { ttlMs }: { readonly ttlMs?: number }) => {
+    .option("--min <value>", "refuse a decrease that would go below this value", parseInteger)
+    .option("--max <value>", "refuse an increase that would go above this value", parseInteger)
+    .option("--clamp", "add as much as fits within the bounds, and print that amount instead")
+    .action((name: string, by: number, flags: AddFlags) => add(cli, { name, by }, flags));
+
+  cli
+    .addIdempotencyKey(counter.command("set <name>"))
+    .argument("<value>", "the new value (can be negative)", parseInteger)
+    .description("set a counter")
+    .option("--ttl-ms <ms>", "expire the counter after this long (default: never)", parseTtl)
+    .action(async (name: string, value: number, { ttlMs }: { readonly ttlMs?: number }) => {
       checkName(name);
-      const { result: value, ...position } = await cli.write((call) =>
-        call.counters.add({ name, by, ttlMs }),
+      const { result, ...position } = await cli.write((call) =>
+        call.counters.set({ name, value, ttlMs }),
       );
-      cli.print({ name, value, ...position }, `${value}\n`);
+      cli.print({ name, value, ...result, ...position }, "");
     });
 
   cli
@@ -59,6 +76,23 @@ export function addCounterCommands(cli: Context): void {
     watch: (client, request, options) => client.watch.counters.list(request, options),
     jsonOf: (name, value) => ({ name, value }),
   });
+}
+
+async function add(
+  cli: Context,
+  { name, by }: { readonly name: string; readonly by: number },
+  { ttlMs, min, max, clamp }: AddFlags,
+): Promise<void> {
+  checkName(name);
+  const input = { name, by, ttlMs, min, max, clamp };
+  // Make the same call as the HTTP route would, so that either can retry the other's write.
+  if ((min ?? max ?? clamp) === undefined) {
+    const { result: value, ...position } = await cli.write((call) => call.counters.add(input));
+    cli.print({ name, value, ...position }, `${value}\n`);
+    return;
+  }
+  const { result, ...position } = await cli.write((call) => call.counters.increment(input));
+  cli.print({ name, ...result, ...position }, `${clamp ? result.added : result.value}\n`);
 }
 
 async function readCounter(cli: Context, name: string, flags: ReadFlags) {

@@ -15,8 +15,10 @@ import {
 } from "@quorate/server/http";
 
 import * as v from "valibot";
-import { addFields } from "../state/counters.ts";
+import { setCounterFields } from "../state/counters.ts";
+import { addFields } from "../state/increments.ts";
 import { compareFields, setFields, type Written } from "../state/registers.ts";
+import { describeIncrements, incrementCall } from "./increments.ts";
 import { hasFewFields, inputOf, tooManyFields } from "./input.ts";
 
 const maxWrites = 1000;
@@ -45,6 +47,7 @@ const types = {
   put: { path: "registers.set", fields: { ...conditional, ...setFields } },
   "compare-and-set": { path: "registers.compareAndSet", fields: { key: name, ...compareFields } },
   delete: { path: "registers.delete", fields: { key: name, ifMatch } },
+  "set-counter": { path: "counters.set", fields: { name, ...setCounterFields } },
   "delete-counter": { path: "counters.delete", fields: { name } },
   check: { path: "registers.check", fields: { ...conditional, value } },
 };
@@ -75,9 +78,10 @@ const result = v.looseObject({
   ),
   value: optional(
     storableJson,
-    "The counter's new value after an increment, or the register's current value if a " +
-      "comparison failed.",
+    "The counter's new value, or the current value if a bound or a comparison failed.",
   ),
+  added: optional(v.pipe(v.number(), v.integer()), "The amount that an increment added."),
+  remainingMs: optional(v.number(), "Milliseconds until the counter expires."),
   revision: v.nullish(v.pipe(v.number(), v.integer())),
   code: optional(
     v.string(),
@@ -102,12 +106,14 @@ batchRoutes.post(
   }),
   async (c) => {
     const { writes: requested, ...options } = c.req.valid("json");
-    const completions = await callBatch(c, requested.map(callOf), options);
-    const results = requested.map((each, position) => {
-      const completion = completions[position];
-      return completion?.status === "fulfilled"
-        ? resultOf(each, completion.value)
-        : rejectionFields(completion?.reason);
+    const calls = requested.map(callOf);
+    const completions = await callBatch(c, calls, options);
+    const describe = await describeIncrements(c, calls);
+    const results = requested.map(({ type }, position) => {
+      const [call, completion] = [calls[position], completions[position]];
+      if (completion?.status !== "fulfilled") return rejectionFields(completion?.reason);
+      if (type !== "increment") return resultOf(type, completion.value);
+      return { status: 200, ...(call && describe(call, completion.value)) };
     });
     return respond(c, { results });
   },
@@ -135,17 +141,18 @@ function callOf({ type, ...body }: Write): Call {
       return { path, input: inputOf(others, { expected: revision }) };
     }
     case "increment":
-      return { path, input: inputOf({ by: 1, ...body }, {}) };
+      return incrementCall(body, {});
     case "compare-and-set":
+    case "set-counter":
     case "delete-counter":
       return { path, input: inputOf(body, {}) };
   }
 }
 
-function resultOf({ type }: Write, returned: unknown): object {
+function resultOf(type: Exclude<Write["type"], "increment">, returned: unknown): object {
   switch (type) {
-    case "increment":
-      return { status: 200, value: returned };
+    case "set-counter":
+      return { status: (returned as Pick<Written, "created">).created ? 201 : 200 };
     case "put":
     case "compare-and-set": {
       const { revision, created } = returned as Written; // both commands return this type

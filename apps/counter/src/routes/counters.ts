@@ -14,10 +14,12 @@ import {
   validateQuery,
 } from "@quorate/server/http";
 // oxlint-disable-next-line no-restricted-imports -- only needed so that `{}` can retry `{"by": 1}`
-import { scopeOf } from "@quorate/server/http/internal";
+import { callCommand, scopeOf } from "@quorate/server/http/internal";
 import type { Page } from "@quorate/state";
 import * as v from "valibot";
-import { addFields, counters } from "../state/counters.ts";
+import { counters, setCounterFields } from "../state/counters.ts";
+import { addFields } from "../state/increments.ts";
+import { describeIncrements, incrementCall } from "./increments.ts";
 import { inputOf, readFields } from "./input.ts";
 import { deletionBody, deletionQuery, deletionResponses } from "./prefix-deletion.ts";
 
@@ -26,7 +28,8 @@ const { call, read } = callersOf({ counters });
 const counter = { name: v.string(), value: v.pipe(v.number(), v.integer()) };
 const page = { counters: v.array(v.object(counter)), next: v.nullable(v.string()) };
 const remainingMs = optional(v.number(), "Milliseconds until the counter expires.");
-const responses = { 200: responseSchema(counter) };
+const added = v.pipe(v.number(), v.integer(), v.description("The amount that was added."));
+const withTtl = responseSchema({ ...counter, remainingMs });
 
 /** The fields in watch events, for a single counter and for a page of counters. */
 export const counterEvents = [{ ...counter, value: v.optional(counter.value) }, page];
@@ -56,7 +59,7 @@ counterRoutes.get(
   operation({
     summary: "Read a counter",
     kind: "read",
-    responses: { 200: responseSchema({ ...counter, remainingMs }) },
+    responses: { 200: withTtl },
   }),
   async (c) => {
     const name = nameParam(c, "name");
@@ -73,15 +76,35 @@ counterRoutes.get(
 
 counterRoutes.post(
   "/:name/increments",
-  operation({ summary: "Add to a counter", kind: "write", body: addFields, responses }),
+  operation({
+    summary: "Add to a counter, optionally within bounds",
+    kind: "write",
+    body: addFields,
+    responses: { 200: responseSchema({ ...counter, added, remainingMs }) },
+  }),
   async (c) => {
     const name = nameParam(c, "name");
-    // Fill in the default here so that `{}` and `{"by": 1}` count as the same request when an
-    // idempotency key is reused.
     scopeOf(c).isBodyInCall = true;
-    const body = { by: 1, ...(await readFields(c)) };
-    const value = await call.counters.add(inputOf(body, { name }), c);
-    return respond(c, { name, value });
+    const increment = incrementCall(await readFields(c), { name });
+    const returned = await callCommand(c, increment);
+    const describe = await describeIncrements(c, [increment]);
+    return respond(c, { name, ...describe(increment, returned) });
+  },
+);
+
+counterRoutes.put(
+  "/:name",
+  operation({
+    summary: "Set a counter",
+    kind: "write",
+    body: setCounterFields,
+    responses: { 200: withTtl, 201: withTtl },
+  }),
+  async (c) => {
+    const input = inputOf(await readFields(c), { name: nameParam(c, "name") });
+    const { created } = await call.counters.set(input, c);
+    const { name, value, ttlMs } = input;
+    return respond(c, { name, value, remainingMs: ttlMs }, created ? 201 : 200);
   },
 );
 

@@ -8,7 +8,7 @@ import type { Write } from "../state/registers.ts";
  * An input type that satisfies both the counter and register commands. The value hasn't been
  * validated until the command has run, so don't rely on it before then.
  */
-type Input = Write & { readonly name: string };
+type Input = Write & { readonly name: string; readonly value: number };
 
 const MAX_FIELDS = 32;
 export const tooManyFields: string =

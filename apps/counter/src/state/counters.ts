@@ -2,17 +2,20 @@
 
 import { checked, defineState, rejection, table } from "@quorate/state";
 import * as v from "valibot";
-import { fields, integer, pageRequest, recordName, timeToLive } from "./inputs.ts";
+import { addInput, currentOf, increment, withTtl } from "./increments.ts";
+import { fields, pageRequest, recordName, safeInteger, timeToLive } from "./inputs.ts";
 import { deletePage, deletionRequest } from "./prefix-deletion.ts";
 
-/** The input fields for `add`, other than the counter's name. */
-export const addFields = {
-  by: v.optional(integer, 1),
-  ttlMs: timeToLive(
-    "The counter's TTL in milliseconds. Only applies if this increment creates the counter.",
-  ),
+/** The milliseconds until each counter expires, for those that have a TTL. */
+export type Ttls = readonly (readonly [name: string, remainingMs: number])[];
+
+/** The input fields for `set`, other than the counter's name. */
+export const setCounterFields = {
+  value: safeInteger,
+  ttlMs: timeToLive("The counter's TTL in milliseconds. By default it never expires."),
 };
-const addInput = fields({ name: recordName, ...addFields });
+const nameList = v.pipe(v.array(recordName, "must be an array of names"), v.maxLength(1000));
+const setInput = fields({ name: recordName, ...setCounterFields });
 
 /**
  * The table, commands and queries for counters. Invalid input and unknown fields are rejected with
@@ -24,23 +27,20 @@ export const counters = defineState({
   commands: {
     /**
      * Adds to a counter and returns its new value. `ttlMs` only applies if this call creates the
-     * counter. Later calls keep the original expiry time, because otherwise a rate limit would
-     * never reset under steady traffic.
+     * counter. An increment that would cross `min` or `max` is rejected with
+     * `QUORATE_PRECONDITION`, unless you set `clamp` to add whatever fits.
      */
-    add: checked(addInput, ({ counters: values }, { name, by, ttlMs }) => {
-      const remainingMs = values.remainingMs(name);
-      // If the counter has expired but hasn't been deleted yet, start a new one. Otherwise this
-      // increment would be lost when the deletion happens.
-      const current = remainingMs === 0 ? undefined : values.get(name);
-      const before = current ?? 0;
-      // Checking the rounded sum is enough. The sum of two safe integers is less than 2^54 in
-      // magnitude, so rounding can't bring an out-of-range result back into range.
-      if (!Number.isSafeInteger(by) || !Number.isSafeInteger(before + by)) {
-        return rejection("QUORATE_COUNTER_RANGE", { value: before });
-      }
-      const lifeMs = current === undefined ? ttlMs : remainingMs;
-      values.set(name, before + by, lifeMs === undefined ? undefined : { ttlMs: lifeMs });
-      return before + by;
+    add: checked(addInput, ({ counters: values }, input) => {
+      const result = increment(values, input);
+      return "added" in result ? result.value : result;
+    }),
+    /** Like `add`, but also returns the amount that was added and the counter's remaining TTL. */
+    increment: checked(addInput, ({ counters: values }, input) => increment(values, input)),
+    /** Sets a counter, which expires after `ttlMs`. Omitting `ttlMs` clears any existing TTL. */
+    set: checked(setInput, ({ counters: values }, { name, value, ttlMs }) => {
+      const created = !currentOf(values, name).exists;
+      values.set(name, value, { ttlMs });
+      return { created };
     }),
     /** Deletes a counter and returns its final value. The next `add` starts again from 0. */
     delete: checked(fields({ name: recordName }), ({ counters: values }, { name }) => {
@@ -64,6 +64,23 @@ export const counters = defineState({
     inspect: checked(recordName, ({ counters: values }, name) => {
       const value = values.get(name);
       return value === undefined ? undefined : { value, remainingMs: values.remainingMs(name) };
+    }),
+    /** Returns the remaining TTLs of up to 1,000 counters, leaving out any that don't have one. */
+    ttls: checked(
+      nameList,
+      ({ counters: values }, names): Ttls =>
+        names.flatMap((name) => {
+          const remainingMs = values.remainingMs(name);
+          return remainingMs === undefined ? [] : [[name, remainingMs]];
+        }),
+    ),
+    /** Like `list`, but with each counter's remaining TTL. */
+    inspectPage: checked(pageRequest, ({ counters: values }, request) => {
+      const page = values.page(request);
+      const entries = page.entries.map(
+        ([name, value]) => [name, withTtl({ value }, values.remainingMs(name))] as const,
+      );
+      return { ...page, entries };
     }),
   },
 });

@@ -32,6 +32,12 @@ export const integer = v.pipe(
   v.integer(notInteger),
 );
 
+export const safeInteger = v.pipe(
+  v.number(notInteger),
+  v.integer(notInteger),
+  v.safeInteger("must be within ±(2^53−1)"),
+);
+
 /** The maximum TTL, which is ten years. */
 export const maxTtlMs = 10 * 365 * 24 * 60 * 60 * 1000;
 export const ttlRule = `a whole number of milliseconds from 1 to ${maxTtlMs}`;

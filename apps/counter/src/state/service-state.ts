@@ -25,6 +25,7 @@ export function describeRejection({
         `${details.value}.`
       );
     case "QUORATE_PRECONDITION":
+      if (!("exists" in details)) return describeBound(details);
       if ("value" in details) return "Precondition failed: the register has a different value.";
       return details.exists
         ? `Precondition failed: the register is at revision ${details.revision}.`
@@ -35,4 +36,9 @@ export function describeRejection({
       // Lock rejections already have messages in the error catalogue.
       return undefined;
   }
+}
+
+function describeBound(details: { readonly value: number; readonly max?: unknown }): string {
+  const crossing = details.max === undefined ? "below `min`" : "above `max`";
+  return `The increment would take the counter ${crossing}, so it's unchanged at ${details.value}.`;
 }

@@ -28,7 +28,7 @@ test("the writes run in order in one proposal, and a rejected one does not undo 
   const unexpected = { status: 412, code: "QUORATE_PRECONDITION", detail: expect.any(String) };
   expect(reply).toMatchObject({ status: 200, json: { index: 2, term: 2 } });
   expect(reply.json["results"]).toMatchObject([
-    { status: 200, value: 1 },
+    { status: 200, value: 1, added: 1 },
     { status: 200, value: -4 },
     { status: 201, revision: 3 },
     { ...unexpected, revision: 3 },
@@ -114,7 +114,7 @@ test.each([
   const { json } = await sendAtomic(service, [{ type: "check", ...check }, hit]);
   expect(json["results"]).toEqual([
     { status: 200, revision },
-    { status: 200, value: 1 },
+    { status: 200, value: 1, added: 1 },
   ]);
   expect((await service.request("GET", "/v1/registers/k")).json).toMatchObject({ revision: 1 });
 });

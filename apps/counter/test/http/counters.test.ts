@@ -13,7 +13,7 @@ beforeEach(() => {
 test("an increment responds with 200 with the value after it and the position in the log", async () => {
   const reply = await service.request("POST", increments, { body: { by: 5 } });
   expect(reply.status).toBe(200);
-  expect(reply.json).toEqual({ name: "hits", value: 5, index: 2, term: 2 });
+  expect(reply.json).toEqual({ name: "hits", value: 5, added: 5, index: 2, term: 2 });
   expect(Object.fromEntries(reply.headers)).toMatchObject({
     "content-type": "application/json",
     "raft-index": "2",
@@ -94,7 +94,9 @@ test("an unknown member is 400: a typing mistake must not add 1", async () => {
   const reply = await service.request("POST", increments, { body: { By: 5 } });
   expect(reply).toMatchObject({
     status: 400,
-    json: { detail: "counters.add: By: unknown field (allowed fields: name, by, ttlMs)" },
+    json: {
+      detail: "counters.add: By: unknown field (allowed fields: name, by, ttlMs, min, max, clamp)",
+    },
   });
   expect((await service.request("GET", "/v1/counters/hits")).status).toBe(404);
 });

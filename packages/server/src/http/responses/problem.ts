@@ -85,6 +85,11 @@ export function problemResponse(
   };
   if (needsNewConnection(failure)) headers["connection"] = "close";
   if (status === 503 || status === 429) headers["retry-after"] = "1";
+  // A precondition on an expiring record, such as a counter's cap, may hold once it has expired.
+  const { remainingMs } = failure.details;
+  if (status === 412 && typeof remainingMs === "number") {
+    headers["retry-after"] = String(Math.ceil(remainingMs / 1000));
+  }
   // Accept-Encoding tells the client that its content encoding was rejected rather than its media
   // type (RFC 9110, section 12.5.3).
   if (status === 415 && "contentEncoding" in failure.details) {
