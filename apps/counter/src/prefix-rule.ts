@@ -23,6 +23,9 @@ const routes = [
   "GET /v1/jobs",
   "POST /v1/batch",
   "GET /v1/watch",
+  "GET /v1/changes/counters",
+  "GET /v1/changes/registers",
+  "GET /v1/changes/:definition/:table",
   "POST /v1/call/:definition/:command",
   "GET /v1/read/:definition/:query",
   "POST /v1/read/:definition/:query",
@@ -75,6 +78,7 @@ const actions = new Map<string, NamesOf>([
 /** The `prefixRule` option for `serve`. You only need it if you serve `serviceState` yourself. */
 export const prefixRule: PrefixRule = {
   routes,
+  feeds: ["counters.counters", "registers.registers"],
   namesOf: ({ type, path, input }) => actions.get(`${type} ${path}`)?.(input) ?? [],
 };
 

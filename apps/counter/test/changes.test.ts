@@ -1,4 +1,4 @@
-// The change feed of registers: over HTTP, and on the command line.
+// The change feeds of counters and registers: over HTTP, and on the command line.
 
 import { afterAll, expect, test } from "vitest";
 import { MemoryCluster } from "./support/memory-cluster.ts";
@@ -36,6 +36,25 @@ test("quorate-counter register changes prints a copy, and continues after its cu
   await quorate("register delete cli/1");
   const { stdout } = await quorate(`register changes cli/ --limit 2 --after ${cursor}`);
   expect(stdout).toMatch(/^cli\/1\t2\ncursor \S+\ncli\/1\tdeleted\ncursor \S+\n$/);
+});
+
+test("quorate-counter counter changes prints increments and deletions", async () => {
+  await quorate("counter add cli/1 5");
+  const copy = JSON.parse((await quorate("counter changes cli/ --limit 1 -o json")).stdout);
+  expect(copy).toEqual({ cursor: expect.any(String), writes: [{ key: "cli/1", value: 5 }] });
+  await quorate("counter set cli/1 0");
+  await quorate("counter add other");
+  await quorate("counter delete cli/1");
+  const { stdout } = await quorate(`counter changes cli/ --limit 2 --after ${copy.cursor}`);
+  expect(stdout).toMatch(/^cli\/1\t0\ncursor \S+\ncli\/1\tdeleted\ncursor \S+\n$/);
+});
+
+test("a quiet prefix's newer cursors are printed, but don't count towards --limit", async () => {
+  const { cursor } = JSON.parse((await quorate("counter changes quiet/ --limit 1 -o json")).stdout);
+  await quorate(`register set large ${"x".repeat(600_000)}`);
+  await quorate("counter add quiet/1");
+  const { stdout } = await quorate(`counter changes quiet/ --limit 1 --after ${cursor}`);
+  expect(stdout).toMatch(/^cursor \S+\nquiet\/1\t1\ncursor \S+\n$/);
 });
 
 test("quorate-counter register changes exits with 5 for a cursor of another cluster", async () => {

@@ -76,6 +76,9 @@ const routes: Record<string, Decision<HttpRequest> | "public" | "checked for eac
   "GET /v1/locks": at("/v1/locks?prefix=NAME"),
   "GET /v1/jobs": at("/v1/jobs?prefix=NAME"),
   "GET /v1/watch": at("/v1/watch?registers=NAME"),
+  "GET /v1/changes/counters": at("/v1/changes/counters?prefix=NAME"),
+  "GET /v1/changes/registers": at("/v1/changes/registers?prefix=NAME"),
+  "GET /v1/changes/:definition/:table": at("/v1/changes/counters/counters?prefix=NAME"),
   "POST /v1/batch": (name) => ({
     path: "/v1/batch",
     body: { writes: [INSIDE, name].map((each) => ({ type: "increment", name: each })) },
@@ -87,8 +90,6 @@ const routes: Record<string, Decision<HttpRequest> | "public" | "checked for eac
   "POST /v1/client": "checked for each call",
   "GET /livez": "public",
   "GET /readyz": "public",
-  "GET /v1/changes/registers": "refused",
-  "GET /v1/changes/:definition/:table": "refused",
   "GET /v1/cluster/members": "refused",
   "POST /v1/cluster/members": "refused",
   "PATCH /v1/cluster/members": "refused",

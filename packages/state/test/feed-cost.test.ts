@@ -5,7 +5,7 @@ import { describe, expect, test } from "vitest";
 import type { Change, ChangesOptions, Data } from "../src/index.ts";
 import { ChangePages } from "../src/changes/change-pages.ts";
 import { followChanges, type StartWatch } from "../src/changes/follow.ts";
-import { changesPath } from "../src/changes/page.ts";
+import { changesPath, type PageRequest } from "../src/changes/page.ts";
 import { Watches } from "../src/watches/watches.ts";
 import { Member } from "./member.ts";
 import { notes } from "./notes-state.ts";
@@ -14,8 +14,8 @@ const keysUnder = (prefix: string, count: number): string[] =>
   Array.from({ length: count }, (_, at) => `${prefix}${10_000 + at}`);
 
 /** Serves the feed of a member's table, and records the size of every page. */
-function servedTable() {
-  const member = new Member({ notes });
+function servedTable(feedBytes = 2 ** 24) {
+  const member = new Member({ notes }, { limits: { feedBytes } });
   const pages = new ChangePages(member.engine);
   const pageSizes: number[] = [];
   const watch: StartWatch = async function* ({ input }) {
@@ -26,6 +26,8 @@ function servedTable() {
   };
   return {
     pageSizes,
+    read: (request: Partial<PageRequest>) =>
+      pages.read({ table: "notes.notes", ...request }, { clusterId: "c1" }),
     set: (set: readonly string[], value: Data = 0) => member.call("notes.edit", { set, value }),
     /** The feed ends once it has caught up. */
     follow: (options: ChangesOptions = {}) => followChanges(watch, "notes.notes", options),
@@ -64,15 +66,55 @@ describe("a feed with a prefix", () => {
     expect(rest.filter(({ cursor }) => cursor !== undefined)).toEqual([rest.at(-1)]);
   });
 
-  test("advances its cursor past writes to other keys", async () => {
-    const { set, follow } = servedTable();
+  test("skips the calls that only write other keys", async () => {
+    const { set, follow, read } = servedTable();
     const [copy] = await collect(follow({ prefix: "m/" }));
     set(["a"]);
+    expect(read({ prefix: "m/", cursor: copy?.cursor })).toBeUndefined();
     set(["m/1", "z"]);
     expect(await collect(follow({ prefix: "m/", after: copy?.cursor }))).toEqual([
-      { cursor: expect.any(String), writes: [] },
       { cursor: expect.any(String), writes: [{ key: "m/1", value: 0 }] },
     ]);
+  });
+
+  test("gets a few cursors that keep it from expiring while its keys are quiet", async () => {
+    const { set, follow } = servedTable(100_000);
+    const items = await collect(follow({ prefix: "m/" }));
+    for (let count = 0; count < 500; count += 1) {
+      set(["a"], "x".repeat(975));
+      items.push(...(await collect(follow({ prefix: "m/", after: items.at(-1)?.cursor }))));
+    }
+    expect(keysIn(items)).toEqual([]);
+    expect(items.length).toBeLessThanOrEqual(41);
+    await expect(collect(follow({ prefix: "m/", after: items[0]?.cursor }))).rejects.toMatchObject({
+      code: "QUORATE_CURSOR_EXPIRED",
+    });
+  });
+
+  test("gets a newer cursor if other keys were written long after its last change", async () => {
+    const { set, follow } = servedTable(100_000);
+    const [copy] = await collect(follow({ prefix: "m/" }));
+    set(["m/1"]);
+    set(["a"], "x".repeat(90_000));
+    const items = await collect(follow({ prefix: "m/", after: copy?.cursor }));
+    set(["a"], "y".repeat(90_000));
+    await expect(collect(follow({ prefix: "m/", after: items.at(-1)?.cursor }))).resolves.toEqual([
+      { cursor: expect.any(String), writes: [] },
+    ]);
+  });
+
+  test.each(["", "a", "m", "z"])("can't resume its copy at the outside key %j", (nextKey) => {
+    expect(() => servedTable().read({ prefix: "m/", nextKey })).toThrow("must start with `prefix`");
+  });
+
+  test("can't fetch another reader's page by its fingerprint", () => {
+    const { set, read } = servedTable();
+    set(["a/1"], "x".repeat(2_000_000));
+    const rest = { page: read({ prefix: "a/" })?.page, offset: 100 };
+    expect(read({ prefix: "a/", ...rest })).toMatchObject(rest);
+    const emptyCopy = { page: "", offset: 0, isLast: true };
+    expect(read({ prefix: "m/", ...rest })).toMatchObject(emptyCopy);
+    expect(read({ table: "notes.other", prefix: "a/", ...rest })).toMatchObject(emptyCopy);
   });
 });
 
@@ -80,7 +122,7 @@ test("a node doesn't send the values of keys outside the prefix", async () => {
   const { set, follow, pageSizes } = servedTable();
   set(["a", "z"], "x".repeat(10_000));
   const [copy] = await collect(follow({ prefix: "m/" }));
-  set(["a", "z"], "y".repeat(10_000));
+  set(["a", "z"], "y".repeat(300_000));
   await collect(follow({ prefix: "m/", after: copy?.cursor }));
   expect(pageSizes.map((size) => size < 100)).toEqual([true, true]);
 });

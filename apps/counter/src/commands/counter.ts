@@ -1,8 +1,9 @@
-// Implements `quorate-counter counter get|ttl|add|set|delete|delete-prefix|list|watch`.
+// Implements `quorate-counter counter get|ttl|add|set|delete|delete-prefix|list|watch|changes`.
 
 import { addReadOptions, checkName, type ReadFlags } from "@quorate/cli";
 import { QuorateError } from "@quorate/contracts";
 import { type Context, parseInteger, parseTtl } from "./arguments.ts";
+import { addChangesCommand } from "./changes.ts";
 import { addListCommands } from "./lists.ts";
 import { addDeletePrefixCommand } from "./prefix-deletion.ts";
 import { read } from "./reads.ts";
@@ -76,6 +77,7 @@ export function addCounterCommands(cli: Context): void {
     watch: (client, request, options) => client.watch.counters.list(request, options),
     jsonOf: (name, value) => ({ name, value }),
   });
+  addChangesCommand(cli, counter, "counters");
 }
 
 async function add(

@@ -38,7 +38,7 @@ export function addRegisterCommands(cli: Context): void {
     watch: (client, request, options) => client.watch.registers.list(request, options),
     jsonOf: (key, stored) => ({ key, ...stored }),
   });
-  addChangesCommand(cli, register);
+  addChangesCommand(cli, register, "registers");
 }
 
 function addReadCommands(cli: Context, register: Command): void {

@@ -117,6 +117,40 @@ test("a feed ends with its signal, and with its node", async () => {
   expect(await Promise.all([aborted, closed])).toMatchObject([{ done: true }, { done: true }]);
 });
 
+test("a reader with a prefix is only woken by its own keys, and isn't throttled", async () => {
+  const feed = leader.changes.counters.counters({ prefix: "own/" });
+  await next(feed);
+  const waiting = feed.next();
+  await cluster.clock.run(10);
+  const reads = vi.spyOn(leader.machine.tables, "changesAfter");
+  await add("hits", "own", "other/1");
+  await cluster.clock.run(10);
+  expect(reads).not.toHaveBeenCalled();
+  await add("own/1");
+  await cluster.clock.run(10);
+  expect(reads).toHaveBeenCalledOnce();
+  expect((await waiting).value.writes).toEqual([{ key: "own/1", value: 1 }]);
+});
+
+test("a waiting reader's cursor outlasts any amount of writes to other keys", async () => {
+  const items: Change<number>[] = [];
+  const reading = (async () => {
+    for await (const item of follower.changes.counters.counters({ prefix: "own/" })) {
+      if (item.writes.length > 0) return;
+      items.push(item);
+    }
+  })();
+  for (let round = 0; round < 40; round += 1) {
+    await add(...names(50));
+    await cluster.clock.run(100);
+  }
+  await add("own/1");
+  await cluster.settle(reading);
+  expect(items.length).toBeLessThan(30);
+  const resumed = leader.changes.counters.counters({ prefix: "own/", after: items.at(-1)?.cursor });
+  expect((await next(resumed)).writes).toEqual([{ key: "own/1", value: 1 }]);
+});
+
 test("waiting readers share one read of the feed, and other tables cause none", async () => {
   const { cursor } = await next(feedAt(leader));
   const waiting = Promise.all(Array.from({ length: 200 }, () => feedAt(leader, cursor).next()));

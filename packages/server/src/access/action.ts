@@ -19,3 +19,9 @@ export type Action = {
   /** The raw input from the client, which hasn't been validated yet. */
   readonly input: unknown;
 };
+
+/** An action, along with the details that only a client's prefixes are checked against. */
+export type ScopedAction = Action & {
+  /** The key prefix that a `changes` action is confined to. By default, it covers every key. */
+  readonly prefix?: string | undefined;
+};

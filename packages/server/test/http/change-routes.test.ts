@@ -62,14 +62,18 @@ test("a stream begins with a copy, and Last-Event-ID continues it", async () => 
   });
 });
 
-test("a write outside of the prefix only moves the cursor", async () => {
+test("writes outside of the prefix only move the cursor, once there are enough of them", async () => {
   const stream = await open("?prefix=b");
   const copy = await stream.next();
   expect(copy.data).toMatchObject({ writes: [] });
   await node.call.notes.set("c");
+  await node.call.notes.set("b");
+  const own = await stream.next();
+  expect(own.data).toMatchObject({ writes: [{ key: "b" }] });
+  await node.call.notes.setLarge("c");
   const moved = await stream.next();
   expect(moved.data).toBeNull();
-  expect(moved.id).not.toBe(copy.id);
+  expect(moved.id).not.toBe(own.id);
 });
 
 test.each([

@@ -19,6 +19,8 @@ export type StoredChange = { readonly key: string; readonly value: Uint8Array | 
 export type ChangesRequest = {
   /** The table's stored name. */
   readonly table: string;
+  /** Only return the writes to keys that start with this prefix. */
+  readonly prefix?: string | undefined;
   /** Only calls after this revision are returned. */
   readonly revision: number;
   /** The result is cut off after the item that takes it to this size. */
@@ -26,7 +28,7 @@ export type ChangesRequest = {
 };
 
 export type ChangesPage = {
-  /** One item for each call that wrote to the table, oldest first. */
+  /** One item for each call that wrote any of the requested keys, oldest first. */
   readonly items: readonly {
     readonly revision: number;
     readonly writes: readonly StoredChange[];
@@ -59,8 +61,10 @@ const MAX_SPARE_BUFFERS = 8;
 const MAX_SPARE_BYTES = 1024 * 1024 + CHUNK_BYTES;
 /** The minimum fraction of its buffer that a chunk should fill. */
 const MIN_FILL = 0.9;
-/** Limits how long one request can spend skipping over items for other tables. */
+/** Limits how long one request can spend skipping over items for other keys. */
 const MAX_SCAN_BYTES = 512 * 1024;
+/** The minimum number of milestones that the feed passes between adding an item and dropping it. */
+const MIN_MILESTONES = 8;
 /**
  * Every change takes time to process, however small it is. Without this overhead, a page of tiny
  * changes would block the event loop for much longer than a page of large ones.
@@ -70,6 +74,13 @@ const CHANGE_OVERHEAD_BYTES = 256;
 export class ChangeFeed {
   /** The revision of the most recent call that wrote anything, or 0 if there hasn't been one. */
   lastRevision = 0;
+  /**
+   * A recent revision, which advances in large steps as the feed grows. Readers whose prefix is
+   * quiet get a new cursor each time, long before their previous one could expire. Unlike the
+   * items, this may differ between nodes.
+   */
+  milestone = 0;
+  #bytesSinceMilestone = 0;
   readonly #chunks: Chunk[] = [];
   #sizeBytes = 0;
   /**
@@ -87,10 +98,15 @@ export class ChangeFeed {
     chunk.lastRevision = revision;
     this.lastRevision = revision;
     this.#sizeBytes += item.length;
+    this.#bytesSinceMilestone += item.length;
   }
 
-  /** Drops the oldest items until the feed fits within `maxBytes`. */
+  /** Advances `milestone` if it's due, and drops the oldest items until the feed fits `maxBytes`. */
   trim(maxBytes: number): void {
+    if (this.#bytesSinceMilestone >= Math.min(maxBytes / MIN_MILESTONES, MAX_SCAN_BYTES)) {
+      this.milestone = this.lastRevision;
+      this.#bytesSinceMilestone = 0;
+    }
     while (this.#sizeBytes > maxBytes) {
       const [chunk] = this.#chunks;
       if (chunk === undefined) {
@@ -135,7 +151,7 @@ export class ChangeFeed {
           skipWrites(reader);
           continue;
         }
-        const { writes, sizeBytes } = readChanges(reader, table);
+        const { writes, sizeBytes } = readChanges(reader, request);
         revision = itemRevision;
         if (writes.length === 0) continue;
         items.push({ revision, writes });
@@ -167,6 +183,7 @@ export class ChangeFeed {
    */
   loadSummary(reader: Decoder): void {
     this.lastRevision = reader.wholeNumber(0);
+    this.milestone = this.lastRevision;
     const sizeBytes = reader.wholeNumber(0);
     if (sizeBytes !== this.#sizeBytes) {
       reader.fail(`the change feed has ${this.#sizeBytes} bytes, expected ${sizeBytes}`);
@@ -244,12 +261,12 @@ function skipWrites(reader: Decoder): void {
   }
 }
 
-function readChanges(reader: Decoder, table: string) {
+function readChanges(reader: Decoder, { table, prefix = "" }: ChangesRequest) {
   const writes: StoredChange[] = [];
   let sizeBytes = 0;
   for (let count = reader.wholeNumber(1); count > 0; count -= 1) {
     const write = readWrite(reader);
-    if (write.table !== table) continue;
+    if (write.table !== table || !write.key.startsWith(prefix)) continue;
     writes.push({ key: write.key, value: write.value });
     sizeBytes += sizeOfChange(write);
   }

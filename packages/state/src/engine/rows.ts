@@ -105,11 +105,20 @@ export function readRows(
 }
 
 /**
- * If this is one of the built-in queries that expose an entire table (rows or the change feed),
+ * If this is one of the built-in queries that expose a table's records (rows or the change feed),
  * returns that table's name.
  */
 export function tableRevealedBy({ path, input }: Call): string | undefined {
   if (path !== changesPath && path !== rowsPath) return undefined;
   const { table }: Record<string, unknown> = Object(input);
   return typeof table === "string" ? table : "";
+}
+
+/**
+ * Returns the key prefix that such a query is confined to, which is empty if it can reveal anything
+ * about the rest of the table. The rows query always can, because it counts all of the table's keys.
+ */
+export function prefixRevealedBy({ path, input }: Call): string {
+  const { prefix }: Record<string, unknown> = Object(input);
+  return path === changesPath && typeof prefix === "string" ? prefix : "";
 }

@@ -43,9 +43,9 @@ export function copyPart({ store, feed }: CommittedTables, request: CopyRequest)
   const { table, prefix = "", maxBytes, maxUpdateBytes = maxBytes } = request;
   const { position = { nextKey: prefix, revision: feed.lastRevision } } = request;
   const { nextKey } = position;
-  const updates = { table, revision: position.revision, maxBytes: maxUpdateBytes };
+  const updates = { table, prefix, revision: position.revision, maxBytes: maxUpdateBytes };
   const { items, revision } = feed.changesAfter(updates);
-  const isCopied = ({ key }: StoredChange) => key < nextKey && key.startsWith(prefix);
+  const isCopied = ({ key }: StoredChange) => key < nextKey;
   const writes = items.flatMap((item) => item.writes.filter(isCopied));
   // The store only has the latest version of each record, so we can only add records if the reader
   // is at exactly the same revision. The reader may be behind, or even ahead if it got its previous

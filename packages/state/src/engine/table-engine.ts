@@ -271,6 +271,11 @@ export class TableEngine implements Engine<Call> {
     return this.#committed.feed.lastRevision;
   }
 
+  /** The revision that the cursors of readers with a quiet prefix should have reached. */
+  get feedMilestone(): number {
+    return this.#committed.feed.milestone;
+  }
+
   /**
    * Returns a table's committed writes without any gaps, or throws `QUORATE_CURSOR_EXPIRED` if it
    * can't.

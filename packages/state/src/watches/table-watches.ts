@@ -1,6 +1,6 @@
 // Connects a node's watches to its tables, so that they see writes and can follow change feeds.
 
-import { ChangePages } from "../changes/change-pages.ts";
+import { ChangePages, milestoneKey } from "../changes/change-pages.ts";
 import { changesPath } from "../changes/page.ts";
 import type { TableEngine } from "../engine/table-engine.ts";
 import type { WatchedState } from "./shared-watch.ts";
@@ -28,10 +28,13 @@ export class TableWatches extends Watches {
           ? pages.read(call.input, { clusterId: parts.clusterId(), observer })
           : parts.query(call, observer),
     });
+    let milestone = tables.feedMilestone;
     tables.subscribe({
-      onWrite: (table, key) => {
-        this.written(table, key);
-        this.written(changesPath, table);
+      onWrite: (table, key) => this.written(table, key),
+      onCommit: () => {
+        if (tables.feedMilestone === milestone) return;
+        milestone = tables.feedMilestone;
+        this.written(changesPath, milestoneKey);
       },
       onReplaced: () => this.replaced(),
     });

@@ -145,6 +145,7 @@ const counterRoutes: readonly Row[] = [
   ["GET /v1/watch/:definition/:query", "read", "data", "/v1/watch/locks/list?input={}"],
   ["GET /v1/changes/:definition/:table", "read", "data", "/v1/changes/counters/counters"],
   ["GET /v1/changes/:definition/:table", "read", "data", "/v1/changes/registers/registers"],
+  ["GET /v1/changes/counters", "read", "data"],
   ["GET /v1/changes/registers", "read", "data"],
   ["POST /v1/data/sql", "admin", "nothing"],
   ["GET /v1/watch", "read", "data", "/v1/watch?registers=known"],
