@@ -1,5 +1,5 @@
-// Tries every route, command and query with a token that's limited to a prefix. If you add an
-// operation, this fails until you decide below whether such a token may use it.
+// Tries every route, command and query with a token that's limited to prefixes, one of which it may
+// only read. If you add an operation, this fails until you decide below whether it may be used.
 
 import { connect } from "@quorate/client";
 import { codeOf } from "@quorate/contracts";
@@ -13,6 +13,7 @@ type HttpRequest = { readonly path: string; readonly body?: unknown };
 
 const INSIDE = "shop/a";
 const OUTSIDE = "bank/secret";
+const READ_ONLY = "flags/a";
 const claim = { id: "id", owner: "owner", ttlMs: 600_000 };
 const run = { ...claim, dueAt: 1 };
 const byName = (name: string) => name;
@@ -20,6 +21,8 @@ const byPrefix = (prefix: string) => ({ prefix });
 
 const commands: Record<string, Decision<unknown>> = {
   "counters.add": (name) => ({ name }),
+  "counters.increment": (name) => ({ name, max: 0 }),
+  "counters.set": (name) => ({ name, value: 1 }),
   "counters.delete": (name) => ({ name }),
   "counters.deletePrefix": byPrefix,
   "registers.set": (key) => ({ key, value: 1 }),
@@ -44,6 +47,8 @@ const queries: Record<string, Decision<unknown>> = {
   "counters.get": byName,
   "counters.inspect": byName,
   "counters.list": byPrefix,
+  "counters.inspectPage": byPrefix,
+  "counters.ttls": "refused",
   "registers.get": byName,
   "registers.inspect": byName,
   "registers.list": byPrefix,
@@ -65,6 +70,7 @@ const routes: Record<string, Decision<HttpRequest> | "public" | "checked for eac
   "GET /v1/counters": at("/v1/counters?prefix=NAME"),
   "DELETE /v1/counters": at("/v1/counters?prefix=NAME"),
   "GET /v1/counters/:name": at("/v1/counters/NAME"),
+  "PUT /v1/counters/:name": at("/v1/counters/NAME", { value: 1 }),
   "DELETE /v1/counters/:name": at("/v1/counters/NAME"),
   "POST /v1/counters/:name/increments": at("/v1/counters/NAME/increments", {}),
   "GET /v1/registers": at("/v1/registers?prefix=NAME"),
@@ -116,7 +122,8 @@ const routes: Record<string, Decision<HttpRequest> | "public" | "checked for eac
 
 const admin = { name: "admin", role: "admin", hash: hashToken("admin") } as const;
 const shop = { name: "shop", role: "write", hash: hashToken("shop") } as const;
-const access: AccessRules = { tokens: [admin, { ...shop, prefixes: ["other/", "shop/"] }] };
+const limits = { prefixes: ["other/", "shop/"], readPrefixes: ["flags/"] };
+const access: AccessRules = { tokens: [admin, { ...shop, ...limits }] };
 
 const services: RunningService[] = [];
 const withRole = (role: string): RunningService => {
@@ -136,10 +143,12 @@ beforeAll(async () => {
   }
   await Promise.all(services.map(({ node }) => node.ready()));
   for (const path of ["counters.add", "registers.set", "locks.acquire", "locks.startRun"]) {
-    const input = (commands[path] as (name: string) => unknown)(OUTSIDE);
-    const request = { path: `/v1/call/${path.replace(".", "/")}`, body: input };
-    const result = await send(withRole("leader"), "POST", request, "admin");
-    if (!result.startsWith("200")) throw new Error(result);
+    for (const name of [OUTSIDE, READ_ONLY]) {
+      const input = (commands[path] as (name: string) => unknown)(name);
+      const request = { path: `/v1/call/${path.replace(".", "/")}`, body: input };
+      const result = await send(withRole("leader"), "POST", request, "admin");
+      if (!result.startsWith("200")) throw new Error(result);
+    }
   }
 });
 afterAll(() => Promise.all(services.map((service) => service.close())));
@@ -165,13 +174,17 @@ function clientOf(endpoint = "") {
 
 async function outsideData(): Promise<string> {
   const { read } = withRole("leader").node;
-  const request = { prefix: "bank/" };
   const lists = [read.counters.list, read.registers.list, read.locks.list, read.locks.listJobs];
-  const pages = await Promise.all(lists.map((list) => list(request)));
+  const pages = await Promise.all(
+    ["bank/", "flags/"].flatMap((prefix) => lists.map((list) => list({ prefix }))),
+  );
   return JSON.stringify(pages).replaceAll(/"remainingMs":[\d.]+/g, "");
 }
 
-/** `attempt` resolves with a description of the result. */
+/**
+ * `subject` starts with the HTTP method or the kind of operation, and `attempt` resolves with a
+ * description of the result.
+ */
 async function expectConfined<Request>(
   subject: string,
   decision: Decision<Request>,
@@ -182,6 +195,9 @@ async function expectConfined<Request>(
   for (const name of [OUTSIDE, "shop", "Shop/a", "shop%2Fa"]) {
     expect(await attempt(requestFor(name)), `${subject} ${name}`).toContain("QUORATE_FORBIDDEN");
   }
+  const isRead = decision !== "refused" && /^(GET|read|watch) /.test(subject);
+  const readOnly = await attempt(requestFor(READ_ONLY));
+  expect(readOnly.includes("QUORATE_FORBIDDEN"), `${subject}: ${readOnly}`).toBe(!isRead);
   const inside = await attempt(requestFor(INSIDE));
   expect(inside.includes("QUORATE_FORBIDDEN"), `${subject}: ${inside}`).toBe(
     decision === "refused",
@@ -229,7 +245,7 @@ describe.each(["leader", "follower"])("at the %s", (role) => {
   ] as const)("%s /v1/%s confines every operation", async (method, kind, decisions) => {
     for (const [name, decision] of Object.entries(decisions)) {
       const path = `/v1/${kind}/${name.replace(".", "/")}`;
-      await expectConfined(name, decision, (input: unknown) => {
+      await expectConfined(`${kind} ${name}`, decision, (input: unknown) => {
         const query = `?input=${encodeURIComponent(JSON.stringify(input))}`;
         const request = method === "GET" ? { path: path + query } : { path, body: input };
         return send(withRole(role), method, request);
@@ -305,6 +321,27 @@ test("a valid field that the rule doesn't list is forbidden", async () => {
   expect(await send(withRole("leader"), "POST", request)).toMatch(/^403 /);
 });
 
+test.each([
+  { type: "check", key: READ_ONLY, value: "guess" },
+  { type: "compare-and-set", key: READ_ONLY, expected: "guess", value: 2 },
+  { type: "increment", name: READ_ONLY, by: 0 },
+])("a read prefix doesn't allow the batch step $type", async (step) => {
+  const writes = [step, { type: "put", key: "shop/checked", value: 1 }];
+  const request = { path: "/v1/batch", body: { atomic: true, writes } };
+  expect(await send(withRole("leader"), "POST", request)).toMatch(/^403 .*flags.*\(read-only\)/);
+});
+
+test("a token with only read prefixes can't write anywhere, or read anything else", async () => {
+  const leader = withRole("leader");
+  onTestFinished(() => leader.setAccess(access));
+  leader.setAccess({ tokens: [{ ...shop, readPrefixes: ["flags/"] }] });
+  const { call, read } = clientOf(leader.clientUrl);
+  const refused = [READ_ONLY, INSIDE].map((name) => call.counters.add({ name }));
+  const attempts = [...refused, read.counters.get(OUTSIDE), read.counters.get(READ_ONLY)];
+  const forbidden = Array.from({ length: 3 }, () => "QUORATE_FORBIDDEN");
+  expect(await Promise.all(attempts.map(describeEnd))).toEqual([...forbidden, "1"]);
+});
+
 test("only the forbidden calls in a bundle fail", async () => {
   const { call } = clientOf(withRole("leader").clientUrl);
   const calls = ["shop/b", OUTSIDE, "other/b"].map((name) => call.counters.add({ name }));
@@ -326,6 +363,11 @@ test("changing a token's prefixes ends the watches that it no longer allows", as
 test.each<[string, AccessRules["tokens"]]>([
   ["non-empty", [{ ...shop, prefixes: [] }]],
   ["non-empty", [{ ...shop, prefixes: ["shop/", ""] }]],
+  ["non-empty", [{ ...shop, readPrefixes: [] }]],
+  ["non-empty", [{ ...shop, readPrefixes: [""] }]],
+  ["admin", [{ ...admin, readPrefixes: ["flags/"] }]],
+  ["still be writable", [{ ...shop, prefixes: ["shop/"], readPrefixes: ["shop/flags/"] }]],
+  ["the same `prefixes`", [shop, { ...shop, hash: admin.hash, readPrefixes: ["flags/"] }]],
   ["admin", [{ ...admin, prefixes: ["shop/"] }]],
   ["the same `prefixes`", [shop, { ...shop, hash: admin.hash, prefixes: ["shop/"] }]],
 ])("invalid prefixes are rejected with a message about %s", (message, tokens = []) => {

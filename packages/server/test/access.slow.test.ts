@@ -12,6 +12,7 @@ import { type Context, Hono } from "hono";
 import { respond, requireRole, streamChanges } from "../src/http/index.ts";
 import { call } from "./support/callers.ts";
 import { AccessControl, type Caller } from "../src/access/access-control.ts";
+import { queryActions } from "../src/access/authorization.ts";
 import {
   type AccessLimits,
   type AuditRecord,
@@ -434,6 +435,8 @@ describe("prefixes", () => {
 
   test("are rejected unless the service has a rule for them", async () => {
     await expect(start({ access: { tokens: [scoped] } })).rejects.toThrow("`prefixes`");
+    const tokens = [{ ...app, readPrefixes: ["flags/"] }];
+    await expect(start({ access: { tokens } })).rejects.toThrow("`readPrefixes`");
   });
 
   test("don't hide an attempt to use an admin route from the audit log", async () => {
@@ -450,6 +453,55 @@ describe("prefixes", () => {
       caller.permissions?.require([{ type: "query", path: "", input }]);
     await expect(read("shop/a")).resolves.toEqual({ id: "shop" });
     await expect(read("bank/a")).rejects.toMatchObject({ code: "QUORATE_FORBIDDEN" });
+  });
+
+  test("only let a client certificate read its read prefixes", async () => {
+    const certificates = [{ name: "shop", role: "write", readPrefixes: ["flags/"] }] as const;
+    const access = new AccessControl({ access: { certificates }, prefixRule });
+    const caller = access.identify(undefined, { certificate: () => ({ name: "shop" }) }) as Caller;
+    const use = (type: "call" | "query") =>
+      caller.permissions?.require([{ type, path: "", input: "flags/a" }]);
+    await expect(use("query")).resolves.toEqual({ id: "shop" });
+    await expect(use("call")).rejects.toMatchObject({ code: "QUORATE_FORBIDDEN" });
+  });
+
+  describe("and a change feed", () => {
+    const input = { table: "shop.carts", prefix: "shop/" };
+    const actions = queryActions({ path: "quorate.changes", input });
+    const permissionsWith = (parts: ConstructorParameters<typeof AccessControl>[0]) => {
+      const access = new AccessControl({ access: { tokens: [scoped] }, ...parts });
+      return (access.identify("app-token") as Caller).permissions;
+    };
+    const feeds = ["shop.carts"];
+
+    test("only go together if the rule lists its table", async () => {
+      const lenient = { routes: [], namesOf: () => ["shop/"] };
+      const follow = (listed?: readonly string[]) =>
+        permissionsWith({ prefixRule: { ...lenient, feeds: listed } })?.require(actions);
+      await expect(follow(feeds)).resolves.toEqual({ id: "app" });
+      await expect(follow(["shop.orders"])).rejects.toMatchObject({ code: "QUORATE_FORBIDDEN" });
+      await expect(follow()).rejects.toMatchObject({ code: "QUORATE_FORBIDDEN" });
+    });
+
+    test("still need `authorize`, which can't mistake the feed for a list", async () => {
+      const asked: unknown[] = [];
+      const authorize = { allow: (action: unknown) => asked.push(action) < 0 };
+      const permissions = permissionsWith({ prefixRule: { ...prefixRule, feeds }, authorize });
+      await expect(permissions?.require(actions)).rejects.toThrow("doesn't have permission");
+      expect(asked).toEqual([
+        { type: "changes", path: "shop.carts", user: { id: "app" }, role: "write" },
+      ]);
+    });
+
+    test("stay allowed when the feed is authorized again", async () => {
+      const clock = new VirtualClock();
+      const failures: unknown[] = [];
+      const permissions = permissionsWith({ prefixRule: { ...prefixRule, feeds }, clock });
+      const stop = permissions?.keepChecking(actions, (error) => failures.push(error));
+      await clock.run(30_000);
+      stop?.();
+      expect(failures).toEqual([]);
+    });
   });
 
   test("keep a client away from routes and middleware that the rule doesn't list", async () => {

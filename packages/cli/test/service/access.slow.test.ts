@@ -184,6 +184,27 @@ test("a token's prefixes are saved, and have to be repeated when it's rotated", 
   expect(access.tokens).toMatchObject([{ prefixes: ["shop/", "a,b/"] }]);
 });
 
+test("a token's read prefixes are saved, and have to be repeated too", async () => {
+  const file = join(directory, "read-prefixes.json");
+  writeFileSync(file, "{}");
+  const create = ["token", "create", "web", "--role", "write", "--config", file, "--prefix", "a/"];
+
+  await run([...create, "--read-prefix", "flags/", "--read-prefix", "plans/"], {});
+
+  expect(await run(create, {})).toMatchObject({ exitCode: 2 });
+  const { access } = JSON.parse(readFileSync(file, "utf8"));
+  expect(access.tokens).toMatchObject([{ prefixes: ["a/"], readPrefixes: ["flags/", "plans/"] }]);
+});
+
+test.each([
+  [["--read-prefix", "flags/"], 0, "can't write anything"],
+  [["--read-prefix", ""], 2, "non-empty strings"],
+  [["--prefix", "a/", "--read-prefix", "a/flags/"], 2, "still be writable"],
+])("token create with %j exits with %d and explains why", async (flags, exitCode, text) => {
+  const ended = await run(["token", "create", "web", "--role", "write", ...flags], {});
+  expect(ended).toMatchObject({ exitCode, stderr: expect.stringContaining(text) });
+});
+
 test.each(['{"name":"shop","private":true}', '{"access":"restricted"}', '{"access":[]}'])(
   "token create leaves another program's %s alone",
   async (text) => {

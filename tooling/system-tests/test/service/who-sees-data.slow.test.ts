@@ -1,6 +1,6 @@
-// Sends every HTTP route and client request without a token and with each role, and checks who is
-// let in and who sees stored data. If you add a route or a kind of request, this fails until you
-// decide both in the tables below.
+// Sends every HTTP route and client request without a token, with each role and with a read prefix,
+// and checks who is let in and who sees stored data. If you add a route or a kind of request, this
+// fails until you decide both in the tables below.
 
 import { mkdtemp, rm } from "node:fs/promises";
 import { createConnection } from "node:net";
@@ -160,7 +160,8 @@ const counterRoutes: readonly Row[] = [
     "/v1/counters/known/increments",
     { by: 0 },
   ],
-  ["DELETE /v1/counters/:name", "write", "nothing"],
+  ["PUT /v1/counters/:name", "write", "nothing", "/v1/counters/other", { value: 1 }],
+  ["DELETE /v1/counters/:name", "write", "nothing", "/v1/counters/other"],
   ["DELETE /v1/counters", "write", "nothing", "/v1/counters?prefix=other"],
   ["GET /v1/registers", "read", "data"],
   ["GET /v1/registers/:key", "read", "data", "/v1/registers/known"],
@@ -172,7 +173,7 @@ const counterRoutes: readonly Row[] = [
     "/v1/registers/known/compare-and-set",
     { expected: 1, value: 2 },
   ],
-  ["DELETE /v1/registers/:key", "write", "nothing"],
+  ["DELETE /v1/registers/:key", "write", "nothing", "/v1/registers/other"],
   ["DELETE /v1/registers", "write", "nothing", "/v1/registers?prefix=other"],
   [
     "POST /v1/batch",
@@ -182,6 +183,25 @@ const counterRoutes: readonly Row[] = [
     { writes: [{ type: "increment", name: "known", by: 0 }] },
   ],
 ];
+
+/** These cover every name that the rows above write to. */
+const readPrefixes = ["known", "other"];
+/** The routes that let a read prefix see its data, each with a request that stays within it. */
+const readPrefixRequests: Readonly<Record<string, readonly [path: string, body?: unknown]>> = {
+  "POST /v1/read/:definition/:query": ["/v1/read/registers/get", "known"],
+  "GET /v1/read/:definition/:query": ['/v1/read/registers/get?input="known"'],
+  "GET /v1/watch/:definition/:query": ['/v1/watch/registers/get?input="known"'],
+  "GET /v1/changes/:definition/:table": ["/v1/changes/registers/registers?prefix=known"],
+  "GET /v1/changes/counters": ["/v1/changes/counters?prefix=known"],
+  "GET /v1/changes/registers": ["/v1/changes/registers?prefix=known"],
+  "GET /v1/watch": ["/v1/watch?registers=known"],
+  "GET /v1/jobs": ["/v1/jobs?prefix=known"],
+  "GET /v1/locks": ["/v1/locks?prefix=known"],
+  "GET /v1/counters": ["/v1/counters?prefix=known"],
+  "GET /v1/counters/:name": ["/v1/counters/known"],
+  "GET /v1/registers": ["/v1/registers?prefix=known"],
+  "GET /v1/registers/:key": ["/v1/registers/known"],
+};
 
 type RequestRow = readonly [name: string, ...Decision, request: ClientRequest | StreamRequest];
 
@@ -247,7 +267,9 @@ beforeAll(async () => {
   const parts = { storage: memoryLogStorage(), transport: memoryNetwork().transport("n1") };
   const snapshots = { store: memorySnapshotStore() };
   const cluster = { id: "n1", members: { n1: {} }, onEvent: () => {} };
-  const counter = await startService({ ...cluster, ...parts, ...ports, snapshots });
+  const limited = { name: "reader", role: "write", prefixes: ["own/"], readPrefixes } as const;
+  const access = { tokens: [...tokens, { ...limited, hash: hashToken("reader") }] };
+  const counter = await startService({ ...cluster, ...parts, ...ports, access, snapshots });
   services.set("the counter service", counter);
   await counter.node.ready();
   const { counters, registers, locks } = counter.node.call;
@@ -255,8 +277,8 @@ beforeAll(async () => {
   for (const name of ["known", SECRET]) {
     await counters.add({ name, by: SECRET_COUNT });
     await registers.set({ key: name, value: SECRET });
+    await Object(locks).acquire({ ...claim, name, waits: true });
   }
-  await Object(locks).acquire({ ...claim, name: SECRET, waits: true });
   await Object(locks).startRun({ ...claim, name: "known", dueAt: 1, previousDueAt: 0 });
 }, 120_000);
 
@@ -275,12 +297,25 @@ describe.each([
   });
 
   test.for(decided)("%s lets in %s and shows %s", async ([route, lowest, shows, path, json]) => {
-    const [method = "", pattern] = route.split(" ");
-    const body = method === "GET" || method === "DELETE" ? null : JSON.stringify(json ?? {});
-    const request = { method, body, type: "application/json" };
-    const url = `${served(name).url}${path ?? pattern}`;
+    const { url, request } = requestTo(served(name), route, [path, json]);
     const outcomes = await outcomesOf((client) => overHttp(url, client, request));
     expect(outcomes).toEqual(expectedOf([lowest, shows]));
+  });
+});
+
+describe("a token with the write role and a read prefix", () => {
+  // The requests that `/v1/client` carries are checked by the counter service's own tests.
+  const decided = counterRoutes.filter(
+    ([route, lowest]) => lowest !== "anyone" && route !== "POST /v1/client",
+  );
+
+  test.for(decided)("can only use %s to read", async ([route, , , path, json]) => {
+    const allowed = readPrefixRequests[route];
+    const service = served("the counter service");
+    const { url, request } = requestTo(service, route, allowed ?? [path, json]);
+    const { isRefused, text } = await overHttp(url, "reader", request);
+    expect(isRefused).toBe(allowed === undefined);
+    expect(storedData.test(text)).toBe(allowed !== undefined);
   });
 });
 
@@ -310,6 +345,17 @@ describe("the client protocol", () => {
 
 type Reply = { readonly isRefused: boolean; readonly text: string };
 
+function requestTo(
+  service: Served,
+  route: string,
+  [path, json]: readonly [path: string | undefined, body?: unknown],
+) {
+  const [method = "", pattern] = route.split(" ");
+  const body = method === "GET" || method === "DELETE" ? null : JSON.stringify(json ?? {});
+  const request = { method, body, type: "application/json" };
+  return { url: `${service.url}${path ?? pattern}`, request };
+}
+
 async function outcomesOf(send: (client: Client) => Promise<Reply>) {
   const outcomes = [];
   for (const client of clients) {
@@ -329,7 +375,7 @@ function expectedOf([lowest, shows]: Decision) {
 /** Reads the response until it ends or shows data, since a watch never ends. */
 async function overHttp(
   url: string,
-  client: Client,
+  client: Client | "reader",
   {
     method,
     body,
