@@ -98,10 +98,10 @@ describe.each(["url", "clientUrl"] as const)("a client at the %s", (port) => {
   test("loses its feed when its read prefix is removed", async () => {
     const feed = changes().counters.counters({ prefix: "flags/" });
     await feed.next();
-    const ending = expect(feed.next()).rejects.toMatchObject(forbidden);
+    const waiting = Promise.allSettled([feed.next()]);
     service.setAccess({ tokens: [web] });
     await add("flags/a");
-    await ending;
+    expect(await waiting).toMatchObject([{ reason: forbidden }]);
   });
 });
 

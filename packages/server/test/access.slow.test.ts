@@ -435,8 +435,8 @@ describe("prefixes", () => {
 
   test("are rejected unless the service has a rule for them", async () => {
     await expect(start({ access: { tokens: [scoped] } })).rejects.toThrow("`prefixes`");
-    const tokens = [{ ...app, readPrefixes: ["flags/"] }];
-    await expect(start({ access: { tokens } })).rejects.toThrow("`readPrefixes`");
+    const reader = { ...app, readPrefixes: ["flags/"] };
+    await expect(start({ access: { tokens: [reader] } })).rejects.toThrow("`readPrefixes`");
   });
 
   test("don't hide an attempt to use an admin route from the audit log", async () => {
