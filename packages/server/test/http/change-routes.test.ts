@@ -62,7 +62,7 @@ test("a stream begins with a copy, and Last-Event-ID continues it", async () => 
   });
 });
 
-test("writes outside of the prefix only move the cursor, once there are enough of them", async () => {
+test("writes outside of the prefix only move the cursor, and only occasionally", async () => {
   const stream = await open("?prefix=b");
   const copy = await stream.next();
   expect(copy.data).toMatchObject({ writes: [] });

@@ -101,7 +101,7 @@ export class ChangeFeed {
     this.#bytesSinceMilestone += item.length;
   }
 
-  /** Advances `milestone` if it's due, and drops the oldest items until the feed fits `maxBytes`. */
+  /** Advances `milestone` if it's due, and drops the oldest items that exceed `maxBytes`. */
   trim(maxBytes: number): void {
     if (this.#bytesSinceMilestone >= Math.min(maxBytes / MIN_MILESTONES, MAX_SCAN_BYTES)) {
       this.milestone = this.lastRevision;

@@ -116,7 +116,7 @@ export function tableRevealedBy({ path, input }: Call): string | undefined {
 
 /**
  * Returns the key prefix that such a query is confined to, which is empty if it can reveal anything
- * about the rest of the table. The rows query always can, because it counts all of the table's keys.
+ * about the rest of the table. The rows query always can, because it counts every key.
  */
 export function prefixRevealedBy({ path, input }: Call): string {
   const { prefix }: Record<string, unknown> = Object(input);
