@@ -1,6 +1,6 @@
 // The public client API, which gives applications outside the cluster typed access to commands,
 // queries and watches. This file validates arguments, then hands commands to `commands.ts`, watches
-// to `query-watch.ts` and all other requests to `pending-call.ts`.
+// to `query-watch.ts`, local copies to `copies/` and all other requests to `pending-call.ts`.
 
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { checkClientRuntime, needsLeader, rethrowAtCaller } from "@quorate/contracts/internal";
@@ -18,11 +18,13 @@ import { batchCaller, followChanges, lazyCallers, traced } from "@quorate/state/
 import { encodeCall, traceparentsOf, unwrap } from "@quorate/state/protocol";
 import { ClientCalls } from "./calls.ts";
 import { Commands } from "./commands.ts";
+import { type Copies, OpenCopies } from "./copies/copies.ts";
 import { Endpoints } from "./endpoints.ts";
 import { argumentSchemas, completeConnectOptions, endpointOf } from "./options.ts";
 import type {
   ClientCallOptions,
   ClientChangesOptions,
+  ClientCopyOptions,
   ClientReadOptions,
   ClientRequestOptions,
   ClientWatchOptions,
@@ -72,7 +74,7 @@ export function connect<S extends StateType<S>>(options: ConnectOptions): StateC
  *
  * The client is pinned to the cluster that returns its first result. If it later reaches a
  * different cluster, such as one restored from a backup, all pending and future calls and watches
- * fail with `QUORATE_CLUSTER_CHANGED`.
+ * fail with `QUORATE_CLUSTER_CHANGED`. Only local copies move on to the new cluster.
  *
  * @category Start here
  */
@@ -115,9 +117,23 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
    * come next.
    */
   readonly changes: Changes<S, ClientChangesOptions>;
+  /**
+   * Keeps a table, or the keys in it that start with `prefix`, in a read-only map. Resolves once
+   * the first copy is complete, at which point it includes every write that was acknowledged before
+   * the call.
+   *
+   * The copy catches up by itself after an outage, an expired cursor or a restore. It stops when
+   * you close it or the client, or if the cluster no longer accepts the client's token.
+   *
+   * @example
+   * const flags = await client.copy.registers.registers({ prefix: "flags/" });
+   * const isOn = flags.get("flags/new-checkout")?.value === true;
+   */
+  readonly copy: Copies<S>;
   readonly #timeoutMs: number;
   readonly #calls: ClientCalls;
   readonly #commands: Commands;
+  readonly #copies: OpenCopies;
   readonly #closeHooks = new Set<() => Promise<void>>();
 
   /**
@@ -131,6 +147,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
     this.#timeoutMs = settings.timeoutMs;
     this.#calls = new ClientCalls(settings);
     this.#commands = new Commands(this.#calls, settings);
+    this.#copies = new OpenCopies(this.#calls, settings);
     const sendBatch = traced(undefined, this.#commands.submit.bind(this.#commands));
     const sendCommand = traced(undefined, this.#commands.call.bind(this.#commands));
     const read = traced(undefined, this.#read.bind(this));
@@ -148,11 +165,15 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
     const queries = lazyCallers<ClientReadOptions>("read", (call, given = {}) => read(call, given));
     const watches = lazyCallers("watch", this.#watch.bind(this));
     const feeds = lazyCallers("changes", this.#follow.bind(this));
+    const copies = lazyCallers<ClientCopyOptions>("changes", ({ path }, given) =>
+      this.#copies.open(path, given).catch(rethrowAtCaller),
+    );
     // These casts are safe because the proxies accept any property name.
     this.call = commands as Calls<S, ClientCallOptions>;
     this.read = queries as Reads<S, ClientReadOptions>;
     this.watch = watches as Watches<S, ClientWatchOptions>;
     this.changes = feeds as Changes<S, ClientChangesOptions>;
+    this.copy = copies as Copies<S>;
     this.batch = batchCaller(planned as PlannedCalls<S>, (calls, given: ClientCallOptions) => {
       checkArgument(argumentSchemas.call, "options", given);
       return sendBatch(calls, given);
@@ -247,13 +268,14 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
   }
 
   /**
-   * Waits for the `beforeClose` hooks, then ends all watches and rejects all pending calls with
-   * `QUORATE_CLOSED`. It's safe to call this more than once.
+   * Waits for the `beforeClose` hooks, then ends all watches and local copies, and rejects all
+   * pending calls with `QUORATE_CLOSED`. It's safe to call this more than once.
    */
   async close(): Promise<void> {
     if (this.#closeHooks.size > 0 && !this.signal.aborted) {
       await Promise.allSettled(Array.from(this.#closeHooks, async (hook) => hook()));
     }
+    this.#copies.close();
     this.#calls.close();
   }
 

@@ -1,10 +1,13 @@
 // The public API of @quorate/client.
 
 export { connect, type StateClient } from "./connect.ts";
+export type { Copies } from "./copies/copies.ts";
+export type { LocalCopy } from "./copies/local-copy.ts";
 export type {
   ClientRequestOptions,
   ClientCallOptions,
   ClientChangesOptions,
+  ClientCopyOptions,
   ClientReadOptions,
   ClientWatchOptions,
   ConnectOptions,

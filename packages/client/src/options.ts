@@ -110,6 +110,24 @@ export type ClientWatchOptions = WatchOptions & {
 /** Options for a change feed. */
 export type ClientChangesOptions = ChangesOptions & ClientWatchOptions;
 
+/** Options for a local copy. */
+export type ClientCopyOptions = {
+  /** Only copy the keys that start with this prefix. Defaults to the whole table. */
+  readonly prefix?: string | undefined;
+  /**
+   * How long to wait for the first copy before rejecting with `QUORATE_UNREACHABLE`, in ms.
+   * Defaults to the `timeoutMs` passed to `connect`. After that, the copy waits out any outage.
+   */
+  readonly timeoutMs?: number;
+  /** Stops the copy with `QUORATE_ABORTED`, whether or not the first copy is complete. */
+  readonly signal?: AbortSignal;
+  /**
+   * Called whenever `isCurrent` changes after the first copy, and when the copy stops without your
+   * having closed it. If this callback throws, the error goes to `console.error`.
+   */
+  readonly onStatus?: ((status: WatchStatus) => void) | undefined;
+};
+
 const {
   callback,
   duration,
@@ -161,7 +179,7 @@ const readOptions = exactObject<ClientReadOptions>({
 
 /** Schemas for the arguments to client methods. All of these arguments are optional. */
 export const argumentSchemas: Readonly<
-  Record<"call" | "read" | "bounds" | "watch" | "changes" | "memberId", schema.Schema>
+  Record<"call" | "read" | "bounds" | "watch" | "changes" | "copy" | "memberId", schema.Schema>
 > = {
   call: optional(
     exactObject<ClientCallOptions>({
@@ -175,6 +193,11 @@ export const argumentSchemas: Readonly<
   watch: optional(exactObject<ClientWatchOptions>({ ...bounds, onStatus: optional(callback) })),
   // The remaining options are validated by `followChanges`.
   changes: optional(object({ onStatus: optional(callback) })),
+  copy: exactObject<ClientCopyOptions>({
+    ...bounds,
+    prefix: optional(schema.string),
+    onStatus: optional(callback),
+  }),
   memberId: optional(
     is("a node ID", (id) => typeof id === "string" && id !== "" && id.isWellFormed()),
   ),

@@ -57,6 +57,11 @@ export class QueryWatch implements Receiver {
     this.#index = calls.lastIndex;
   }
 
+  /** The most recent result. It's set before `onStatus` reports that the watch is current. */
+  get latest(): unknown {
+    return this.#latest?.value;
+  }
+
   /**
    * Yields the current result, then a new result whenever it changes, until the signal is aborted
    * or the client is closed. Throws `QUORATE_CLUSTER_CHANGED` if the client reaches a different

@@ -2,7 +2,7 @@
 
 import { defineState, type State, table } from "@quorate/state";
 import { expectTypeOf, test } from "vitest";
-import { connect } from "../src/index.ts";
+import { connect, type LocalCopy } from "../src/index.ts";
 
 const counters = defineState({
   tables: { counters: table<number>("counters") },
@@ -28,4 +28,11 @@ test("the state may be an interface, a type parameter, or absent", () => {
   expectTypeOf(connect<Shop>(options).call.counters).toHaveProperty("reset");
   expectTypeOf(connectTo({ counters }).call.counters).toHaveProperty("reset");
   expectTypeOf(connect(options)).toHaveProperty("status");
+});
+
+test("a local copy is a read-only map of the table's values", () => {
+  const { copy } = connect<{ counters: typeof counters }>(options);
+  expectTypeOf(copy.counters.counters).returns.resolves.toEqualTypeOf<LocalCopy<number>>();
+  expectTypeOf<LocalCopy<number>>().toExtend<ReadonlyMap<string, number>>();
+  expectTypeOf<LocalCopy<number>>().not.toHaveProperty("set");
 });

@@ -142,6 +142,21 @@ describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
     await expect(watch.next()).rejects.toMatchObject({ code: "QUORATE_UNAUTHENTICATED" });
   });
 
+  test("has its local copy stopped with its token, and keeps the records", async () => {
+    const { service, client, node } = await start();
+    await node.call.counters.add(hit);
+    const statuses: unknown[] = [];
+    const copy = await client(port, { token: "operator-token" }).copy.counters.counters({
+      onStatus: ({ error }) => statuses.push(error?.code),
+    });
+    const stopped = once(copy.signal, "abort");
+    service.setAccess({ tokens: [app] });
+    await stopped;
+    expect(copy.signal.reason).toMatchObject({ code: "QUORATE_UNAUTHENTICATED" });
+    expect(statuses.at(-1)).toBe("QUORATE_UNAUTHENTICATED");
+    expect([copy.isCurrent, copy.get("hits")]).toEqual([false, 1]);
+  });
+
   test("loses an unpublished feed with the admin role, but keeps its watches", async () => {
     const { client, service, node } = await start();
     const demoted = client(port, { token: "operator-token" });
