@@ -112,7 +112,7 @@ export function didYouMean(word: string, candidates: readonly string[]): string 
  * Returns the closest candidate, ignoring case, as long as the difference is small enough to be a
  * typo.
  */
-export function nearest(word: string, candidates: readonly string[]): string | undefined {
+function nearest(word: string, candidates: readonly string[]): string | undefined {
   const maxDistance = Math.max(2, Math.floor(word.length / 3));
   const lowerCase = candidates.map((candidate) => candidate.toLowerCase());
   const match = closestMatch(word.toLowerCase(), lowerCase, { maxDistance });
