@@ -21,5 +21,13 @@ if (import.meta.url.endsWith(".js") && isAbsolute(caches) && "enableCompileCache
 const { main, useLightweightResponses } = await import("./main.ts");
 // Replace the globals here rather than in `main`, which an application could call in its own
 // process.
-if (process.argv.includes("start")) await useLightweightResponses();
+if (process.argv.includes("start")) {
+  await useLightweightResponses();
+} else if (process.argv.includes("export") || process.argv.includes("import")) {
+  // These commands only hold a few pages of records, but V8 would keep growing the heap with their
+  // garbage, by over 100 MiB.
+  const { setFlagsFromString } = await import("node:v8");
+  setFlagsFromString("--semi-space-growth-factor=1");
+  setFlagsFromString("--heap-growing-percent=50");
+}
 await main(descriptors);

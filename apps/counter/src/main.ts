@@ -3,6 +3,8 @@
 import { type CliOptions, runCli } from "@quorate/cli";
 import { adapters } from "./adapters.ts";
 import { addCounterCommands } from "./commands/counter.ts";
+import { addExportCommand } from "./commands/export.ts";
+import { addImportCommand } from "./commands/import.ts";
 import { addRegisterCommands } from "./commands/register.ts";
 import { definition } from "./definition.ts";
 import type { ServiceState } from "./state/service-state.ts";
@@ -26,6 +28,8 @@ export const program: CliOptions<ServiceState> = {
   commands(cli) {
     addCounterCommands(cli);
     addRegisterCommands(cli);
+    addExportCommand(cli);
+    addImportCommand(cli);
   },
 };
 

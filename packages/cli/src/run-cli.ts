@@ -37,6 +37,8 @@ export async function runCli<S extends State>(options: CliOptions<S>): Promise<n
     stderr: (text) => process.stderr.write(text),
     env: process.env,
     isTerminal: process.stdout.isTTY,
+    showsProgress: process.stderr.isTTY && process.env["TERM"] !== "dumb",
+    flush: flushOutput,
     process: lockProcess,
     readerLeft: watchOutput(),
     catchInterrupt,

@@ -1,18 +1,18 @@
 // Reads the value for `register set` from an argument, a file or standard input.
 
-import { createReadStream } from "node:fs";
 import { UsageError } from "@quorate/cli";
 import { messageOf } from "@quorate/contracts";
+import { describeFile, openFile } from "./input-file.ts";
 
 type Flags = { readonly file?: string; readonly string?: true };
 
 /** Nodes don't accept larger values. */
-const MAX_BYTES = 1024 * 1024;
+export const MAX_BYTES = 1024 * 1024;
 /**
  * A value's JSON can be several times larger than its stored form, because of escapes. Stop reading
  * at this size, since a device or pipe might never reach EOF.
  */
-const MAX_JSON_BYTES = 8 * MAX_BYTES;
+export const MAX_JSON_BYTES = 8 * MAX_BYTES;
 const SOURCES = "Pass either VALUE or `--file PATH`. Use `--file -` to read from standard input.";
 
 /**
@@ -37,7 +37,7 @@ export async function readValue(argument: string | undefined, flags: Flags): Pro
 }
 
 async function readText(file: string, flags: Flags): Promise<string> {
-  const source = file === "-" ? "standard input" : `"${file}"`;
+  const source = describeFile(file);
   const bytes = await readBytes(file).catch((error: unknown) => {
     throw new UsageError(
       `can't read ${source}: ${messageOf(error)}`,
@@ -70,10 +70,9 @@ function isJson(bytes: Buffer, flags: Flags): boolean {
 
 /** Resolves to undefined if the input is larger than `MAX_JSON_BYTES`. */
 async function readBytes(file: string): Promise<Buffer | undefined> {
-  const stream: AsyncIterable<Uint8Array> = file === "-" ? process.stdin : createReadStream(file);
   const chunks: Uint8Array[] = [];
   let sizeBytes = 0;
-  for await (const chunk of stream) {
+  for await (const chunk of openFile(file)) {
     chunks.push(chunk);
     sizeBytes += chunk.length;
     if (sizeBytes > MAX_JSON_BYTES) return undefined;

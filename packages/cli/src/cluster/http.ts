@@ -8,7 +8,7 @@ import { systemCodeOf } from "./credentials.ts";
 
 export type JsonRequest = {
   /** Defaults to GET. */
-  readonly method?: "GET" | "POST" | "PATCH" | "DELETE";
+  readonly method?: "GET" | "POST" | "PUT" | "PATCH" | "DELETE";
   readonly path: string;
   readonly body?: object | undefined;
   readonly headers?: Readonly<Record<string, string>>;

@@ -17,6 +17,7 @@ import { wrongPortHintOf } from "../cluster/http.ts";
 import type { Environment } from "../config/flags.ts";
 import type { OwnProcess } from "../lock/own-process.ts";
 import { exitCodes } from "./exit-codes.ts";
+import { ProgressLine } from "./progress-line.ts";
 import { escapeControls, linesText } from "./terminal.ts";
 
 /** The parts of the process that the CLI depends on, abstracted so that tests can replace them. */
@@ -28,6 +29,10 @@ export type CliIo = {
   readonly env: Environment;
   /** True if stdout is a terminal. */
   readonly isTerminal: boolean;
+  /** True if stderr is a terminal that can redraw a line. */
+  readonly showsProgress?: boolean;
+  /** Resolves once the operating system has accepted everything written so far. */
+  readonly flush?: () => Promise<void>;
   /** Aborts when the reader of stdout closes the pipe, so that streaming commands know to stop. */
   readonly readerLeft?: AbortSignal;
   /**
@@ -83,6 +88,7 @@ export class Cli {
    * untrusted text.
    */
   readonly draw: (text: string) => void;
+  readonly progress: ProgressLine;
   /** The exit code to use if the command doesn't throw. */
   exitCode: number = exitCodes.ok;
   /** Counts the changes that have been applied, might have been applied or are still in flight. */
@@ -113,10 +119,17 @@ export class Cli {
   constructor(name: string, io: CliIo) {
     this.program = new Command(name);
     this.draw = (text) => io.stdout(text);
+    this.progress = new ProgressLine(io.showsProgress ? (text) => io.stderr(text) : () => {});
     this.io = {
       ...io,
-      stdout: (text) => io.stdout(io.isTerminal ? escapeControls(text) : text),
-      stderr: (text) => io.stderr(escapeControls(this.forPeople(hideKeys(text)))),
+      stdout: (text) => {
+        if (io.isTerminal) this.progress.erase();
+        io.stdout(io.isTerminal ? escapeControls(text) : text);
+      },
+      stderr: (text) => {
+        this.progress.erase();
+        io.stderr(escapeControls(this.forPeople(hideKeys(text))));
+      },
     };
   }
 

@@ -3,12 +3,14 @@
 
 import type { StateClient } from "@quorate/client";
 import { QuorateError } from "@quorate/contracts";
+import { escapeLine } from "@quorate/contracts/internal";
 import type { PlannedCall, PlannedCalls, State } from "@quorate/state";
 import { type Command, InvalidArgumentError } from "commander";
 import { connectClient } from "../cluster/client.ts";
+import { askCluster } from "../cluster/requests.ts";
 import type { ServiceDefinition } from "../service/start-service.ts";
 import type { Cli } from "./cli.ts";
-import { planCall, sendCall, type WriteResult } from "./write.ts";
+import { planCall, sendBatch, sendCall, type WriteResult } from "./write.ts";
 
 /** The argument passed to the `commands` callback. */
 export type CommandContext<S extends State> = {
@@ -48,6 +50,20 @@ export type CommandContext<S extends State> = {
    * the pipe.
    */
   watchOptions(): { readonly timeoutMs: number; readonly signal: AbortSignal };
+  /** Like `write`, but sends up to 1,000 calls as one atomic batch and discards their results. */
+  writeBatch(makeCalls: (call: PlannedCalls<S>) => readonly PlannedCall[]): Promise<void>;
+  /**
+   * Sends a JSON `PUT` request to one of the service's HTTP routes. Unlike `write`, it isn't retried
+   * once it may have taken effect.
+   */
+  put(path: string, body: object): Promise<void>;
+  /**
+   * Prints each object as a line of JSON, even without `-o json`, and resolves once the reader of
+   * stdout has room for more.
+   */
+  printJsonLines(objects: readonly object[]): Promise<void>;
+  /** Replaces the progress line on stderr. Does nothing unless stderr is a terminal. */
+  showProgress(text: string): void;
 };
 
 /**
@@ -115,12 +131,40 @@ export function createCommandContext<S extends State>(
         commandKey = command.getOptionValue("idempotencyKey") ?? crypto.randomUUID();
       });
     },
+    writeBatch(makeCalls) {
+      adoptClusterOfReaders();
+      return sendBatch(cli, makeCalls);
+    },
+    async put(path, body) {
+      adoptClusterOfReaders();
+      await askCluster(cli, { method: "PUT", path, body });
+    },
+    ...outputOf(cli),
+  };
+}
+
+function outputOf(
+  cli: Cli,
+): Pick<CommandContext<State>, "print" | "watchOptions" | "printJsonLines" | "showProgress"> {
+  return {
     print: (json, text) => cli.print(json, text),
     watchOptions: () => ({
       timeoutMs: cli.timeoutMs(),
       signal: cli.io.readerLeft ?? new AbortController().signal,
     }),
+    printJsonLines: (objects) => printJsonLines(cli, objects),
+    showProgress: (text) => cli.progress.show(text),
   };
+}
+
+async function printJsonLines({ io }: Cli, objects: readonly object[]): Promise<void> {
+  if (objects.length === 0) return;
+  // Escape characters such as U+2028, which some editors and libraries treat as a line break.
+  io.stdout(objects.map((each) => escapeLine(JSON.stringify(each))).join("\n"));
+  // Node.js doesn't report a write that only partly fits on the disk. Writing the last newline
+  // separately makes the command fail, rather than succeed with a truncated file.
+  io.stdout("\n");
+  await io.flush?.();
 }
 
 function repeatedStep(): QuorateError {

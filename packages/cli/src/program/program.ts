@@ -82,6 +82,7 @@ export async function runCommand<S extends State>(
   } catch (error) {
     return await reportFailure(cli, error);
   } finally {
+    cli.progress.keep();
     await Promise.all(cli.writers.map((client) => client.close()));
   }
 }

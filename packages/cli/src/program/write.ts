@@ -1,11 +1,17 @@
-// Implements the `write` method that command-context.ts offers to application-defined commands.
-// Each write sends a single call with its own idempotency key.
+// Implements the writes that command-context.ts offers to application-defined commands. Each write
+// sends a single call or batch with its own idempotency key.
 
 import { hash } from "node:crypto";
 import type { ClientCallOptions, StateClient } from "@quorate/client";
 import { fullCodeOf, isQuorateError, messageOf, QuorateError } from "@quorate/contracts";
 import { copyError, shellWord } from "@quorate/contracts/internal";
-import { type Call, type PlannedCalls, rejectionOf, type State } from "@quorate/state";
+import {
+  type Call,
+  type PlannedCall,
+  type PlannedCalls,
+  rejectionOf,
+  type State,
+} from "@quorate/state";
 import { callers } from "@quorate/state/internal";
 import { connectClient } from "../cluster/client.ts";
 import type { ServiceDefinition } from "../service/start-service.ts";
@@ -84,6 +90,18 @@ export async function sendCall(
     if (isQuorateError(error) && error.outcome === "unknown") throw withHint(error, options);
     throw explainRejection(error, describeRejection) ?? error;
   }
+}
+
+/** Sends an atomic batch. */
+export async function sendBatch<S extends State>(
+  cli: Cli,
+  makeCalls: (call: PlannedCalls<S>) => readonly PlannedCall[],
+): Promise<void> {
+  const client = writerOf(cli);
+  // The client plans a call for any name, so it has all of the state's commands.
+  const plan = (call: unknown) => makeCalls(call as PlannedCalls<S>);
+  await cli.change(() => client.batch(plan, { atomic: true }));
+  cli.clusterId ??= client.clusterId;
 }
 
 /**

@@ -38,8 +38,6 @@ export function readCommands(): readonly Command[] {
   const snippets = guides.flatMap(readSnippets);
   return snippets.flatMap((snippet, index) => {
     const source = `${snippet.path}:${snippet.line}`;
-    // The import script needs its own input and tools, so import.e2e.test.ts runs it instead.
-    if (snippet.code.includes("dump.jsonl")) return [];
     if (snippet.kind === "sh") return splitScript(snippet.code, source);
     if (snippet.kind !== "inline") return [];
     const scripts = [...expandUsage(snippet.code), ...toCurl(snippet, snippets[index + 1])];

@@ -10,7 +10,7 @@ import { serve } from "@quorate/server";
 import { expect, onTestFinished, test } from "vitest";
 import { bin } from "../../src/service/bin.ts";
 
-test.each(["counter watch", "status --watch"])(
+test.each(["counter watch", "status --watch", "export"])(
   "%s ends without a reader",
   { timeout: 20_000 },
   async (words) => {
