@@ -102,6 +102,13 @@ export class Cluster {
     for (const [member, node] of this.#running) await waitUntilReady(member, node);
   }
 
+  /** Restarts a single node on another release. */
+  async replace(member: Member, release: Release): Promise<void> {
+    await this.#running.get(member)?.stop();
+    await this.#start(member, release);
+    await this.quorate(["members", "wait"]);
+  }
+
   /** Runs a CLI command against the given nodes, and resolves to its output. */
   quorate(args: readonly string[], members = this.#application.members): Promise<string> {
     const endpoints = members.map(({ http }) => `http://${http}`).join();

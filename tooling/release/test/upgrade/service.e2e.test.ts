@@ -84,6 +84,67 @@ test("the service is rolled back after every node is killed during a bulk load",
   });
 });
 
+test("a mixed cluster never ignores a bound, and keeps running plain increments", async () => {
+  const { previous, present, members, cluster } = await prepare();
+  const [old, upgraded] = members;
+  expect.assert(old !== undefined && upgraded !== undefined);
+
+  await cluster.explainFailure(async () => {
+    await cluster.start(present);
+    await cluster.replace(old, previous);
+    for (const leader of [old, upgraded]) {
+      await cluster.quorate(["leader", "transfer", leader.id]);
+      await expectPlainIncrements(`plain-${leader.id}`, [old, upgraded]);
+      await expectPlainIncrements(`reversed-${leader.id}`, [upgraded, old]);
+      await expectBoundsHold(old);
+      await expectBoundsHold(upgraded);
+    }
+  });
+});
+
+/** Increments through both nodes, and retries the first node's keyed requests on the second. */
+async function expectPlainIncrements(name: string, nodes: readonly Member[]): Promise<void> {
+  const path = `counters/${name}/increments`;
+  const batch = { writes: [{ type: "increment", name, by: 10 }] };
+  for (const node of nodes) {
+    expect(await post(node, path, { ttlMs: 600_000 }, name)).toMatchObject({ value: 1 });
+    const { results } = await post(node, "batch", batch, `${name}-batch`);
+    expect(results).toMatchObject([{ status: 200, value: 11 }]);
+  }
+  for (const [position, node] of nodes.entries()) {
+    expect(await post(node, path, {})).toMatchObject({ value: 12 + position });
+  }
+}
+
+/**
+ * A leader that doesn't know about bounds refuses them. A follower that doesn't know about them
+ * passes them on, so they're then refused or enforced by its leader.
+ */
+async function expectBoundsHold(node: Member): Promise<void> {
+  const name = "bounded";
+  const path = `counters/${name}/increments`;
+  const refusal = { outcome: "none", retryable: false };
+  for (const body of [
+    { by: 5, max: 2 },
+    { by: -5, min: 0 },
+  ]) {
+    const writes = [
+      { type: "increment", name },
+      { type: "increment", name, ...body },
+    ];
+    expect(await post(node, path, body)).toMatchObject(refusal);
+    expect(await post(node, "batch", { writes, atomic: true })).toMatchObject(refusal);
+  }
+  await post(node, path, { max: 0, clamp: true });
+  expect((await fetch(`http://${node.http}/v1/counters/${name}`)).status).toBe(404);
+}
+
+async function post({ http }: Member, path: string, body: object, key?: string) {
+  const headers = { "Content-Type": "application/json", ...(key && { "Idempotency-Key": key }) };
+  const init = { method: "POST", headers, body: JSON.stringify(body) };
+  return JSON.parse(await (await fetch(`http://${http}/v1/${path}`, init)).text());
+}
+
 /**
  * A reused segment contains old data where a new one has zeros. Nodes only reuse segments if the
  * disk has 4 GiB of free space.
