@@ -43,11 +43,13 @@ export function rethrowAtCaller(error: unknown): never {
 
 /**
  * Returns the part of the stack trace that shows where an error was thrown, such as a line in the
- * application's query. Retryable errors are skipped, because their origin isn't useful and
- * formatting stack traces would slow down a node that's already overloaded.
+ * application's query. Retryable errors and commands' rejections are skipped, because their origin
+ * isn't useful, and they can be so frequent that formatting their stack traces limits throughput.
  */
 function originOf(error: Error): string | undefined {
-  if (error instanceof QuorateError && error.retryable) return undefined;
+  if (error instanceof QuorateError && (error.retryable || "rejection" in error.details)) {
+    return undefined;
+  }
   const { stack } = error;
   return typeof stack === "string" ? stack.replaceAll(/\n +at async .*/g, "") : undefined;
 }
