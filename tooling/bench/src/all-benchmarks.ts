@@ -51,6 +51,7 @@ export async function loadBenchmarks({
     import("./benchmarks/witness.ts").then((file) => file.witnessBenchmarks()),
     import("./benchmarks/takeover.ts").then((file) => file.takeoverBenchmarks()),
     import("./benchmarks/service.ts").then((file) => file.serviceBenchmarks()),
+    import("./benchmarks/capped.ts").then((file) => file.cappedBenchmarks()),
     import("./benchmarks/feeds.ts").then((file) => file.feedBenchmarks()),
     import("./benchmarks/prefix-deletes.ts").then((file) => file.prefixDeleteBenchmarks()),
     import("./benchmarks/locks.ts").then((file) => file.lockBenchmarks),

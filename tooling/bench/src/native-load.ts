@@ -27,6 +27,8 @@ export interface HttpRequest {
   readonly flags: readonly string[];
   /** Omit this to send a GET request. */
   readonly body?: string | Uint8Array;
+  /** The only status that counts as a success. By default, any 2xx status does. */
+  readonly status?: number;
 }
 
 const MIN_H2LOAD_MS = 200;
@@ -93,9 +95,10 @@ async function runH2load(request: HttpRequest, flags: readonly string[], deadlin
   const log = exitCode === 0 ? readFileSync(join(folder.path, "log"), "utf8") : "";
   const lines = log.split("\n").slice(0, -1);
   const columns = lines.map((line) => line.split("\t"));
+  const expected = String(request.status ?? 2);
   return {
     latenciesMs: columns.map(([, , micros]) => Number(micros) / 1000),
-    failed: columns.filter(([, status]) => !status?.startsWith("2")).length,
+    failed: columns.filter(([, status]) => !status?.startsWith(expected)).length,
     output,
   };
 }

@@ -2,6 +2,7 @@
 import { serverCommand } from "@quorate/demo/server-command";
 import { expect, test } from "vitest";
 import { embeddedBenchmarks, portBenchmarks } from "../src/benchmarks/calls.ts";
+import { cappedBenchmarks } from "../src/benchmarks/capped.ts";
 import { largeStateBenchmark } from "../src/benchmarks/large-state.ts";
 import { serviceBenchmarks } from "../src/benchmarks/service.ts";
 import { withoutMissingPrograms } from "../src/foreign-programs.ts";
@@ -19,6 +20,13 @@ test.for(chosen)("$name is measured", patiently, async (benchmark, { skip }) => 
   const available = await withoutMissingPrograms([benchmark], (reason) => skip(reason));
   const [series] = await measure(available, briefly);
   expect(series?.samples[0]).toBeGreaterThan(0);
+});
+
+test("grants and refusals on a capped counter are measured", patiently, async () => {
+  const available = await withoutMissingPrograms(cappedBenchmarks(serverCommand), console.log);
+  const series = await measure(available, { runs: 1, sampleMs: 200 });
+  const measured = series.filter(({ samples: [rate = 0] }) => rate > 0).map(({ name }) => name);
+  expect(measured).toEqual(expect.arrayContaining(available.map(({ name }) => name)));
 });
 
 test("every call of an application is measured", patiently, async () => {

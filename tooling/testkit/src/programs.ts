@@ -1,8 +1,8 @@
 // Provides the third-party programs used by tests and benchmarks. Anything that isn't installed is
-// downloaded from Debian, except for rclone, which comes from conda-forge.
+// downloaded from Debian, except for rclone and Redis, which come from conda-forge.
 
+import { type CondaProgram, condaPrograms, provideFromConda, versionIn } from "./conda-package.ts";
 import { type DebianProgram, execute, provideProgram } from "./debian-package.ts";
-import { provideRclone } from "./s3/rclone.ts";
 
 /** A program that's ready to run. */
 export type Program = {
@@ -12,7 +12,7 @@ export type Program = {
   readonly version: string | undefined;
 };
 
-export type ProgramName = keyof typeof programs | "rclone";
+export type ProgramName = keyof typeof programs | CondaProgram;
 
 /** The Debian packages that provide each program. */
 export const programs = {
@@ -27,16 +27,6 @@ export const programs = {
   },
   etcd: { program: "etcd", path: "usr/bin/etcd", packages: ["etcd-server"] },
   h2load: { program: "h2load", path: "usr/bin/h2load", packages: ["nghttp2-client"] },
-  "redis-server": {
-    program: "redis-server",
-    path: "usr/bin/redis-server",
-    packages: ["redis-server"],
-  },
-  "redis-benchmark": {
-    program: "redis-benchmark",
-    path: "usr/bin/redis-benchmark",
-    packages: ["redis-tools"],
-  },
   postgres: {
     program: "postgres",
     path: "usr/lib/postgresql/*/bin/postgres",
@@ -59,11 +49,11 @@ export async function getProgram(name: ProgramName): Promise<Program> {
   const env = libraries === "" ? process.env : { ...process.env, LD_LIBRARY_PATH: libraries };
   const versionFlag = versionFlags[name] ?? "--version";
   const { stdout, stderr } = await execute(path, [versionFlag], { env });
-  return { path, env, version: /\d+(\.\d+)+/.exec(stdout + stderr)?.[0] };
+  return { path, env, version: versionIn(stdout + stderr) };
 }
 
 async function provide(name: ProgramName) {
-  if (name === "rclone") return { path: await provideRclone(), libraries: "" };
+  if (isFromConda(name)) return { path: await provideFromConda(name), libraries: "" };
   return provideProgram(programs[name]).catch((cause: unknown) => {
     const hint = `Debian and Ubuntu: apt-get install ${programs[name].packages.join(" ")}`;
     throw new Error(
@@ -71,4 +61,8 @@ async function provide(name: ProgramName) {
       { cause },
     );
   });
+}
+
+function isFromConda(name: ProgramName): name is CondaProgram {
+  return name in condaPrograms;
 }

@@ -6,12 +6,17 @@
 import { type ClientHttp2Session, connect, type IncomingHttpHeaders } from "node:http2";
 import type { Load, Sequence } from "../load.ts";
 import { h2load, h2loadOneByOne, type NativeClient } from "../native-load.ts";
-import { type Member, smallValue, type System } from "./system.ts";
+import { type Member, smallValue, type Store, type System } from "./system.ts";
 
 const KEY = "key-0";
 const url = (port: number): string => `http://127.0.0.1:${port}`;
 
-export const etcd: System = {
+export interface EtcdStore extends Store {
+  /** Calls a method of the KV service, and resolves to the encoded response as Latin-1 text. */
+  readonly call: (caller: number, method: string, fields: readonly string[]) => Promise<string>;
+}
+
+export const etcd: System<EtcdStore> = {
   program: "etcd",
   command: ({ id, peer, client }, members) => [
     `--name=${id}`,
@@ -36,7 +41,8 @@ export const etcd: System = {
     const sessions = Array.from({ length: connections }, open);
     const of = (caller: number) => (sessions[caller % sessions.length] ??= open());
     return {
-      put: (caller, key, value) => put(of(caller), messageOf([key, value])),
+      put: (caller, key, value) => call(of(caller), "Put", messageOf([key, value])),
+      call: (caller, method, fields) => call(of(caller), method, messageOf(fields)),
       [Symbol.dispose]: () => sessions.forEach((session) => session.destroy()),
     };
   },
@@ -103,13 +109,14 @@ async function statusOf({ client }: Member) {
   };
 }
 
-function put(session: ClientHttp2Session, message: Buffer): Promise<void> {
+function call(session: ClientHttp2Session, method: string, message: Buffer): Promise<string> {
   return new Promise((resolve, reject) => {
     const headers = {
       ":method": "POST",
-      ":path": "/etcdserverpb.KV/Put",
+      ":path": `/etcdserverpb.KV/${method}`,
       "content-type": "application/grpc",
     };
+    let body = "";
     let last: IncomingHttpHeaders = {};
     // The gRPC status arrives in the trailers, or in the headers if the response doesn't have a
     // body.
@@ -120,17 +127,18 @@ function put(session: ClientHttp2Session, message: Buffer): Promise<void> {
       .request(headers)
       .on("response", keep)
       .on("trailers", keep)
+      .on("data", (chunk: Buffer) => (body += chunk.toString("latin1")))
       .on("error", reject);
     stream.on("close", () => {
-      if (last["grpc-status"] === "0") resolve();
+      if (last["grpc-status"] === "0") resolve(body);
       else reject(new Error(`etcd: ${String(last["grpc-message"])}`));
     });
-    stream.resume().end(message);
+    stream.end(message);
   });
 }
 
 /**
- * Encodes a gRPC message with the given ASCII strings as Protobuf fields 1, 2 and so on.
+ * Encodes a gRPC message with the given Latin-1 strings as Protobuf fields 1, 2 and so on.
  *
  * The message starts with a five-byte length prefix. Each field is then encoded as a tag, a varint
  * length and the string's bytes.

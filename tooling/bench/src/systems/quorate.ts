@@ -14,7 +14,7 @@ import { type Member, smallValue, type Store, type System } from "./system.ts";
 export interface ServiceStore extends Store {
   /** Performs a linearizable read. */
   readonly get: (caller: number, key: string) => Promise<unknown>;
-  readonly increment: (caller: number, name: string) => Promise<unknown>;
+  readonly increment: (caller: number, name: string, max?: number) => Promise<unknown>;
   readonly putAll: (caller: number, keys: readonly string[], value: string) => Promise<void>;
 }
 
@@ -75,7 +75,8 @@ export function quorate(
       return {
         put: (caller, key, value) => of(caller).call.registers.set({ key, value }),
         get: (caller, key) => of(caller).read.registers.get(key),
-        increment: (caller, name) => of(caller).call.counters.add({ name, by: 1 }),
+        increment: (caller, name, max) =>
+          of(caller).call.counters.add(max === undefined ? { name, by: 1 } : { name, by: 1, max }),
         async putAll(caller, keys, value) {
           const results = await of(caller).batch(({ registers: { set } }) =>
             keys.map((key) => set({ key, value })),

@@ -13,7 +13,7 @@ import { setTimeout as delay } from "node:timers/promises";
 import type { TestContext } from "vitest";
 import { temporaryFolder } from "../clean-up.ts";
 import { type Started, start } from "../processes.ts";
-import { provideRclone } from "./rclone.ts";
+import { provideFromConda } from "../conda-package.ts";
 
 const BUCKET = "shop";
 
@@ -33,7 +33,7 @@ export const s3Credentials = {
  */
 export async function skipWithoutS3Server({ task, skip }: TestContext): Promise<void> {
   try {
-    await provideRclone();
+    await provideFromConda("rclone");
   } catch (error) {
     if (process.env["CI"] === "true") throw error;
     Object.assign(task.meta, { skipReason: String(error) });
@@ -77,7 +77,7 @@ export class S3Server implements AsyncDisposable {
    * its objects, but note that each server caches its own listings.
    */
   static async start(host = "127.0.0.1", directory?: string): Promise<S3Server> {
-    const server = new S3Server(await provideRclone(), directory);
+    const server = new S3Server(await provideFromConda("rclone"), directory);
     await server.#rclone.printed("Starting s3 server");
     await once(server.#gateway.listen(0, host), "listening");
     return server;
