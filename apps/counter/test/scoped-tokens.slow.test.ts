@@ -328,7 +328,9 @@ test.each([
 ])("a read prefix doesn't allow the batch step $type", async (step) => {
   const writes = [step, { type: "put", key: "shop/checked", value: 1 }];
   const request = { path: "/v1/batch", body: { atomic: true, writes } };
-  expect(await send(withRole("leader"), "POST", request)).toMatch(/^403 .*flags.*\(read-only\)/);
+  const response = await send(withRole("leader"), "POST", request);
+  expect(response).toMatch(/^403 .*flags.*\(read-only\)/);
+  expect(response).toContain("a read-only prefix doesn't allow commands");
 });
 
 test("a token with only read prefixes can't write anywhere, or read anything else", async () => {

@@ -8,7 +8,10 @@
 import { QuorateError } from "../errors.ts";
 import { copyError } from "./copy-error.ts";
 
-type V8Error = { captureStackTrace?(target: object, above: unknown): void };
+type V8Error = {
+  captureStackTrace?(target: object, above: unknown): void;
+  readonly stackTraceLimit?: number;
+};
 
 /**
  * Maps each error that has already been thrown to a caller to the part of its original stack trace
@@ -24,6 +27,12 @@ const origins = new WeakMap<Error, string | undefined>();
 export function rethrowAtCaller(error: unknown): never {
   const runtime = Error as V8Error; // not available in some browsers
   if (!(error instanceof Error) || runtime.captureStackTrace === undefined) throw error;
+  // A rejection belongs to a single call, and where it was created isn't useful. A full counter
+  // rejects every call, so the bookkeeping below would limit its throughput.
+  if (error instanceof QuorateError && "rejection" in error.details && Object.isExtensible(error)) {
+    runtime.captureStackTrace(error, rethrowAtCaller);
+    throw error;
+  }
   // The same error can fail many calls at once. Copy it so that each caller gets its own stack
   // trace.
   const isShared = origins.has(error);
@@ -42,14 +51,27 @@ export function rethrowAtCaller(error: unknown): never {
 }
 
 /**
+ * Creates an error without capturing a stack trace, which costs more than most commands do. Use it
+ * if `rethrowAtCaller` is going to replace the trace, or the error is going to become a response.
+ */
+export function withoutStack(createError: () => QuorateError): QuorateError {
+  const { stackTraceLimit } = Error as V8Error; // only V8 has it
+  // An assignment would throw under `--frozen-intrinsics`.
+  Reflect.set(Error, "stackTraceLimit", 0);
+  try {
+    return createError();
+  } finally {
+    Reflect.set(Error, "stackTraceLimit", stackTraceLimit);
+  }
+}
+
+/**
  * Returns the part of the stack trace that shows where an error was thrown, such as a line in the
- * application's query. Retryable errors and commands' rejections are skipped, because their origin
- * isn't useful, and they can be so frequent that formatting their stack traces limits throughput.
+ * application's query. Retryable errors are skipped, because their origin isn't useful, and they
+ * can be so frequent that formatting their stack traces limits throughput.
  */
 function originOf(error: Error): string | undefined {
-  if (error instanceof QuorateError && (error.retryable || "rejection" in error.details)) {
-    return undefined;
-  }
+  if (error instanceof QuorateError && error.retryable) return undefined;
   const { stack } = error;
   return typeof stack === "string" ? stack.replaceAll(/\n +at async .*/g, "") : undefined;
 }
