@@ -123,7 +123,7 @@ export class StateClient<S extends StateType<S>> implements AsyncDisposable {
    * the call.
    *
    * The copy catches up by itself after an outage, an expired cursor or a restore. It stops when
-   * you close it or the client, or if the cluster no longer accepts the client's token.
+   * you close it or the client.
    *
    * @example
    * const flags = await client.copy.registers.registers({ prefix: "flags/" });

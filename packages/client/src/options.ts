@@ -122,8 +122,9 @@ export type ClientCopyOptions = {
   /** Stops the copy with `QUORATE_ABORTED`, whether or not the first copy is complete. */
   readonly signal?: AbortSignal;
   /**
-   * Called whenever `isCurrent` changes after the first copy, and when the copy stops without your
-   * having closed it. If this callback throws, the error goes to `console.error`.
+   * Called after the first copy whenever `isCurrent` or the error's code changes, and when the copy
+   * stops without your having closed it. If this callback throws, the error goes to
+   * `console.error`.
    */
   readonly onStatus?: ((status: WatchStatus) => void) | undefined;
 };

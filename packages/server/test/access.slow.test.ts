@@ -1,6 +1,6 @@
 // Tokens, certificates, roles, limits and the audit, on the sockets of both ports.
 
-import { once } from "node:events";
+import { EventEmitter, once } from "node:events";
 import { connect as connectSocket } from "node:net";
 import { connect, type ConnectOptions } from "@quorate/client";
 import { fetchWith } from "@quorate/client/internal";
@@ -142,19 +142,22 @@ describe.each(["url", "clientUrl"] as const)("a client at %s", (port) => {
     await expect(watch.next()).rejects.toMatchObject({ code: "QUORATE_UNAUTHENTICATED" });
   });
 
-  test("has its local copy stopped with its token, and keeps the records", async () => {
+  test("has its local copy paused for as long as its token is refused", async () => {
     const { service, client, node } = await start();
     await node.call.counters.add(hit);
-    const statuses: unknown[] = [];
+    const statuses = new EventEmitter();
     const copy = await client(port, { token: "operator-token" }).copy.counters.counters({
-      onStatus: ({ error }) => statuses.push(error?.code),
+      onStatus: ({ error }) => statuses.emit(error?.code ?? "current"),
     });
-    const stopped = once(copy.signal, "abort");
+    const refused = once(statuses, "QUORATE_UNAUTHENTICATED");
     service.setAccess({ tokens: [app] });
-    await stopped;
-    expect(copy.signal.reason).toMatchObject({ code: "QUORATE_UNAUTHENTICATED" });
-    expect(statuses.at(-1)).toBe("QUORATE_UNAUTHENTICATED");
-    expect([copy.isCurrent, copy.get("hits")]).toEqual([false, 1]);
+    await refused;
+    await node.call.counters.add(hit);
+    expect([copy.signal.aborted, copy.isCurrent, copy.get("hits")]).toEqual([false, false, 1]);
+    const current = once(statuses, "current");
+    service.setAccess({ tokens: [app, operator] });
+    await current;
+    expect(copy.get("hits")).toBe(2);
   });
 
   test("loses an unpublished feed with the admin role, but keeps its watches", async () => {

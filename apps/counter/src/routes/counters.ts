@@ -77,7 +77,7 @@ counterRoutes.get(
 counterRoutes.post(
   "/:name/increments",
   operation({
-    summary: "Add to a counter, optionally within bounds",
+    summary: "Add to a counter, or get a 412 with its `value` and `remainingMs` at a bound",
     kind: "write",
     body: addFields,
     responses: { 200: responseSchema({ ...counter, added, remainingMs }) },

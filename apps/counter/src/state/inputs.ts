@@ -7,6 +7,7 @@ import * as v from "valibot";
 
 const MAX_NAME_BYTES = 256;
 const MAX_JSON_LEVELS = 100;
+const SAFE_RANGE = "must be within ±(2^53−1)";
 const encoder = new TextEncoder();
 
 /** Validates a counter name or register key. */
@@ -35,7 +36,8 @@ export const integer = v.pipe(
 export const safeInteger = v.pipe(
   v.number(notInteger),
   v.integer(notInteger),
-  v.safeInteger("must be within ±(2^53−1)"),
+  v.minValue(Number.MIN_SAFE_INTEGER, SAFE_RANGE),
+  v.maxValue(Number.MAX_SAFE_INTEGER, SAFE_RANGE),
 );
 
 /** The maximum TTL, which is ten years. */

@@ -17,6 +17,10 @@ test("every route declares an operation", () => {
   expect(undeclared).toEqual([]);
 });
 
+test("an error's Retry-After header is described", () => {
+  expect(JSON.parse(text).components.responses.Problem.headers).toHaveProperty("Retry-After");
+});
+
 test("every number is 64 bits wide, and revisions are integers", () => {
   const formats = new Set<string>();
   const revisions = new Set<string>();

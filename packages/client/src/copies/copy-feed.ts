@@ -13,7 +13,6 @@ import { aborted, sleep } from "@quorate/contracts/internal";
 import type { Call, WatchOptions } from "@quorate/state";
 import { followPages } from "@quorate/state/internal";
 import type { ClientCalls } from "../calls.ts";
-import { isBadEndpoint } from "../endpoints.ts";
 import type { ClientCopyOptions, ConnectSettings, WatchStatus } from "../options.ts";
 import { QueryWatch } from "../query-watch.ts";
 import { Records } from "./records.ts";
@@ -129,10 +128,9 @@ export class CopyFeed {
       return this.#parts.settings.clusterId === undefined;
     }
     // Before the first copy, an error is most likely a mistake that the caller should hear about.
-    // Later on, it may well pass, as when a proxy responds with 404 because every node is down.
-    if (this.#state === "starting") return false;
-    const isDenied = error.code === "QUORATE_UNAUTHENTICATED" || error.code === "QUORATE_FORBIDDEN";
-    return !isDenied || isBadEndpoint(error);
+    // Later on, it may well pass, as when a proxy responds with 404 because every node is down, or
+    // a new token hasn't reached every node yet.
+    return this.#state !== "starting";
   }
 
   #onCaughtUp(): void {
@@ -160,8 +158,9 @@ export class CopyFeed {
   }
 
   #onStale(error: QuorateError): void {
+    const isRepeated = this.#state === "stale" && error.code === this.#lastError?.code;
     this.#lastError = error;
-    if (this.#state !== "current") return;
+    if (this.#state === "starting" || this.#state === "stopped" || isRepeated) return;
     this.#state = "stale";
     this.#report({ isCurrent: false, error });
   }

@@ -32,6 +32,12 @@ export function openApiDocument(
   const problem = {
     description:
       "Problem details (RFC 9457). In a 307 response, the `Location` header points to the leader.",
+    headers: {
+      "Retry-After": {
+        description: "The seconds to wait after a 429 or 503, or a 412 for a record that expires.",
+        schema: { type: "integer", format: "int64" },
+      },
+    },
     content: { "application/problem+json": { schema: convert(schemas.problem, "output") } },
   };
   return {
