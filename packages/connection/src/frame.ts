@@ -7,7 +7,13 @@
 //   6  zero, 2 bytes
 
 import { QuorateError } from "@quorate/contracts";
-import { BytePool, checkArgument, crc32, schema } from "@quorate/contracts/adapter-kit";
+import {
+  BytePool,
+  checkArgument,
+  crc32,
+  crc32Between,
+  schema,
+} from "@quorate/contracts/adapter-kit";
 
 /**
  * Identifies what a frame contains. Nodes send each other `message` frames, while clients send
@@ -82,35 +88,35 @@ export type FrameHeader = {
 };
 
 /**
- * Parses a frame header and checks it against the limits, so that oversized frames are rejected
- * before any memory is allocated for them.
+ * Parses the frame header at offset `at` and checks it against the limits, so that oversized frames
+ * are rejected before any memory is allocated for them.
  *
  * @throws QuorateError `QUORATE_VERSION_MISMATCH` or `QUORATE_DECODE_FAILED`.
  */
-export function readHeader(bytes: Uint8Array, limits: FrameLimits): FrameHeader {
-  if (uint32(bytes, 0) !== magic) throw notAFrame('it doesn\'t start with "QRFT"');
-  const version = bytes[4];
+export function readHeader(bytes: Uint8Array, limits: FrameLimits, at = 0): FrameHeader {
+  if (uint32(bytes, at) !== magic) throw notAFrame('it doesn\'t start with "QRFT"');
+  const version = bytes[at + 4];
   if (version !== protocolVersion) {
     throw notAFrame(
       `unsupported version ${version} (expected ${protocolVersion})`,
       "QUORATE_VERSION_MISMATCH",
     );
   }
-  if (uint32(bytes, 16) !== crc32(bytes.subarray(0, 16))) {
+  if (uint32(bytes, at + 16) !== crc32Between(bytes, at, at + 16)) {
     throw notAFrame("header checksum mismatch");
   }
-  const number = bytes[5] ?? 0;
+  const number = bytes[at + 5] ?? 0;
   const type = frameTypes[number - 1];
   const limit = type === undefined ? undefined : limits[type];
   if (type === undefined || limit === undefined) {
     throw notAFrame(`unexpected frame type ${number}`);
   }
-  if (bytes[6] !== 0 || bytes[7] !== 0) throw notAFrame("reserved bytes must be zero");
-  const payloadBytes = uint32(bytes, 8);
+  if (bytes[at + 6] !== 0 || bytes[at + 7] !== 0) throw notAFrame("reserved bytes must be zero");
+  const payloadBytes = uint32(bytes, at + 8);
   if (payloadBytes > limit) {
     throw notAFrame(`${type} frame declares ${payloadBytes} bytes, but the limit is ${limit}`);
   }
-  return { type, payloadBytes, payloadCrc: uint32(bytes, 12) };
+  return { type, payloadBytes, payloadCrc: uint32(bytes, at + 12) };
 }
 
 /**
@@ -129,7 +135,7 @@ function fillHeader(header: Uint8Array, type: FrameType, payload: Uint8Array): v
   header[5] = frameTypes.indexOf(type) + 1;
   setUint32(header, 8, payload.length);
   setUint32(header, 12, crc32(payload));
-  setUint32(header, 16, crc32(header.subarray(0, 16)));
+  setUint32(header, 16, crc32Between(header, 0, 16));
 }
 
 function uint32(bytes: Uint8Array, at: number): number {

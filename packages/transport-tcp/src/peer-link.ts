@@ -53,7 +53,7 @@ export class PeerLink {
     this.#lastSentMs = settings.clock.now();
     // Dial every lane rather than just this message's, because the peer doesn't count as connected
     // until they're all open.
-    this.dialIfIdle();
+    if (!this.#isConnected()) this.dialIfIdle();
     let payload: Uint8Array;
     try {
       payload = settings.codec.encode({ clusterName, incarnation, message });
@@ -79,7 +79,7 @@ export class PeerLink {
 
   /** Closes the link after the peer has been removed or has moved to a new address. */
   retire(failure: Failure): void {
-    if (this.#isConnected) {
+    if (this.#isConnected()) {
       this.#context.emit({ type: "peerDisconnected", peer: this.#peer, ...failure });
     }
     this.close();
@@ -90,7 +90,7 @@ export class PeerLink {
     for (const lane of lanes) this.#lanes[lane].close();
   }
 
-  get #isConnected(): boolean {
+  #isConnected(): boolean {
     return this.#openLanes.size === lanes.length;
   }
 
@@ -113,13 +113,13 @@ export class PeerLink {
 
   #onOpen(lane: Lane): void {
     this.#openLanes.add(lane);
-    if (!this.#isConnected) return;
+    if (!this.#isConnected()) return;
     this.#reportedFailures.clear();
     this.#context.emit({ type: "peerConnected", peer: this.#peer });
   }
 
   #onFailure(lane: Lane, failure: Failure): void {
-    const wasConnected = this.#isConnected;
+    const wasConnected = this.#isConnected();
     this.#openLanes.delete(lane);
     if (wasConnected) {
       this.#expectedEnds = new Set(this.#openLanes);

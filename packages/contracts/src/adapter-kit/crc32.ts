@@ -1,16 +1,18 @@
 // The CRC-32 checksum used for frames and snapshots (the same variant as zlib, PNG and Ethernet).
-// We use Node.js's native implementation where possible because it's many times faster, and fall
-// back to JavaScript in browsers.
+// We use Node.js's native implementation for all but the smallest inputs because it's many times
+// faster, and fall back to JavaScript in browsers.
 
 import * as schema from "./schema.ts";
 
 type Runtime = { getBuiltinModule?(name: "node:zlib"): { crc32?: typeof crc32 } };
 // Look up `node:zlib` at run time, because a static import would break browser bundles.
 const runtime = (globalThis as { process?: Runtime }).process;
-const fastestCrc32 = runtime?.getBuiltinModule?.("node:zlib").crc32 ?? portableCrc32;
+const nativeCrc32 = runtime?.getBuiltinModule?.("node:zlib").crc32;
+/** For less than this, calling into Node.js takes longer than computing the checksum here. */
+const MIN_NATIVE_BYTES = 256;
 
 const polynomial = 0xedb88320;
-const table: Uint32Array = Uint32Array.from({ length: 256 }, (_, byte) => {
+const table: Int32Array = Int32Array.from({ length: 256 }, (_, byte) => {
   let value = byte;
   for (let bit = 0; bit < 8; bit += 1) {
     value = (value & 1) === 1 ? (value >>> 1) ^ polynomial : value >>> 1;
@@ -26,11 +28,22 @@ const table: Uint32Array = Uint32Array.from({ length: 256 }, (_, byte) => {
  */
 export function crc32(bytes: Uint8Array, previous = 0): number {
   schema.checkArgument(schema.bytes, "bytes", bytes);
-  return fastestCrc32(bytes, previous >>> 0);
+  return crc32Between(bytes, 0, bytes.length, previous);
 }
 
-export function portableCrc32(bytes: Uint8Array, previous: number): number {
+/**
+ * Like `crc32`, but for the bytes from `start` up to, but not including, `end`.
+ *
+ * @internal
+ */
+export function crc32Between(bytes: Uint8Array, start: number, end: number, previous = 0): number {
+  if (nativeCrc32 !== undefined && end - start >= MIN_NATIVE_BYTES) {
+    const isWhole = end - start === bytes.length;
+    return nativeCrc32(isWhole ? bytes : bytes.subarray(start, end), previous >>> 0);
+  }
   let value = ~previous;
-  for (const byte of bytes) value = (value >>> 8) ^ (table[(value ^ byte) & 0xff] ?? 0);
+  for (let at = start; at < end; at += 1) {
+    value = (value >>> 8) ^ (table[(value ^ (bytes[at] ?? 0)) & 0xff] ?? 0);
+  }
   return ~value >>> 0;
 }

@@ -24,10 +24,11 @@ const receiverSchema = schema.port("a receiver", "onMessage", "onEvent");
  * @throws QuorateError `QUORATE_DECODE_FAILED` if the bytes aren't a message of any release.
  */
 export function decodeEnvelope(codec: Codec, bytes: Uint8Array): Envelope | UnknownEnvelope {
-  schema.checkArgument(schema.codec, "codec", codec);
   try {
     return codec.decode(bytes);
   } catch (error) {
+    // This runs for every message, so only look for a mistake in the argument after a failure.
+    schema.checkArgument(schema.codec, "codec", codec);
     const isUnknown = fullCodeOf(error) === "QUORATE_DECODE_FAILED/unknownType";
     const envelope = isUnknown && isQuorateError(error) ? error.details["envelope"] : undefined;
     if (envelope === undefined) throw error;

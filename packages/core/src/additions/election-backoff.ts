@@ -53,7 +53,7 @@ export class ElectionBackoff {
     // Pre-candidates don't need to back off, because a late response to an earlier pre-vote request
     // still counts after a retry.
     if (server.role.name === "preCandidate" || server.leaderId !== undefined) return timeoutMs;
-    if (server.role.name === "follower") return timeoutMs + this.#yieldMs + share * this.#ms;
+    if (server.role.name === "follower") return timeoutMs + this.#yieldMs() + share * this.#ms;
     const backoffMs = this.#ms + share * (this.longestMs - this.#ms);
     return timeoutMs + backoffMs;
   }
@@ -105,7 +105,7 @@ export class ElectionBackoff {
    * delay is long enough for the other server to make two attempts.
    */
   yieldToBetterLog(server: ServerView): void {
-    this.#yieldFor(server, server.maxTimeoutMs + this.#yieldMs);
+    this.#yieldFor(server, server.maxTimeoutMs + this.#yieldMs());
   }
 
   /**
@@ -119,11 +119,11 @@ export class ElectionBackoff {
     const rivalLog = { index: rival.lastLogIndex, term: rival.lastLogTerm };
     const isSameLog = rivalLog.index === log.lastIndex && rivalLog.term === log.lastTerm;
     const isRivalFirst = isSameLog ? rival.from < server.id : log.isAtMostAsUpToDateAs(rivalLog);
-    if (isRivalFirst) this.#yieldFor(server, this.#yieldMs);
+    if (isRivalFirst) this.#yieldFor(server, this.#yieldMs());
   }
 
   /** How long to wait when yielding to another candidate. Long enough to cover its next attempt. */
-  get #yieldMs(): number {
+  #yieldMs(): number {
     return 2 * this.longestMs;
   }
 

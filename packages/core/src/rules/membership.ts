@@ -148,13 +148,14 @@ export function concludeChange(server: Server, leader: Leader): void {
  * every `ready()`, so a rejected change is retried automatically.
  */
 export function maintainMembership(server: Server, leader: Leader): void {
-  const { records = [] } = server.configuration;
-  if (records.length === 0) return;
+  const { records, learners } = server.configuration;
+  if (records === undefined || records.length === 0) return;
   // Try the promotion even if the readmission is rejected, because the readmission may be waiting
   // for that very promotion.
-  for (const change of [dueReadmission(server, leader), duePromotion(server, leader)]) {
-    if (change !== undefined && proposeChange(server, { changes: [change] }).accepted) return;
-  }
+  const readmission = dueReadmission(server, leader);
+  const promotion = learners.length === 0 ? undefined : duePromotion(server, leader);
+  if (readmission && proposeChange(server, { changes: [readmission] }).accepted) return;
+  if (promotion) proposeChange(server, { changes: [promotion] });
 }
 
 /**

@@ -145,6 +145,7 @@ export class Durability {
 
   /** Removes and returns the held messages that are now safe to send, in their original order. */
   takeReleased(): readonly Message[] {
+    if (this.#held.length === 0) return [];
     const count = this.#held.findLastIndex(({ sequence }) => this.isDurable(sequence)) + 1;
     return this.#held.splice(0, count).map((held) => held.message);
   }

@@ -115,14 +115,14 @@ export class Digests {
   checkTooSlow(): boolean {
     const ms = this.#parts.blocking.lastSnapshotMs;
     // An ordinary snapshot may produce its chunks lazily, so a quick one doesn't excuse a digest.
-    const isEvidence = ms > this.#limitMs || this.#blockedMs <= this.#limitMs;
+    const isEvidence = ms > this.#limitMs() || this.#blockedMs <= this.#limitMs();
     if (ms !== this.#seenSnapshotMs && isEvidence) this.#onMeasured(ms);
     return this.#retry !== undefined && this.#loop.clock.now() < this.#retry.atMs;
   }
 
   #onMeasured(ms: number): void {
     this.#seenSnapshotMs = this.#parts.blocking.lastSnapshotMs;
-    if (ms <= this.#limitMs) {
+    if (ms <= this.#limitMs()) {
       this.#retry = undefined;
       return;
     }
@@ -131,16 +131,16 @@ export class Digests {
     this.#retry = { atMs: this.#loop.clock.now() + waitMs, waitMs };
     const cause =
       `\`snapshot()\` blocked the node for ${Math.round(ms)} ms, ` +
-      `and the limit for comparisons is ${Math.round(this.#limitMs)} ms`;
+      `and the limit for comparisons is ${Math.round(this.#limitMs())} ms`;
     this.#reportOnce("slow", cause);
   }
 
-  get #timeoutMs(): number {
+  #timeoutMs(): number {
     return this.#loop.raft.options.timing.electionTimeoutMs[0];
   }
 
-  get #limitMs(): number {
-    return SLOW_SHARE * this.#timeoutMs;
+  #limitMs(): number {
+    return SLOW_SHARE * this.#timeoutMs();
   }
 
   get #isKnownToBeLarge(): boolean {
@@ -177,7 +177,7 @@ export class Digests {
     const { clock } = this.#loop;
     const { machine, blocking } = this.#parts;
     const startMs = clock.now();
-    const isOverdue = () => clock.now() - startMs > this.#limitMs;
+    const isOverdue = () => clock.now() - startMs > this.#limitMs();
     let outcome: ReturnType<typeof digestOf>;
     try {
       outcome = inEmptyContext(() => digestOf(machine, isOverdue));
@@ -199,7 +199,7 @@ export class Digests {
   #pauseMsAfter(sizeBytes: number): number {
     const forSizeMs = (PAUSE_MS_PER_MIB * sizeBytes) / MiB;
     const forTimeMs = PAUSE_PER_BLOCKED_TIME * this.#blockedMs;
-    const wasNoticeable = this.#blockedMs > NOTICEABLE.share * this.#timeoutMs;
+    const wasNoticeable = this.#blockedMs > NOTICEABLE.share * this.#timeoutMs();
     return Math.max(forSizeMs, forTimeMs, wasNoticeable ? NOTICEABLE.pauseMs : 0);
   }
 

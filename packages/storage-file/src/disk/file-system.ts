@@ -14,6 +14,8 @@ export type OpenFile = {
   /** Reads into `target`, starting at file offset `position`. Returns the number of bytes read. */
   read(target: Uint8Array, position: number): Promise<number>;
   write(bytes: Uint8Array, position: number): Promise<void>;
+  /** True if `write` also flushes, so there's no need to call `datasync`. */
+  readonly isWriteDurable?: boolean;
   /** Shrinks the file or extends it with zeros. The new size isn't durable until the next fsync. */
   truncate(sizeBytes: number): Promise<void>;
   /**
@@ -236,6 +238,7 @@ async function openFile(path: string, mode: OpenMode): Promise<OpenFile> {
   const syncData = () => (isYarn ? promisify(fdatasync)(handle.fd) : handle.datasync());
   if (mode === "writeThrough") await syncData();
   return {
+    isWriteDurable: mode === "writeThrough" && writesThrough,
     async read(target, position) {
       let done = 0;
       while (done < target.length) {
@@ -250,18 +253,10 @@ async function openFile(path: string, mode: OpenMode): Promise<OpenFile> {
       }
       return done;
     },
-    async write(bytes, position) {
-      let done = 0;
-      while (done < bytes.length) {
-        const rest = done === 0 ? bytes : bytes.subarray(done);
-        if (mode === "writeThrough") {
-          done += await writeDirectly(handle, rest, position + done);
-        } else {
-          const { bytesWritten } = await handle.write(rest, 0, rest.length, position + done);
-          done += bytesWritten;
-        }
-      }
-    },
+    write: (bytes, position) =>
+      mode === "writeThrough"
+        ? writeDirectly(handle, bytes, position)
+        : writeWithHandle(handle, bytes, position),
     truncate: async (sizeBytes) => handle.truncate(sizeBytes),
     datasync: async () => {
       if (mode !== "writeThrough" || !writesThrough) await syncData();
@@ -272,15 +267,23 @@ async function openFile(path: string, mode: OpenMode): Promise<OpenFile> {
   };
 }
 
+async function writeWithHandle(handle: FileHandle, bytes: Uint8Array, position: number): Promise<void> {
+  for (let done = 0; done < bytes.length;) {
+    done += (await handle.write(bytes, done, bytes.length - done, position + done)).bytesWritten;
+  }
+}
+
 /**
- * Writes straight to the file descriptor and returns the number of bytes written. This is faster
- * than `FileHandle.write`, but note that `FileHandle.close` won't wait for the write to finish.
+ * Writes straight to the file descriptor. This is faster than `FileHandle.write`, but note that
+ * `FileHandle.close` won't wait for the write to finish.
  */
-function writeDirectly({ fd }: FileHandle, bytes: Uint8Array, position: number): Promise<number> {
+function writeDirectly(handle: FileHandle, bytes: Uint8Array, position: number): Promise<void> {
   return new Promise((resolve, reject) => {
-    write(fd, bytes, 0, bytes.length, position, (error, written) =>
-      error === null ? resolve(written) : reject(error),
-    );
+    write(handle.fd, bytes, 0, bytes.length, position, (error, written) => {
+      if (error !== null) reject(error);
+      else if (written === bytes.length) resolve();
+      else resolve(writeDirectly(handle, bytes.subarray(written), position + written));
+    });
   });
 }
 
