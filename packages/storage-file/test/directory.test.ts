@@ -14,7 +14,7 @@ const identity = {
   incarnation: "i1",
 };
 
-test("a directory is made with those above it, and holds an identity, term and vote, and segments of full size", async () => {
+test("a directory is made with those above it, and holds an identity, term and vote, and a preallocated segment", async () => {
   const directory = join(temporaryDirectory(), "data", "n1");
   const storage = fileLogStorage({ directory });
   await storage.load();
@@ -26,7 +26,7 @@ test("a directory is made with those above it, and holds an identity, term and v
     "raft-log.file",
     "segment-0000000001.log",
   ]);
-  expect(statSync(join(directory, "segment-0000000001.log")).size).toBe(8 * 1024 * 1024);
+  expect(statSync(join(directory, "segment-0000000001.log")).size).toBe(512 * 1024);
 });
 
 test("no other user can read the directory and the files that a store makes", async () => {

@@ -2,12 +2,13 @@
 // revalidated every time the certificate files are read.
 
 import type { Socket } from "node:net";
-import { connect, createServer, type Server, TLSSocket } from "node:tls";
+import type { Server } from "node:tls";
 import {
   CertificateFiles,
   certificateIdentity,
   type Credentials,
   identitiesOf,
+  nodeTls,
   PeerTrust,
 } from "@quorate/connection/certificates";
 import {
@@ -69,7 +70,7 @@ export class Certificates {
    * certificate.
    */
   createServer(): Server {
-    this.#server = createServer({
+    this.#server = nodeTls().createServer({
       requestCert: true,
       // We verify the certificate ourselves after the TLS handshake, so that we can tell a rejected
       // node what went wrong.
@@ -81,15 +82,17 @@ export class Certificates {
   }
 
   dial(target: DialTarget): Socket {
-    return connect({
-      ...target,
-      secureContext: this.#credentials?.context,
-      minVersion: "TLSv1.3",
-      // Skipping the built-in verification is safe because the connection verifies the peer with
-      // `rejectionOf` before sending any data.
-      rejectUnauthorized: false,
-      checkServerIdentity: () => undefined,
-    }).setNoDelay(true);
+    return nodeTls()
+      .connect({
+        ...target,
+        secureContext: this.#credentials?.context,
+        minVersion: "TLSv1.3",
+        // Skipping the built-in verification is safe because the connection verifies the peer with
+        // `rejectionOf` before sending any data.
+        rejectUnauthorized: false,
+        checkServerIdentity: () => undefined,
+      })
+      .setNoDelay(true);
   }
 
   /**
@@ -97,7 +100,7 @@ export class Certificates {
    * if its certificate is valid.
    */
   rejectionOf(socket: Socket, nodeId: string): Failure | undefined {
-    if (!(socket instanceof TLSSocket)) {
+    if (!(socket instanceof nodeTls().TLSSocket)) {
       return {
         code: codes.tls,
         reason: "certificateRejected",

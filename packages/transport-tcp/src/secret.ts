@@ -4,9 +4,9 @@
 
 import { createPrivateKey, createPublicKey, hkdfSync, sign } from "node:crypto";
 import type { Socket } from "node:net";
-import { connect, createSecureContext, createServer, TLSSocket } from "node:tls";
 import type { SecureContext, SecureContextOptions, Server } from "node:tls";
 import { readSecrets } from "@quorate/connection";
+import { nodeTls } from "@quorate/connection/certificates";
 import type { DialTarget } from "./address.ts";
 import { codes, type Failure } from "./handshake.ts";
 
@@ -21,6 +21,7 @@ export type TcpSecret = string | undefined | readonly (string | undefined)[];
  * so that logging this object doesn't leak it.
  */
 export class Secret {
+  readonly #tls = nodeTls();
   readonly #trusted: readonly Buffer[];
   readonly #tlsOptions: SecureContextOptions;
   readonly #context: SecureContext;
@@ -36,21 +37,23 @@ export class Secret {
     const cert = pemOf(own.certificate);
     this.#trusted = derived.map(({ certificate }) => certificate);
     this.#tlsOptions = { key: own.key, cert, ca: cert, minVersion: "TLSv1.3" };
-    this.#context = createSecureContext(this.#tlsOptions);
+    this.#context = this.#tls.createSecureContext(this.#tlsOptions);
   }
 
   createServer(handshakeTimeout: number): Server {
     // Skipping the built-in verification is safe because the listener verifies the peer with
     // `rejectionOf` before reading or writing any data.
     const checks = { requestCert: true, rejectUnauthorized: false };
-    return createServer({ ...this.#tlsOptions, ...checks, handshakeTimeout, noDelay: true });
+    const options = { ...this.#tlsOptions, ...checks, handshakeTimeout, noDelay: true };
+    return this.#tls.createServer(options);
   }
 
   dial(target: DialTarget): Socket {
     // Skipping the built-in verification is safe because the connection verifies the peer with
     // `rejectionOf` before sending any data.
     const checks = { rejectUnauthorized: false, checkServerIdentity: () => undefined };
-    return connect({ ...target, ...checks, secureContext: this.#context }).setNoDelay(true);
+    const options = { ...target, ...checks, secureContext: this.#context };
+    return this.#tls.connect(options).setNoDelay(true);
   }
 
   /**
@@ -58,6 +61,7 @@ export class Secret {
    * failure, or undefined if the node is trusted.
    */
   rejectionOf(socket: Socket): Failure | undefined {
+    const { TLSSocket } = this.#tls;
     const presented = socket instanceof TLSSocket ? socket.getPeerCertificate()?.raw : undefined;
     const isTrusted = presented !== undefined && this.#trusted.some((own) => own.equals(presented));
     return isTrusted ? undefined : secretMismatch;

@@ -2,13 +2,14 @@
 // and converts them into `node:tls` options.
 
 import { constants, X509Certificate } from "node:crypto";
-import { createSecureContext, type SecureContext } from "node:tls";
+import type { SecureContext } from "node:tls";
 import { codeOf, type LoadedCertificate } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import { CertificateArranger } from "../certificate-arranger.ts";
 import { certificatesIn, unusable } from "../pem.ts";
 import { buildChains, firstToExpire, formatDistinguishedName } from "./chain.ts";
 import { identitiesOf } from "./identity.ts";
+import { nodeTls } from "./node-tls.ts";
 
 /**
  * A set of PEM files, given as either paths or contents. If `ca` is omitted, the other side doesn't
@@ -128,7 +129,7 @@ export function createCredentials(
 
 function contextOf(options: Credentials["tlsOptions"], sources: CertificateSet): SecureContext {
   try {
-    return createSecureContext(options);
+    return nodeTls().createSecureContext(options);
   } catch (error) {
     const isMismatch = codeOf(error) === "ERR_OSSL_X509_KEY_VALUES_MISMATCH";
     const reason = isMismatch

@@ -10,3 +10,4 @@ export type {
   CertificateFilesOptions,
 } from "./files.ts";
 export { certificateIdentity, identitiesOf } from "./identity.ts";
+export { nodeTls } from "./node-tls.ts";
