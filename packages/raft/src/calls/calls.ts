@@ -8,6 +8,7 @@ import { copyError } from "@quorate/contracts/internal";
 import type { Entry, Message, NodeId, Ready } from "@quorate/core";
 import type { NodeStatus, Proposed, ProposeOptions, TransferOptions } from "../api.ts";
 import { storageFull } from "../errors.ts";
+import type { Chore } from "../loop/housekeeping.ts";
 import type { LogWork } from "../loop/log-work.ts";
 import type { Loop } from "../loop/loop.ts";
 import type { LostFiles } from "../loop/lost-files.ts";
@@ -52,7 +53,7 @@ type NewProposal = {
   readonly now: number;
 };
 
-export class Calls<Query, QueryResult, Result> {
+export class Calls<Query, QueryResult, Result> implements Chore {
   readonly proposals: Proposals<Result>;
   readonly reads: PendingReads<Query, QueryResult>;
   readonly readyCalls: ReadyCalls;
@@ -108,29 +109,34 @@ export class Calls<Query, QueryResult, Result> {
     this.#forwardedProposals.flush();
   }
 
-  /** Passes queued and retried calls to the core, in time for this iteration's `Ready`. */
+  /** Passes retried calls to the core, in time for this iteration's `Ready`. */
   beforeReady(now: number): void {
     this.#retriedProposals.tick(now);
     this.reads.retry(now);
     this.#changes.retry();
-    this.proposals.queue.flush();
   }
 
   /** Updates proposals and membership changes before the committed entries are applied. */
-  beforeApply(ready: Ready, now: number): void {
+  onEvents(ready: Ready, now: number): void {
     this.proposals.perform(ready, now);
     this.#forwardedProposals.perform(ready, now);
     this.#changes.perform(ready);
   }
 
-  /** Resolves any reads and `ready` calls that were waiting for the entries we've just applied. */
-  afterApply(ready: Ready): void {
-    this.reads.perform(ready);
+  /** Settles the calls that have timed out, and those other than writes and reads that are done. */
+  afterReady(ready: Ready, now: number): void {
     this.readyCalls.perform(ready);
+    this.#expireIfDue(now);
+    this.lastCall.tick();
   }
 
-  /** Rejects the calls that have timed out, if a check is due. */
-  expire(now: number): void {
+  isIdle(now: number): boolean {
+    const held = this.#retriedProposals.size + this.reads.heldCount;
+    const waiting = held + this.readyCalls.size + this.lastCall.size;
+    return waiting === 0 && !this.#changes.isPending && now < this.#nextExpiryMs;
+  }
+
+  #expireIfDue(now: number): void {
     if (now < this.#nextExpiryMs) return;
     this.#nextExpiryMs = now + EXPIRY_CHECK_MS;
     this.#isExpiryPlanned = false;
@@ -141,7 +147,7 @@ export class Calls<Query, QueryResult, Result> {
     this.#changes.expire(now);
   }
 
-  /** Returns when `expire` should next be called, or infinity if it doesn't need to be. */
+  /** Returns when to check for timeouts next, or infinity if there's no need to. */
   planExpiry(): number {
     // Leave the expiry check scheduled even when nothing is pending, so that each read doesn't
     // reset the timer twice.

@@ -9,7 +9,8 @@ type TurnWork = {
    * one.
    */
   readonly prepare: () => void;
-  readonly turn: () => void;
+  /** `isShort` is true if only `scheduleShortTurn` has asked for this turn. */
+  readonly turn: (isShort: boolean) => void;
 };
 
 /** Only reschedule the timer if it would otherwise fire more than this much too early. */
@@ -20,6 +21,7 @@ export class Turns {
   readonly #loop: Loop;
   readonly #work: TurnWork;
   #isDeferred = false;
+  #isShort = true;
   #isStopped = false;
   #cancelTimer = (): void => {};
   /** Infinity when no timer is set. */
@@ -27,6 +29,13 @@ export class Turns {
   #timerSetMs = 0;
   /** Total length of past process pauses, excluding any pause in progress. */
   #pausedMs = 0;
+  readonly #onDeferred = (): void => {
+    if (!this.#isStopped) this.#work.prepare();
+    const isShort = this.#isShort;
+    this.#isDeferred = false;
+    this.#isShort = true;
+    if (!this.#isStopped) this.#work.turn(isShort);
+  };
 
   constructor(loop: Loop, work: TurnWork) {
     this.#loop = loop;
@@ -35,12 +44,14 @@ export class Turns {
 
   /** Schedules a turn to run after the inputs that are already queued in the event loop. */
   scheduleTurn(): void {
+    this.#isShort = false;
+    this.scheduleShortTurn();
+  }
+
+  /** Like `scheduleTurn`, but for the steps of a write or read, which need no housekeeping. */
+  scheduleShortTurn(): void {
     if (this.#isDeferred || this.#isStopped) return;
-    this.#loop.clock.defer(() => {
-      if (!this.#isStopped) this.#work.prepare();
-      this.#isDeferred = false;
-      if (!this.#isStopped) this.#work.turn();
-    });
+    this.#loop.clock.defer(this.#onDeferred);
     this.#isDeferred = true;
   }
 

@@ -101,7 +101,7 @@ export class NodeMonitor {
     node: this.names.logFields().node,
   }));
   /**
-   * Called after each turn of the node's loop, or after each report if the node runs in a worker.
+   * Called during the node's housekeeping, or after each report if the node runs in a worker.
    *
    * @internal
    */

@@ -267,7 +267,11 @@ async function openFile(path: string, mode: OpenMode): Promise<OpenFile> {
   };
 }
 
-async function writeWithHandle(handle: FileHandle, bytes: Uint8Array, position: number): Promise<void> {
+async function writeWithHandle(
+  handle: FileHandle,
+  bytes: Uint8Array,
+  position: number,
+): Promise<void> {
   for (let done = 0; done < bytes.length;) {
     done += (await handle.write(bytes, done, bytes.length - done, position + done)).bytesWritten;
   }

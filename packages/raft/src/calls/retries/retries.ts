@@ -56,7 +56,7 @@ export class Retries<T> {
     return call;
   }
 
-  /** Retries any held calls that are ready, oldest first. Called on every turn. */
+  /** Retries any held calls that are ready, oldest first. */
   tick(nowMs: number): void {
     if (this.size === 0) return;
     const held = this.#held.filter(({ isSettled }) => !isSettled);

@@ -8,6 +8,7 @@
 //
 // Any step can get stuck when other nodes are down, so they all share one deadline.
 
+import type { Chore } from "../../loop/housekeeping.ts";
 import type { Loop } from "../../loop/loop.ts";
 import type { Leaving } from "../../members/announcements/announcement.ts";
 import { whenFrozen } from "./frozen-clock.ts";
@@ -24,7 +25,7 @@ type Host = {
   readonly onEnd: () => void;
 };
 
-export class Handover {
+export class Handover implements Chore {
   readonly #loop: Loop;
   readonly #host: Host;
   readonly #cancelTimers: (() => void)[] = [];
@@ -53,9 +54,12 @@ export class Handover {
     void this.#runSteps().finally(end);
   }
 
-  /** Called at the end of every turn. */
-  tick(): void {
+  afterReady(): void {
     if (this.#wait?.isBusy() === false) this.#wait.resolve();
+  }
+
+  isIdle(): boolean {
+    return this.#stage !== "running";
   }
 
   /** Cuts short a handover that's in progress, because the node or its transport has failed. */
@@ -77,7 +81,7 @@ export class Handover {
   #waitWhile(isBusy: () => boolean): Promise<void> {
     return new Promise((resolve) => {
       this.#wait = { isBusy, resolve };
-      this.tick();
+      this.afterReady();
     });
   }
 

@@ -105,6 +105,11 @@ export class AutomaticChanges {
     return member !== undefined && isNeeded(member, view) ? undefined : leaving;
   }
 
+  /** Returns true if {@link tick} would check for membership changes now. */
+  isDue(nowMs: number): boolean {
+    return this.#node.voters !== undefined && nowMs >= this.#dueAtMs;
+  }
+
   /** Forces the next {@link tick} to check for membership changes. */
   checkAtNextTick(): void {
     this.#dueAtMs = Number.NEGATIVE_INFINITY;
@@ -115,9 +120,7 @@ export class AutomaticChanges {
    * changed.
    */
   tick(nowMs: number): boolean {
-    if (this.#node.voters === undefined || nowMs < this.#dueAtMs) {
-      return false;
-    }
+    if (!this.isDue(nowMs)) return false;
     const readyRuns = this.#readyLearners.runs;
     const listedTooFew = this.#listingTooFew;
     this.#noteDepartures(nowMs);
