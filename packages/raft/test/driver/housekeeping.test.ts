@@ -12,9 +12,9 @@ const ordinary = {
 
 /** Returns a function that runs a turn, and says whether an idle part saw its `Ready`. */
 function turnsWith(other = {}) {
-  const afterReady = vi.fn();
+  const afterReady = vi.fn<() => void>();
   const housekeeping = new Housekeeping([{ afterReady, isIdle: () => true }, other]);
-  const turn = (nowMs, { isShort = true, ready = {} } = {}) => {
+  const turn = (nowMs: number, { isShort = true, ready = {} } = {}) => {
     afterReady.mockClear();
     housekeeping.beforeReady(nowMs, isShort);
     housekeeping.afterReady({ ...ordinary, ...ready } as never, nowMs);

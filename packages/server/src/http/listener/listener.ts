@@ -7,7 +7,6 @@ import type { Socket } from "node:net";
 
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { getRequestListener, type HttpBindings, RequestError } from "@hono/node-server";
-import { RESPONSE_ALREADY_SENT } from "@hono/node-server/utils/response";
 import { checkArgument, type HostPort, schema } from "@quorate/contracts/adapter-kit";
 import { addressOf, PortTls } from "../../sockets/port-tls.ts";
 import { describeProblem } from "../responses/problem-catalogue.ts";
@@ -127,11 +126,8 @@ function requestListener(
   { handler, onDefect }: ListenOptions,
   tls: Pick<PortTls<never>, "remoteOf"> | undefined,
 ): ReturnType<typeof getRequestListener> {
-  // If the application has let Hono's Node.js adapter override the global `Response`, this constant
-  // is an instance of the override, and the adapter would try to send it. A clone is always a
-  // native `Response`.
-  const alreadySent = RESPONSE_ALREADY_SENT.clone();
-  const handle: Parameters<typeof getRequestListener>[0] = async (received, bindings) => {
+  const LightResponse = adapterResponse();
+  const handle: Parameters<typeof getRequestListener>[0] = (received, bindings) => {
     // The bindings type also covers HTTP/2, which this server doesn't use.
     const { incoming, outgoing } = bindings as HttpBindings;
     const { headers, httpVersion, socket } = incoming;
@@ -143,16 +139,7 @@ function requestListener(
     }
     const request = withKnownBody(received, { incoming, outgoing });
     const remote = tls?.remoteOf(socket) ?? { address: addressOf(socket) };
-    const env: ServiceEnv["Bindings"] = { incoming, outgoing, remote, request };
-    const response = await handler(request, env);
-    if (env.latestText === undefined || env.latestText.response !== response) return response;
-    // Write the text directly. The adapter would read the body as a stream, which costs a third
-    // more CPU per request.
-    const { text } = env.latestText;
-    outgoing.setHeaders(response.headers);
-    outgoing.writeHead(response.status, { "content-length": Buffer.byteLength(text) });
-    outgoing.end(text);
-    return alreadySent;
+    return handler(request, { incoming, outgoing, remote, request, LightResponse });
   };
   return getRequestListener(handle, {
     // By default, the adapter replaces the global `Request` and `Response` classes for the whole
@@ -170,4 +157,13 @@ function requestListener(
       return earlyProblem("QUORATE_INTERNAL", describeProblem("QUORATE_INTERNAL").title);
     },
   });
+}
+
+/** The adapter doesn't export its `Response`, so let it replace the globals, and then undo that. */
+function adapterResponse(): typeof Response {
+  const before = { Request: { value: Request }, Response: { value: Response } };
+  getRequestListener(() => undefined, { overrideGlobalObjects: true });
+  const installed = Response;
+  Object.defineProperties(globalThis, before);
+  return installed;
 }

@@ -3,7 +3,7 @@
 
 import type { Context } from "hono";
 import { matchedRoutes } from "hono/route";
-import { scopeOf } from "../context.ts";
+import { bindingsOf, scopeOf } from "../context.ts";
 import { replaceResponse } from "../responses/success.ts";
 import { isRoute } from "../route-list.ts";
 import { observeRequestBody, observedResponse, onRequestEnd } from "../streams/observed-bodies.ts";
@@ -45,6 +45,7 @@ function checkIsResponse(c: Context): void {
 function isRestrictedStream(c: Context): boolean {
   const { control, permissions } = scopeOf(c).caller;
   if (c.req.method === "HEAD" || (control.isOpen && permissions === undefined)) return false;
+  if (c.res === bindingsOf(c).jsonResponse) return false;
   return c.res.headers.get("content-type")?.startsWith("text/event-stream") === true;
 }
 

@@ -41,12 +41,20 @@ const plainSuccess: ResponseParts = {
 export function jsonResponse(
   c: Context,
   body: object,
-  { details, status = 200, headers: ownHeaders }: ResponseOptions,
+  { details, status = 200, headers: ownHeaders = {} }: ResponseOptions,
 ): Response {
   const headers = headersOf(details);
   headers["content-type"] = "application/json";
-  Object.assign(headers, ownHeaders);
+  Object.assign(headers, normalized(ownHeaders));
   return sendJson(c, body, { status, headers });
+}
+
+/** Checks the headers and puts their names in lower case, avoiding the slow `Headers` if it can. */
+function normalized(headers: HeaderValues): HeaderValues {
+  const arePlain = Object.entries(headers).every(
+    ([name, value]) => /^[a-z-]+$/.test(name) && /^[ -~]*$/.test(value),
+  );
+  return arePlain ? headers : Object.fromEntries(new Headers(headers));
 }
 
 /** Returns the headers that are sent with every response to a call or query. */
@@ -63,16 +71,25 @@ export function headersOf(details: ResponseDetails): Record<string, string> {
   return headers;
 }
 
-/** Like `c.json`, but also saves the serialized text so that the listener can write it directly. */
+/** Like `c.json`, but faster. The headers' names must be in lower case. */
 export function sendJson(
   c: Context,
   body: unknown,
   { status, headers }: ResponseParts = plainSuccess,
 ): Response {
   const text = jsonLine(body);
-  const response = c.body(text, status, headers);
-  bindingsOf(c).latestText = { response, text };
-  return response;
+  const bindings = bindingsOf(c);
+  const { LightResponse } = bindings;
+  if (LightResponse === undefined) return c.body(text, status, headers);
+  // Hono doesn't reveal which headers have been set so far, except by creating a response.
+  const earlier = c.body(null).headers;
+  const hasEarlier = earlier.keys().next().done !== true;
+  if (hasEarlier) for (const [name, value] of Object.entries(headers)) earlier.set(name, value);
+  bindings.jsonResponse = new LightResponse(text, {
+    status,
+    headers: hasEarlier ? earlier : headers,
+  });
+  return bindings.jsonResponse;
 }
 
 /**
