@@ -16,7 +16,8 @@ import {
   foreignVersions,
   withoutMissingPrograms,
 } from "./foreign-programs.ts";
-import { type Benchmark, CannotMeasure, measure, type Series, summarise } from "./measure.ts";
+import { measureFsyncMs } from "./fsync-time.ts";
+import { type Benchmark, CannotMeasure, measure, median, type Series, summarise } from "./measure.ts";
 import { execute } from "./processes.ts";
 import {
   currentCommit,
@@ -40,6 +41,7 @@ if (options.against === undefined) {
 
 async function report(): Promise<void> {
   const series: Series[] = [];
+  const fsyncTimesMs: number[] = [];
   if (options.hasDelays) await prepareDelays();
   const benchmarks = await withoutMissingPrograms(options.benchmarks, console.error);
   if (options.readme) checkVersionsToPublish(await foreignVersions());
@@ -49,6 +51,8 @@ async function report(): Promise<void> {
     if (group !== undefined) {
       console.error(`measuring ${members.map(({ name }) => name).join(", ")}`);
     }
+    // A shared disk's speed drifts, so time it throughout the run.
+    fsyncTimesMs.push(measureFsyncMs());
     // If one group fails, carry on so that the other groups are still reported.
     await measureGroup(members).then((measured) => series.push(...measured), fail);
     // Save after every group so that an interrupted run doesn't lose its results.
@@ -62,7 +66,8 @@ async function report(): Promise<void> {
   }
   const figures = figuresOf(series);
   if (figures.length === 0) return;
-  const conditions = describeConditions({ ...options, versions: await foreignVersions() });
+  const versions = await foreignVersions();
+  const conditions = describeConditions({ ...options, versions, fsyncMs: median(fsyncTimesMs) });
   const commit = currentCommit();
   const run: Run = { commit, conditions, ...(options.hasDelays && { hasDelays: true }), figures };
   writeReport(run);

@@ -16,6 +16,8 @@ interface Setting {
   readonly sampleMs: number;
   readonly hasDelays: boolean;
   readonly versions: readonly string[];
+  /** The disk's own fsync time, which excludes any simulated delay. */
+  readonly fsyncMs: number;
 }
 
 const outcomeLabels = { win: "Win", loss: "Loss", tie: "Tie" };
@@ -110,16 +112,19 @@ function markdown([head = [], ...body]: readonly (readonly string[])[]): string 
   return [head, head.map(() => "---"), ...body].map((row) => `| ${row.join(" | ")} |`).join("\n");
 }
 
-export function describeConditions({ runs, sampleMs, hasDelays, versions }: Setting): string {
+export function describeConditions(setting: Setting): string {
+  const { runs, sampleMs, hasDelays, versions, fsyncMs } = setting;
   const date = new Date().toISOString().slice(0, 10);
   const cores = `${availableParallelism()} cores (${cpus()[0]?.model})`;
   const loadSeconds = (SAMPLE_LENGTH * sampleMs) / 1000;
   const flag = `\`--sample-ms ${sampleMs}\``;
   const delays = hasDelays ? `, with ${describeDelays(deployedDelays)}` : "";
+  const beforeDelay = hasDelays ? ", before the added delay" : "";
   const programs = [`Node.js ${process.versions.node}`, ...versions];
   return [
     `on ${date}. Median of ${runs} rounds, each lasting at least ${loadSeconds} s (${flag}).`,
     `The servers and the load generator shared ${cores}${delays}.`,
+    `A 4 KiB write and fsync took ${short(fsyncMs)} ms (median${beforeDelay}).`,
     `Software: ${programs.join(", ")}.`,
   ].join("\n");
 }

@@ -23,6 +23,10 @@ const libraryRows: readonly Row[] = [
   besideHashicorp("4 KiB proposals, 256 in flight", "medium"),
   besideHashicorp("512 KiB proposals, 4 in flight", "large"),
   besideHashicorp("Bulk load, 16 MiB in flight", "bulk"),
+  besideIdealLog("Proposals vs. an ideal log, 1 in flight", "write-1"),
+  besideIdealLog("Proposals vs. an ideal log, 256 in flight", "write-256"),
+  besideIdealLog("4 KiB proposals vs. an ideal log, 256 in flight", "medium"),
+  besideIdealLog("Bulk load vs. an ideal log, 16 MiB in flight", "bulk"),
   { title: "Total elections during the bulk load", of: "bulk-elections", by: sum },
   { title: "Total failed calls during the bulk load", of: "bulk-failed", by: sum },
   besideHashicorp("Forwarded proposals, 1 in flight", "forward-1"),
@@ -297,6 +301,10 @@ function seriesOf(isWanted: (row: Row) => boolean): readonly string[] {
 
 function besideHashicorp(title: string, of: string): Row {
   return { title, of, against: ["hashicorp/raft", `${of}-hashicorp`] };
+}
+
+function besideIdealLog(title: string, of: string): Row {
+  return { title, of, against: ["hashicorp/raft, one fsync", `${of}-hashicorp-ideal`] };
 }
 
 /** Compares both the default consistency and `lease` with the same baseline samples. */

@@ -28,13 +28,15 @@ const largeLoads: Loads = {
   large: { commandBytes: 512 * 1024, keys: 8, inFlight: 4 },
   bulk: { commandBytes: 512 * 1024, keys: 8, inFlight: 32 },
 };
+/** The workloads that also run on hashicorp/raft with a log that only fsyncs once per batch. */
+const idealLogLoads = new Set(["write-1", "write-256", "medium", "bulk"]);
 
 export function libraryBenchmarks(node: NodeCommand = withBuiltPackages): readonly Benchmark[] {
   const ours = raftNode(node);
   return [
     ...smallCommands("library-small", node),
-    ...steadyLoads("library-medium", mediumLoads, { ours, theirs: hashicorp() }),
-    ...steadyLoads("library-large", largeLoads, { ours, theirs: hashicorp({ cachedEntries: 64 }) }),
+    ...steadyLoads("library-medium", mediumLoads, { ours }),
+    ...steadyLoads("library-large", largeLoads, { ours, tuning: { cachedEntries: 64 } }),
     ...besideHashicorp(
       { name: "library-cold", group: "library-cold", unit: "writes/s" },
       {
@@ -53,8 +55,7 @@ export function libraryBenchmarks(node: NodeCommand = withBuiltPackages): readon
  */
 function smallCommands(group: string, node: NodeCommand): readonly Benchmark[] {
   const adapters = otherAdapters(group, node);
-  const systems = { ours: raftNode(node), theirs: hashicorp() };
-  return steadyLoads(group, smallLoads, systems).flatMap((benchmark) => [
+  return steadyLoads(group, smallLoads, { ours: raftNode(node) }).flatMap((benchmark) => [
     ...adapters.filter(({ comparedTo }) => comparedTo === benchmark.name),
     benchmark,
   ]);
@@ -63,16 +64,26 @@ function smallCommands(group: string, node: NodeCommand): readonly Benchmark[] {
 function steadyLoads(
   group: string,
   loads: Loads,
-  { ours, theirs }: Record<"ours" | "theirs", System>,
+  { ours, tuning }: { readonly ours: System; readonly tuning?: { readonly cachedEntries: number } },
 ): readonly Benchmark[] {
   const onOurs = sharing(ours);
-  const onTheirs = sharing(theirs);
-  return Object.entries(loads).flatMap(([name, plan]) =>
-    besideHashicorp(
-      { name: `library-${name}`, group, unit: plan.operation === "read" ? "reads/s" : "writes/s" },
-      { ours: onOurs(steady(plan)), theirs: onTheirs(steady(plan)) },
-    ),
-  );
+  const onBoltDb = sharing(hashicorp(tuning));
+  const onIdealLog = sharing(hashicorp({ ...tuning, hasIdealLog: true }));
+  return Object.entries(loads).flatMap(([load, plan]) => {
+    const unit = plan.operation === "read" ? "reads/s" : "writes/s";
+    const row = { name: `library-${load}`, group, unit };
+    const sampler = steady(plan);
+    const pair = besideHashicorp(row, { ours: onOurs(sampler), theirs: onBoltDb(sampler) });
+    if (!idealLogLoads.has(load)) return pair;
+    const ideal: Benchmark = {
+      ...row,
+      name: `${row.name}-hashicorp-ideal`,
+      comparedTo: row.name,
+      needs: ["hashicorp/raft"],
+      open: onIdealLog(sampler),
+    };
+    return [...pair, ideal];
+  });
 }
 
 function otherAdapters(group: string, node: NodeCommand): readonly Benchmark[] {

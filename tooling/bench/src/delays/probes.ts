@@ -39,6 +39,13 @@ const probes: readonly Omit<Probe, "unit">[] = [
     roundTrips: 1,
     open: library(hashicorp()),
   },
+  {
+    name: "hashicorp/raft with an ideal log",
+    needs: ["hashicorp/raft"],
+    syncs: 2,
+    roundTrips: 1,
+    open: library(hashicorp({ hasIdealLog: true })),
+  },
   // A separate client adds a second round trip.
   { name: "counter service", syncs: 1, roundTrips: 2, open: service(quorate(builtCommand)) },
   { name: "etcd", needs: ["etcd"], syncs: 1, roundTrips: 2, open: service(etcd) },

@@ -1,8 +1,8 @@
 // Makes writes to `O_DSYNC` files wait as long as syncs do. `@quorate/storage-file` writes its log
 // this way, and `delay.c` can't tell such a write from an ordinary one.
 //
-// Load this library with `LD_PRELOAD`. Go programs bypass it, but the ones we measure don't use
-// `O_DSYNC`.
+// Load this library with `LD_PRELOAD`. Go programs bypass it, so `ideal-log.go` makes the same
+// call itself.
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <fcntl.h>

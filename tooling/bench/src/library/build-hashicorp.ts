@@ -21,8 +21,9 @@ export async function buildHashicorpMember(env = process.env): Promise<Program> 
   const goPath = ownFolders.find(hasLibrary) ?? DEBIAN_GOPATH;
   const options = { env: { ...env, GOPATH: goPath, GO111MODULE: "off", CGO_ENABLED: "0" } };
   const path = join(cacheFolder("hashicorp-raft"), "member");
+  const sources = ["member.go", "ideal-log.go"].map((file) => join(import.meta.dirname, file));
   try {
-    await execute("go", ["build", "-o", path, join(import.meta.dirname, "member.go")], options);
+    await execute("go", ["build", "-o", path, ...sources], options);
   } catch (cause) {
     throw new Error(`failed to build member.go: ${String(cause)}\n${remedy}`, { cause });
   }

@@ -6,6 +6,7 @@ package main
 
 import (
 	"encoding/binary"
+	"encoding/gob"
 	"encoding/json"
 	"errors"
 	"io"
@@ -30,6 +31,7 @@ type Settings struct {
 	ControlAddresses  map[raft.ServerID]string
 	CachedEntries     int
 	ElectionTimeoutMs int
+	HasIdealLog       bool
 }
 
 type Plan struct {
@@ -62,28 +64,42 @@ func startNode() {
 	// Allow larger batches, because the defaults limit each fsync to 64 commands.
 	config.MaxAppendEntries = 1024
 	config.BatchApplyCh = true
-	config.SnapshotInterval = 24 * time.Hour
 	config.ElectionTimeout = time.Duration(settings.ElectionTimeoutMs) * time.Millisecond
 	config.HeartbeatTimeout = config.ElectionTimeout
 	config.LeaderLeaseTimeout = config.ElectionTimeout
 
 	disk, err := raftboltdb.NewBoltStore(string(settings.ID) + ".db")
 	check(err)
-	cache, err := raft.NewLogCache(settings.CachedEntries, disk)
-	check(err)
+	logs, snapshots := openStores(config, disk)
 	address := settings.Members[settings.ID]
 	transport, err := raft.NewTCPTransport(address, nil, 3, 10*time.Second, os.Stderr)
 	check(err)
-	snapshots := raft.NewDiscardSnapshotStore()
 
 	var voters raft.Configuration
 	for _, id := range slices.Sorted(maps.Keys(settings.Members)) {
 		voter := raft.Server{ID: id, Address: raft.ServerAddress(settings.Members[id])}
 		voters.Servers = append(voters.Servers, voter)
 	}
-	check(raft.BootstrapCluster(config, cache, disk, snapshots, transport, voters))
-	node, err = raft.NewRaft(config, store, cache, disk, snapshots, transport)
+	check(raft.BootstrapCluster(config, logs, disk, snapshots, transport, voters))
+	node, err = raft.NewRaft(config, store, logs, disk, snapshots, transport)
 	check(err)
+}
+
+// openStores opens the log and the snapshot store, and sets the snapshot options to suit them.
+func openStores(config *raft.Config, disk raft.LogStore) (raft.LogStore, raft.SnapshotStore) {
+	if !settings.HasIdealLog {
+		config.SnapshotInterval = 24 * time.Hour
+		cache, err := raft.NewLogCache(settings.CachedEntries, disk)
+		check(err)
+		return cache, raft.NewDiscardSnapshotStore()
+	}
+	// The ideal log keeps its entries in memory, which would run out without snapshots.
+	config.SnapshotInterval = 500 * time.Millisecond
+	config.SnapshotThreshold = uint64(4 * settings.CachedEntries)
+	config.TrailingLogs = uint64(2 * settings.CachedEntries)
+	snapshots, err := raft.NewFileSnapshotStore(string(settings.ID), 1, io.Discard)
+	check(err)
+	return newIdealLog(string(settings.ID) + ".log"), snapshots
 }
 
 func serveStatus(response http.ResponseWriter, _ *http.Request) {
@@ -190,11 +206,29 @@ func (s *Store) get(key uint32) []byte {
 	return s.values[key]
 }
 
-// The raft.FSM interface requires these methods, but this node always applies entries in batches
-// and never takes snapshots.
-func (*Store) Apply(*raft.Log) any                 { return errors.ErrUnsupported }
-func (*Store) Snapshot() (raft.FSMSnapshot, error) { return nil, errors.ErrUnsupported }
-func (*Store) Restore(io.ReadCloser) error         { return errors.ErrUnsupported }
+// The raft.FSM interface requires this method, but this node always applies entries in batches.
+func (*Store) Apply(*raft.Log) any { return errors.ErrUnsupported }
+
+func (s *Store) Snapshot() (raft.FSMSnapshot, error) {
+	s.lock.RLock()
+	defer s.lock.RUnlock()
+	return Snapshot(maps.Clone(s.values)), nil
+}
+
+func (s *Store) Restore(source io.ReadCloser) error {
+	s.lock.Lock()
+	defer s.lock.Unlock()
+	clear(s.values)
+	return gob.NewDecoder(source).Decode(&s.values)
+}
+
+type Snapshot map[uint32][]byte
+
+func (values Snapshot) Persist(sink raft.SnapshotSink) error {
+	return gob.NewEncoder(sink).Encode(values)
+}
+
+func (Snapshot) Release() {}
 
 func check(err error) {
 	if err != nil {

@@ -40,16 +40,17 @@ export function raftNode(node: NodeCommand, adapters: Adapters = {}): System {
 
 /**
  * Runs the store on hashicorp/raft. `electionTimeoutMs` defaults to the value that hashicorp/raft
- * itself uses.
+ * itself uses. `hasIdealLog` replaces BoltDB with `ideal-log.go`, which only fsyncs once per batch.
  */
-export function hashicorp({ cachedEntries = 8192, electionTimeoutMs = 1000 } = {}): System {
+export function hashicorp({ cachedEntries = 8192, electionTimeoutMs = 1000, hasIdealLog = false } = {}): System {
   return {
     ...control,
     program: "hashicorp/raft",
     command({ id }, all) {
       const members = addressesOf(all, "peer");
       const controlAddresses = addressesOf(all, "http");
-      return [JSON.stringify({ id, members, controlAddresses, cachedEntries, electionTimeoutMs })];
+      const tuning = { cachedEntries, electionTimeoutMs, hasIdealLog };
+      return [JSON.stringify({ id, members, controlAddresses, ...tuning })];
     },
   };
 }
