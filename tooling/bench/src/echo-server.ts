@@ -13,4 +13,6 @@ const server = http.createServer((request, response) => {
     response.end(body);
   });
 });
+// The benchmarks keep their connections open between samples.
+server.keepAliveTimeout = 0;
 server.listen(port, "127.0.0.1");

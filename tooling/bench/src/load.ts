@@ -17,6 +17,8 @@ export interface Load {
    * for redis-benchmark.
    */
   readonly allLatenciesMs: readonly number[];
+  /** The CPU time used by a generator process that's still running, which `ownCpuMs` can't see. */
+  readonly generatorCpuMs?: number;
 }
 
 export interface ClosedLoad extends Load {
@@ -151,7 +153,8 @@ export function loadOf(latencies: readonly number[], elapsedMs: number): Load {
 export function joinLoads(loads: readonly Load[]): Load {
   const latenciesMs = loads.flatMap((load) => load.allLatenciesMs);
   const failed = loads.reduce((sum, load) => sum + (load.failed ?? 0), 0);
-  return { ...loadOf(latenciesMs, elapsedMsOf(loads)), failed };
+  const generatorCpuMs = loads.reduce((sum, load) => sum + (load.generatorCpuMs ?? 0), 0);
+  return { ...loadOf(latenciesMs, elapsedMsOf(loads)), failed, generatorCpuMs };
 }
 
 export function elapsedMsOf(loads: readonly Load[]): number {

@@ -31,25 +31,36 @@ export interface HttpRequest {
   readonly status?: number;
 }
 
+/**
+ * Generates HTTP load against a single server. It builds the request and checks the outcome, while
+ * `send` decides how often the request is sent, and on which connections.
+ */
+export type HttpClient = (
+  member: Member,
+  send: (request: HttpRequest) => Promise<Load>,
+) => Promise<Load>;
+
+/** One line of h2load's log. */
+export interface LoggedRequest {
+  /** The time since the Unix epoch. */
+  readonly sentAtMs: number;
+  readonly latencyMs: number;
+  readonly hasFailed: boolean;
+}
+
+export const LOG_FILE = "log";
 const MIN_H2LOAD_MS = 200;
 /** A server that hasn't responded within this time is assumed to have hung. */
-const DEADLINE_MS = 300_000;
+export const DEADLINE_MS = 300_000;
 
-/**
- * Sends the same request repeatedly with h2load. `bodyBytes` is the total size of all response
- * bodies.
- */
-export async function h2load(
-  request: HttpRequest,
-  plan: Plan,
-): Promise<Load & { readonly bodyBytes: number }> {
-  const { inFlight, connections } = plan;
+/** Runs `client` on new connections for every sample. See also `kept-connections.ts`. */
+export function reconnecting(client: HttpClient): NativeClient {
+  return (member, plan) => client(member, (request) => h2load(request, plan));
+}
+
+async function h2load(request: HttpRequest, plan: Plan): Promise<Load> {
   const forMs = Math.max(MIN_H2LOAD_MS, Math.ceil(plan.forMs));
-  const flags = [
-    `--clients=${connections}`,
-    `--max-concurrent-streams=${inFlight / connections}`,
-    `--duration=${forMs}ms`,
-  ];
+  const flags = [...concurrencyFlags(plan), `--duration=${forMs}ms`];
   // Set a deadline, because h2load never exits if a connection opens after the duration has
   // elapsed.
   const { latenciesMs, failed, output } = await runH2load(request, flags, forMs + 3000);
@@ -61,8 +72,7 @@ export async function h2load(
     await h2loadOneByOne(request, { count: 1 });
     return h2load(request, { ...plan, forMs: 2 * forMs });
   }
-  const bodyBytes = Number(/\((\d+)\) data$/m.exec(output)?.[1]);
-  return { ...loadOf(latenciesMs, forMs), failed, bodyBytes };
+  return { ...loadOf(latenciesMs, forMs), failed };
 }
 
 /** Sends the same request repeatedly, one at a time. Rejects if any request fails. */
@@ -83,24 +93,43 @@ export async function h2loadOneByOne(
 async function runH2load(request: HttpRequest, flags: readonly string[], deadlineMs: number) {
   const { path, env } = await foreignProgram("h2load");
   using folder = temporaryFolder("h2load");
-  const args = [...flags, "--log-file=log", ...request.flags, request.url];
-  if (request.body !== undefined) {
-    writeFileSync(join(folder.path, "body"), request.body);
-    args.unshift("--data=body");
-  }
+  const args = [...flags, ...prepareArguments(request, folder.path)];
   const place = { cwd: folder.path, env, deadlineMs };
   const { exitCode, output } = await start([path, ...args], place).ended;
-  // Each log line contains the start time, the HTTP status (-1 if there was no response) and the
-  // latency in µs.
-  const log = exitCode === 0 ? readFileSync(join(folder.path, "log"), "utf8") : "";
-  const lines = log.split("\n").slice(0, -1);
-  const columns = lines.map((line) => line.split("\t"));
-  const expected = String(request.status ?? 2);
+  const log = exitCode === 0 ? readFileSync(join(folder.path, LOG_FILE), "utf8") : "";
+  const logged = parseLog(log, request);
   return {
-    latenciesMs: columns.map(([, , micros]) => Number(micros) / 1000),
-    failed: columns.filter(([, status]) => !status?.startsWith(expected)).length,
+    latenciesMs: logged.map(({ latencyMs }) => latencyMs),
+    failed: logged.filter(({ hasFailed }) => hasFailed).length,
     output,
   };
+}
+
+export function concurrencyFlags({ inFlight, connections }: Plan): readonly string[] {
+  return [`--clients=${connections}`, `--max-concurrent-streams=${inFlight / connections}`];
+}
+
+/** Saves the request's body in `directory`, and returns the arguments for running h2load there. */
+export function prepareArguments(request: HttpRequest, directory: string): readonly string[] {
+  const args = [`--log-file=${LOG_FILE}`, ...request.flags, request.url];
+  if (request.body === undefined) return args;
+  writeFileSync(join(directory, "body"), request.body);
+  return ["--data=body", ...args];
+}
+
+/** Parses the complete lines of h2load's log, which are in the order that the requests finished. */
+export function parseLog(log: string, request: HttpRequest): readonly LoggedRequest[] {
+  const expected = String(request.status ?? 2);
+  const lines = log.split("\n").slice(0, -1);
+  return lines.map((line) => {
+    // The status is -1 if there was no response.
+    const [sentAtMicros, status, latencyMicros] = line.split("\t");
+    return {
+      sentAtMs: Number(sentAtMicros) / 1000,
+      latencyMs: Number(latencyMicros) / 1000,
+      hasFailed: !status?.startsWith(expected),
+    };
+  });
 }
 
 /** Returns a client that sends the same Redis command repeatedly and rejects on the first error. */

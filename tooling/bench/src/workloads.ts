@@ -1,9 +1,10 @@
 // Runs workloads against live servers and measures their throughput, latency and resource usage.
 import { setTimeout as delay } from "node:timers/promises";
 import { acrossSnapshot, PATIENCE } from "./across-snapshot.ts";
+import { KeptConnections } from "./kept-connections.ts";
 import { closedLoop, type Load, openLoop, sampleOf, type Sequence } from "./load.ts";
 import { MIN_PUBLISHED_MS, type Sample, SAMPLE_LENGTH, type Sampler } from "./measure.ts";
-import type { NativeClient, Plan } from "./native-load.ts";
+import type { HttpClient, NativeClient, Plan } from "./native-load.ts";
 import { highestPeakMiB, ownCpuMs } from "./processes.ts";
 import type { Deployment, Member, Store } from "./systems/system.ts";
 
@@ -111,6 +112,19 @@ export function loadedBy(client: NativeClient, shape: Shape): (cluster: Deployme
   };
 }
 
+/** Measures a workload that h2load generates on the same connections in every sample. */
+export function loadedOnKeptConnections(
+  client: HttpClient,
+  shape: Shape,
+): (cluster: Deployment, resources: AsyncDisposableStack) => Sampler {
+  return (cluster, resources) => {
+    const connections = resources.use(new KeptConnections());
+    const onConnections: NativeClient = (member, plan) =>
+      client(member, (request) => connections.run(request, plan));
+    return loadedBy(onConnections, shape)(cluster);
+  };
+}
+
 interface Accounting {
   readonly leader: Member;
   /**
@@ -133,7 +147,7 @@ export async function withCosts(
   const before = members.map((member) => cluster.cpuMsOf(member));
   const clientBefore = ownCpuMs();
   const load = await run();
-  const clientMs = ownCpuMs() - clientBefore;
+  const clientMs = ownCpuMs() - clientBefore + (load.generatorCpuMs ?? 0);
   const usedMs = members.map((member, at) => cluster.cpuMsOf(member) - (before[at] ?? 0));
   const usedBy = (some: readonly Member[]) =>
     some.reduce((sum, member) => sum + (usedMs[members.indexOf(member)] ?? 0), 0);

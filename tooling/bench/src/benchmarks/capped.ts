@@ -2,13 +2,13 @@
 // etcd and Redis. The same callers also show what the cap costs, and how fast they're refused.
 import { codeOf } from "@quorate/contracts";
 import { type Benchmark, SAMPLE_LENGTH } from "../measure.ts";
-import { h2load, type NativeClient } from "../native-load.ts";
+import type { HttpClient } from "../native-load.ts";
 import { etcdGrants } from "../systems/etcd-counter.ts";
 import { etcd } from "../systems/etcd.ts";
 import { builtCommand, quorate, type ServiceStore } from "../systems/quorate.ts";
 import { redis, redisIncrements, type RedisStore } from "../systems/redis.ts";
 import { on, sharing } from "../systems/system.ts";
-import { loaded, loadedBy } from "../workloads.ts";
+import { loaded, loadedBy, loadedOnKeptConnections } from "../workloads.ts";
 
 const NAME = "quota";
 /** No run reaches this cap, so every increment is granted. */
@@ -28,7 +28,7 @@ export function cappedBenchmarks(program = builtCommand): readonly Benchmark[] {
   });
   const overHttp = (body: object, status: number) => ({
     needs: ["h2load"] as const,
-    open: onService(loadedBy(httpIncrements(body, status), manyConnections)),
+    open: onService(loadedOnKeptConnections(httpIncrements(body, status), manyConnections)),
   });
   const grants = { group: "capped", unit: "grants/s" };
   const refusals = { group: "capped", unit: "refusals/s" };
@@ -86,10 +86,10 @@ async function beRefused(store: ServiceStore, caller: number): Promise<void> {
   throw new Error("the service granted an increment beyond the cap");
 }
 
-function httpIncrements(body: object, status: number): NativeClient {
-  return ({ http }, plan) => {
+function httpIncrements(body: object, status: number): HttpClient {
+  return ({ http }, send) => {
     const url = `http://127.0.0.1:${http}/v1/counters/${NAME}/increments`;
     const flags = ["--h1", "--header=content-type: application/json"];
-    return h2load({ url, flags, body: JSON.stringify(body), status }, plan);
+    return send({ url, flags, body: JSON.stringify(body), status });
   };
 }

@@ -8,7 +8,7 @@ import { closedLoop, sampleOf } from "../load.ts";
 import type { Benchmark, Sampler } from "../measure.ts";
 import { echo } from "../systems/echo.ts";
 import { quorate } from "../systems/quorate.ts";
-import { type Deployment, sharing } from "../systems/system.ts";
+import { type Deployment, type Member, sharing } from "../systems/system.ts";
 import { httpCallers, jsonRequest } from "../wire.ts";
 
 const onEcho = sharing(echo, 1);
@@ -22,7 +22,7 @@ const onCluster = sharing(
 export const incrementBenchmarks: readonly Benchmark[] = [1, 64, 256].flatMap((inFlight) => {
   const bare = `http-echo-${inFlight}`;
   const http = `http-write-${inFlight}`;
-  const requests = (servers: Deployment) => overHttp(servers, "leader", inFlight);
+  const requests = overHttp("leader", inFlight);
   return [
     { name: bare, unit: "requests/s", open: onEcho(requests) },
     { name: http, unit: "writes/s", comparedTo: bare, open: onCluster(requests) },
@@ -30,7 +30,7 @@ export const incrementBenchmarks: readonly Benchmark[] = [1, 64, 256].flatMap((i
       name: `http-forward-${inFlight}`,
       unit: "writes/s",
       comparedTo: http,
-      open: onCluster((servers) => overHttp(servers, "follower", inFlight)),
+      open: onCluster(overHttp("follower", inFlight)),
     },
     {
       name: `client-write-${inFlight}`,
@@ -41,16 +41,23 @@ export const incrementBenchmarks: readonly Benchmark[] = [1, 64, 256].flatMap((i
   ];
 });
 
-function overHttp(servers: Deployment, role: "leader" | "follower", inFlight: number): Sampler {
+function overHttp(
+  role: "leader" | "follower",
+  inFlight: number,
+): (servers: Deployment, resources: AsyncDisposableStack) => Sampler {
   const requests = Array.from({ length: inFlight }, (_, at) =>
     Buffer.from(jsonRequest(`POST /v1/counters/c${at}/increments`, '{"by":1}')),
   );
-  return async (sampleMs) => {
-    const roles = await servers.roles();
-    // Reconnect for each sample, because the servers close idle connections.
-    using http = await httpCallers(roles[role].http, inFlight);
-    const send = (caller: number) => http.send(caller, requests[caller] ?? "");
-    return sampleOf(await closedLoop(send, inFlight, sampleMs));
+  return (servers, resources) => {
+    // Keep the connections between samples, because Node.js is slow to accept many new ones.
+    const connections = new Map<Member, ReturnType<typeof httpCallers>>();
+    const open = async ({ http }: Member) => resources.use(await httpCallers(http, inFlight));
+    return async (sampleMs) => {
+      const roles = await servers.roles();
+      const http = await connections.getOrInsertComputed(roles[role], open);
+      const send = (caller: number) => http.send(caller, requests[caller] ?? "");
+      return sampleOf(await closedLoop(send, inFlight, sampleMs));
+    };
   };
 }
 

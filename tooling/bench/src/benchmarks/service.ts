@@ -4,8 +4,8 @@
 import { acrossSnapshot, PATIENCE } from "../across-snapshot.ts";
 import { latencyOf, type Load, oneByOne, type Sequence } from "../load.ts";
 import { type Benchmark, SAMPLE_LENGTH, type Sampler } from "../measure.ts";
-import type { NativeClient } from "../native-load.ts";
-import { etcd, etcdReads, etcdWrites, etcdWritesOneByOne } from "../systems/etcd.ts";
+import { h2loadOneByOne, type HttpClient, reconnecting } from "../native-load.ts";
+import { etcd, etcdReads, etcdWrites } from "../systems/etcd.ts";
 import {
   builtCommand,
   httpReads,
@@ -29,6 +29,7 @@ import {
   coldWrites,
   loaded,
   loadedBy,
+  loadedOnKeptConnections,
   pacedWrites,
   type Shape,
   warmUpWrites,
@@ -82,7 +83,7 @@ const large = loaded({
   ...fewInFlight,
   operation: (store, caller) => store.put(caller, `key-${caller}`, largeValue),
 });
-const largeToEtcd = loadedBy(etcdWrites(largeValue), fewInFlight);
+const largeToEtcd = loadedBy(reconnecting(etcdWrites(largeValue)), fewInFlight);
 const batches = loaded<ServiceStore>({
   ...usual,
   inFlight: 32,
@@ -144,7 +145,7 @@ function writeRates(ours: Service): readonly Benchmark[] {
       name: "service-http",
       comparedTo: "service-connections-256-etcd",
       needs: ["h2load"],
-      open: on(ours, loadedBy(httpWrites, manyConnections)),
+      open: on(ours, loadedOnKeptConnections(httpWrites, manyConnections)),
     },
     { ...write, group: "5", name: "service-nodes-5", open: on(ours, writes(usual), 5) },
     { ...write, group: "7", name: "service-nodes-7", open: on(ours, writes(usual), 7) },
@@ -157,13 +158,19 @@ function writeRates(ours: Service): readonly Benchmark[] {
  */
 function latencies(ours: Service): readonly Benchmark[] {
   const needs = ["etcd", "h2load"] as const;
+  const writeToEtcd = withH2load(etcdWrites(smallValue));
   const coldEtcd = { needs, open: separately(etcd, cold(writeToEtcd)) };
   const warmEtcd = etcdUnder(etcdWrites(smallValue), oneInFlight);
   const pacedEtcd = { needs, open: on(etcd, paced(writeToEtcd)) };
   return [
     ...besideEtcd({ group: "cold", unit: "ms" }, separately(ours, cold(writeToService)), coldEtcd),
     ...besideEtcd({ group: "single", unit }, on(ours, singleWrites(oneInFlight)), warmEtcd),
-    ...besideEtcd({ group: "paced", unit: "ms" }, on(ours, paced(writeToService)), pacedEtcd),
+    // An idle client takes time to wake up too, so both systems have to use the same one.
+    ...besideEtcd(
+      { group: "paced", unit: "ms", needs: ["h2load"] },
+      on(ours, paced(withH2load(httpWrites))),
+      pacedEtcd,
+    ),
   ];
 }
 
@@ -186,9 +193,15 @@ export async function writeToService(cluster: Deployment, sequence: Sequence): P
   return await oneByOne((caller) => put(store, caller), sequence);
 }
 
-async function writeToEtcd(cluster: Deployment, sequence: Sequence): Promise<Load> {
-  const { leader } = await cluster.roles();
-  return etcdWritesOneByOne(leader, sequence);
+/** Returns a writer that sends one request at a time, and rejects if any of them fails. */
+function withH2load(client: HttpClient): Writer {
+  return async (cluster, sequence) => {
+    const { leader } = await cluster.roles();
+    const load = await client(leader, (request) => h2loadOneByOne(request, sequence));
+    const { failed = 0 } = load;
+    if (failed > 0) throw new Error(`${failed} of ${load.completed} writes were rejected`);
+    return load;
+  };
 }
 
 function otherLoads(ours: Service): readonly Benchmark[] {
@@ -201,7 +214,7 @@ function otherLoads(ours: Service): readonly Benchmark[] {
       unit: "reads/s",
       comparedTo: "service-read-etcd",
       needs: ["h2load"],
-      open: on(ours, loadedBy(httpReads, { ...manyConnections, onlyReads: true })),
+      open: on(ours, loadedOnKeptConnections(httpReads, { ...manyConnections, onlyReads: true })),
     },
     // HTTP/1.1 needs a separate connection for each concurrent request, so for a fair comparison,
     // also measure etcd with the same number of connections.
@@ -257,7 +270,7 @@ function situations(ours: Service): readonly Benchmark[] {
 }
 
 function besideEtcd(
-  row: { readonly group: string; readonly unit: string },
+  row: Pick<Benchmark, "unit" | "needs"> & { readonly group: string },
   open: Benchmark["open"],
   theirs: Setup,
 ): readonly Benchmark[] {
@@ -268,8 +281,13 @@ function besideEtcd(
   ];
 }
 
-function etcdUnder(client: NativeClient, shape: Shape): Setup {
-  return { needs: ["etcd", "h2load"], open: on(etcd, loadedBy(client, shape)) };
+function etcdUnder(client: HttpClient, shape: Shape): Setup {
+  // The HTTP benchmarks keep their connections between samples, so their baselines do too.
+  const open =
+    shape === manyConnections
+      ? loadedOnKeptConnections(client, shape)
+      : loadedBy(reconnecting(client), shape);
+  return { needs: ["etcd", "h2load"], open: on(etcd, open) };
 }
 
 function redisAt(shape: Shape): Setup {

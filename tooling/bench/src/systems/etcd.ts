@@ -4,8 +4,8 @@
 // etcd only reaches about half of its normal throughput. The `node:http2` client is used for light
 // workloads and failover tests.
 import { type ClientHttp2Session, connect, type IncomingHttpHeaders } from "node:http2";
-import type { Load, Sequence } from "../load.ts";
-import { h2load, h2loadOneByOne, type NativeClient } from "../native-load.ts";
+import type { Load } from "../load.ts";
+import type { HttpClient } from "../native-load.ts";
 import { type Member, smallValue, type Store, type System } from "./system.ts";
 
 const KEY = "key-0";
@@ -52,41 +52,46 @@ export const etcd: System<EtcdStore> = {
  * Returns a native client that writes `value`. Every write goes to the same key, because h2load can
  * only repeat a single request.
  */
-export function etcdWrites(value: string): NativeClient {
-  return (member, plan) =>
-    countFailures(member, () => h2load(grpcRequest(member, "Put", [KEY, value]), plan));
-}
-
-/** Writes small values one at a time with h2load. Rejects if any write fails. */
-export async function etcdWritesOneByOne(member: Member, sequence: Sequence): Promise<Load> {
-  const request = grpcRequest(member, "Put", [KEY, smallValue]);
-  const load = await countFailures(member, () => h2loadOneByOne(request, sequence));
-  if (load.failed !== 0) throw new Error(`etcd rejected ${load.failed} writes`);
-  return load;
-}
-
-/**
- * Counts failed writes by checking how far etcd's revision advanced, because gRPC returns HTTP
- * status 200 even for errors.
- */
-async function countFailures(member: Member, write: () => Promise<Load>): Promise<Load> {
-  const before = await statusOf(member);
-  const load = await write();
-  const after = await statusOf(member);
-  const written = Number(after.header.revision) - Number(before.header.revision);
-  return { ...load, failed: Math.max(0, load.completed - written) };
+export function etcdWrites(value: string): HttpClient {
+  return (member, send) =>
+    countFailures(
+      () => send(grpcRequest(member, "Put", [KEY, value])),
+      async () => Number((await statusOf(member)).header.revision),
+    );
 }
 
 /** A native client that sends linearizable reads for a single key. */
-export const etcdReads: NativeClient = async (member, plan) => {
+export const etcdReads: HttpClient = async (member, send) => {
   using store = await etcd.connect(member, [], 1);
   await store.put(0, KEY, smallValue);
-  const load = await h2load(grpcRequest(member, "Range", [KEY]), plan);
-  // Errors also have HTTP status 200, but their bodies are empty, so count successes by the bytes
-  // received.
-  const responded = Math.floor(load.bodyBytes / smallValue.length);
-  return { ...load, failed: Math.max(0, load.completed - responded) };
+  return await countFailures(
+    () => send(grpcRequest(member, "Range", [KEY])),
+    () => successfulReadsOf(member),
+  );
 };
+
+/**
+ * Counts failures by comparing the responses with etcd's own count of successes, because gRPC
+ * returns HTTP status 200 even for errors.
+ */
+async function countFailures(
+  run: () => Promise<Load>,
+  countSuccesses: () => Promise<number>,
+): Promise<Load> {
+  const before = await countSuccesses();
+  const load = await run();
+  const succeeded = (await countSuccesses()) - before;
+  return { ...load, failed: Math.max(0, load.completed - succeeded) };
+}
+
+async function successfulReadsOf({ client }: Member): Promise<number> {
+  const metrics = await (await fetch(`${url(client)}/metrics`)).text();
+  const found = /^grpc_server_handled_total\{grpc_code="OK",grpc_method="Range",.* (.+)$/m.exec(
+    metrics,
+  );
+  if (found === null) throw new Error("etcd's metrics don't include its successful reads");
+  return Number(found[1]);
+}
 
 function grpcRequest({ client }: Member, method: string, fields: readonly string[]) {
   return {

@@ -1,5 +1,5 @@
-// Runs the counter service with its default configuration, and provides binary and HTTP clients for
-// it.
+// Runs the counter service with its default configuration apart from a longer idle timeout, and
+// provides binary and HTTP clients for it.
 import assert from "node:assert";
 import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { connect } from "@quorate/client";
 import type { ServiceState } from "@quorate/counter";
 import { root } from "@quorate/repo/workspace";
-import { h2load, type NativeClient } from "../native-load.ts";
+import type { HttpClient } from "../native-load.ts";
 import { httpCallers, jsonRequest } from "../wire.ts";
 import { type Member, smallValue, type Store, type System } from "./system.ts";
 
@@ -17,6 +17,9 @@ export interface ServiceStore extends Store {
   readonly increment: (caller: number, name: string, max?: number) => Promise<unknown>;
   readonly putAll: (caller: number, keys: readonly string[], value: string) => Promise<void>;
 }
+
+/** HTTP benchmarks keep their connections, which are idle while other benchmarks take turns. */
+const KEEP_ALIVE_MS = 3_600_000;
 
 /**
  * Skip the build during tests. The packages have already been built, and rewriting `dist` could
@@ -56,6 +59,7 @@ export function quorate(
         cluster: "bench",
         id,
         data: id,
+        http: { keepAliveTimeoutMs: KEEP_ALIVE_MS },
         members: Object.fromEntries(members.map(entryOf)),
       };
       writeFileSync(join(directory, `${id}.json`), JSON.stringify({ ...config, ...settings }));
@@ -110,21 +114,21 @@ export function overHttp(system: System): System {
  * A native client that writes a single key over HTTP/1.1. Each in-flight request needs its own
  * connection.
  */
-export const httpWrites: NativeClient = ({ http }, plan) => {
+export const httpWrites: HttpClient = ({ http }, send) => {
   const request = {
     url: `http://127.0.0.1:${http}/v1/registers/key-0`,
     flags: ["--h1", "--header=:method: PUT", "--header=content-type: application/json"],
     body: JSON.stringify({ value: smallValue }),
   };
-  return h2load(request, plan);
+  return send(request);
 };
 
 /** A native client that sends linearizable reads for a single key over HTTP/1.1. */
-export const httpReads: NativeClient = async ({ http }, plan) => {
+export const httpReads: HttpClient = async ({ http }, send) => {
   const path = "/v1/registers/key-0";
   using writer = await httpCallers(http, 1);
   await writer.send(0, jsonRequest(`PUT ${path}`, JSON.stringify({ value: smallValue })));
-  return await h2load({ url: `http://127.0.0.1:${http}${path}`, flags: ["--h1"] }, plan);
+  return await send({ url: `http://127.0.0.1:${http}${path}`, flags: ["--h1"] });
 };
 
 function entryOf({ id, peer, http, client }: Member): readonly [string, object] {
