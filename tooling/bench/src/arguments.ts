@@ -2,8 +2,10 @@
 import assert from "node:assert";
 import { parseArgs } from "node:util";
 import { loadBenchmarks } from "./all-benchmarks.ts";
+import { publishedRuns } from "./documents.ts";
 import { type Benchmark, MIN_PUBLISHED_MS, producersOf, SAMPLE_LENGTH, select } from "./measure.ts";
 import { chartedSeries, reportedSeries, simulatedSeries } from "./rows.ts";
+import { titlesIn } from "./runs.ts";
 
 export interface Options {
   /** The benchmark names exactly as they were given on the command line. */
@@ -21,6 +23,8 @@ export interface Options {
   readonly json: string | undefined;
   /** Whether to measure every published row, and replace the results in the documentation. */
   readonly readme: boolean;
+  /** Whether `readme` only measures and adds the rows that don't have a published result yet. */
+  readonly onlyNewRows: boolean;
   /** Whether to delay every fsync and packet, to simulate a real deployment. */
   readonly hasDelays: boolean;
   /** The commit to compare the working tree against. */
@@ -30,12 +34,13 @@ export interface Options {
 }
 
 const usage = `usage: bench [NAME...] [OPTION...] [--delays]
-       bench --readme [OPTION...] [--delays]
+       bench --readme [--new-rows] [OPTION...] [--delays]
        bench --against COMMIT [--pairs N] [NAME...] [OPTION...]
 options: --json FILE, --runs N, --keys N (for large-state),
          --sample-ms MS (server workloads run for at least ${SAMPLE_LENGTH} times as long),
          --database-mib N (for sqlite-large, archive-large and archive-snapshot),
          --only-quorate (skips hashicorp/raft, etcd, Redis and PostgreSQL),
+         --new-rows (only measures the rows that haven't been published yet),
          --delays (simulates separate hosts with cloud disks; needs Linux and root)`;
 
 /** The name that selects every benchmark in the README's table and chart. */
@@ -44,6 +49,7 @@ const CHART = "chart";
 const flags = {
   json: { type: "string" },
   readme: { type: "boolean", default: false },
+  "new-rows": { type: "boolean", default: false },
   delays: { type: "boolean", default: false },
   runs: { type: "string", default: "5" },
   "sample-ms": { type: "string", default: "300" },
@@ -64,6 +70,7 @@ export async function readArguments(): Promise<Options> {
   try {
     const { values, positionals: names } = parseArgs({ allowPositionals: true, options: flags });
     const { json, against, readme, delays: hasDelays, "only-quorate": onlyQuorate } = values;
+    const onlyNewRows = values["new-rows"];
     const runs = parseCount("--runs", values.runs);
     const keys = parseCount("--keys", values.keys);
     const databaseMiB = parseCount("--database-mib", values["database-mib"]);
@@ -81,10 +88,11 @@ export async function readArguments(): Promise<Options> {
       "`--pairs` requires `--against COMMIT`",
     );
     assert(!hasDelays || against === undefined, "`--delays` can't be combined with `--against`");
+    assert(readme || !onlyNewRows, "`--new-rows` requires `--readme`");
     if (readme) {
       assert(
         names.length === 0,
-        "`--readme` doesn't take names, because the published results all come from one run",
+        "`--readme` doesn't take names, because it chooses the rows to publish itself",
       );
       assert(against === undefined, "`--readme` can't be combined with `--against`");
       assert(
@@ -98,7 +106,9 @@ export async function readArguments(): Promise<Options> {
       assert(sampleMs >= MIN_PUBLISHED_MS, tooShort);
     }
 
-    const published = hasDelays ? simulatedSeries() : reportedSeries();
+    const skipped = onlyNewRows ? titlesIn(publishedRuns(), hasDelays) : [];
+    const published = hasDelays ? simulatedSeries(skipped) : reportedSeries(skipped);
+    assert(published.length > 0, "nothing to run: every row already has a published result");
     const selected = readme ? producersOf(known, published) : selectWithChart(known, names);
     const benchmarks = onlyQuorate ? selected.filter(measuresQuorateAlone) : selected;
     assert(
@@ -106,7 +116,7 @@ export async function readArguments(): Promise<Options> {
       "nothing to run: `--only-quorate` excludes all of the selected benchmarks",
     );
     const sizes = { runs, sampleMs, keys, databaseMiB };
-    return { names, benchmarks, ...sizes, json, readme, hasDelays, against, pairs };
+    return { names, benchmarks, ...sizes, json, readme, onlyNewRows, hasDelays, against, pairs };
   } catch (error) {
     console.error(error instanceof Error ? error.message : String(error));
     console.error(describeUsage(known));

@@ -4,20 +4,21 @@ import { join } from "node:path";
 import { root } from "@quorate/repo/workspace";
 import { chartOf, roughRatio } from "./chart.ts";
 import type { Figure, Outcome } from "./figures.ts";
+import { type Language, readmeRows } from "./readme-rows.ts";
 import { describeRuns } from "./report.ts";
-import { readmeRows } from "./rows.ts";
 import { rowsOf, type Run, withRun } from "./runs.ts";
 
 /** Holds the runs that the documentation shows: one without delays, and one with them. */
 const publishedFile = join(root, "tooling/bench/published.json");
 const betweenMarks = /(?<=<!-- bench:start -->)[^]*(?=<!-- bench:end -->)/;
-const ratioCells = /(?<=\| )[\d.]+×[^|]*\| [\d.]+×[^|]*(?= \|$)/gm;
+const linesWithRatios = /(?:^\|.*\| [\d.]+×[^|]*\| [\d.]+×[^|]*\|\n)+/m;
 
-type OutcomeLabels = Readonly<Record<Outcome, string>>;
-const english: OutcomeLabels = { win: " (win)", loss: " (loss)", tie: " (tie)" };
-const chinese: OutcomeLabels = { win: "（领先）", loss: "（落后）", tie: "（持平）" };
+const outcomeLabels: Readonly<Record<Language, Readonly<Record<Outcome, string>>>> = {
+  english: { win: " (win)", loss: " (loss)", tie: " (tie)" },
+  chinese: { win: "（领先）", loss: "（落后）", tie: "（持平）" },
+};
 
-/** Replaces the published run of the same kind, and updates the documents that show them. */
+/** Merges a run into the published results, and updates the documents that show them. */
 export function publish(run: Run): void {
   const runs = withRun(publishedRuns(), run);
   writeFileSync(publishedFile, `${JSON.stringify(runs, undefined, 2)}\n`);
@@ -35,8 +36,8 @@ export function documentsOf(runs: readonly Run[]): Readonly<Record<string, strin
   const read = (path: string) => readFileSync(join(root, path), "utf8");
   const results = "docs/explanation/benchmarks.md";
   return {
-    "README.md": withRatios(read("README.md"), runs),
-    "README.zh-CN.md": withRatios(read("README.zh-CN.md"), runs, { labels: chinese }),
+    "README.md": withRatios(read("README.md"), runs, "english"),
+    "README.zh-CN.md": withRatios(read("README.zh-CN.md"), runs, "chinese"),
     "docs/benchmarks.svg": chartOf(rowsOf(runs)),
     [results]: withTables(read(results), describeRuns(runs)),
   };
@@ -50,29 +51,21 @@ export function withTables(text: string, tables: string): string {
   return text.replace(betweenMarks, () => `\n${tables}\n`);
 }
 
-/** Fills in the last two columns of a README's table, leaving its labels as they are. */
-export function withRatios(
-  text: string,
-  runs: readonly Run[],
-  { titles = readmeRows, labels = english } = {},
-): string {
-  const found = text.match(ratioCells)?.length ?? 0;
-  if (found !== titles.length) {
-    throw new Error(
-      `the README has ${found} rows of ratios, but \`readmeRows\` lists ${titles.length}`,
-    );
-  }
-  const rows = rowsOf(runs);
-  const remaining = titles.values();
-  return text.replaceAll(ratioCells, () => {
-    const wanted = remaining.next().value;
-    const { plain, delayed } = rows.find(({ title }) => title === wanted) ?? {};
-    const cellOf = ({ ratio, outcome }: Partial<Figure> = {}): string => {
-      if (ratio === undefined || outcome === undefined) {
-        throw new Error(`the README needs results for "${wanted}" with and without \`--delays\``);
-      }
-      return roughRatio(ratio) + labels[outcome];
-    };
-    return `${cellOf(plain)} | ${cellOf(delayed)}`;
+/**
+ * Replaces the body of a README's table. A row is left out until it has been measured both with and
+ * without delays.
+ */
+export function withRatios(text: string, runs: readonly Run[], language: Language): string {
+  if (!linesWithRatios.test(text)) throw new Error("the README is missing its table of ratios");
+  const cellOf = ({ ratio, outcome }: Partial<Figure> = {}): string | undefined => {
+    if (ratio === undefined || outcome === undefined) return undefined;
+    return roughRatio(ratio) + outcomeLabels[language][outcome];
+  };
+  const measured = rowsOf(runs);
+  const lines = readmeRows.flatMap((row) => {
+    const { plain, delayed } = measured.find(({ title }) => title === row.title) ?? {};
+    const cells = [...row[language], cellOf(plain), cellOf(delayed)];
+    return cells.includes(undefined) ? [] : `| ${cells.join(" | ")} |\n`;
   });
+  return text.replace(linesWithRatios, () => lines.join(""));
 }

@@ -17,7 +17,14 @@ import {
   withoutMissingPrograms,
 } from "./foreign-programs.ts";
 import { measureFsyncMs } from "./fsync-time.ts";
-import { type Benchmark, CannotMeasure, measure, median, type Series, summarise } from "./measure.ts";
+import {
+  type Benchmark,
+  CannotMeasure,
+  measure,
+  median,
+  type Series,
+  summarise,
+} from "./measure.ts";
 import { execute } from "./processes.ts";
 import {
   currentCommit,
@@ -69,7 +76,13 @@ async function report(): Promise<void> {
   const versions = await foreignVersions();
   const conditions = describeConditions({ ...options, versions, fsyncMs: median(fsyncTimesMs) });
   const commit = currentCommit();
-  const run: Run = { commit, conditions, ...(options.hasDelays && { hasDelays: true }), figures };
+  const run: Run = {
+    commit,
+    conditions,
+    ...(options.hasDelays && { hasDelays: true }),
+    ...(options.onlyNewRows && { isPartial: true }),
+    figures,
+  };
   writeReport(run);
   if (options.readme && isComplete) publish(run);
 }

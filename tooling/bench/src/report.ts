@@ -63,11 +63,15 @@ export function writeReport(run: Run): void {
 export function describeRuns(runs: readonly Run[]): string {
   const bySection = Map.groupBy(rowsOf(runs), ({ heading }) => heading);
   const tables = [...bySection].map(([heading, rows]) => `## ${heading}\n\n${tableOf(rows)}`);
-  const list = runs.map(({ commit, conditions, hasDelays }) => {
-    const name = hasDelays ? "Simulated deployment" : "One host";
-    return `- **${name}:** commit ${commit}, ${conditions.replaceAll("\n", "\n  ")}`;
-  });
-  return [...tables, "## Conditions", list.join("\n")].join("\n\n");
+  return [...tables, "## Conditions", runs.map(listItemOf).join("\n")].join("\n\n");
+}
+
+function listItemOf({ commit, conditions, hasDelays, isPartial, figures }: Run): string {
+  const kind = hasDelays ? "Simulated deployment" : "One host";
+  const name = isPartial ? `${kind}, rows measured separately` : kind;
+  const rows = isPartial ? figures.map(({ title }) => `- ${title}`) : [];
+  const lines = [`- **${name}:** commit ${commit}, ${conditions}`, ...rows];
+  return lines.join("\n").replaceAll("\n", "\n  ");
 }
 
 /** Formats one section's table, leaving out any column that would be empty. */

@@ -1,4 +1,5 @@
 // Defines the rows of the benchmark report, and which measurements each row compares.
+import { readmeRows } from "./readme-rows.ts";
 
 export interface Row {
   readonly title: string;
@@ -251,22 +252,9 @@ export const sections = [
   { heading: "Small and large inputs", prefix: "", rows: sizeRows },
 ] as const;
 
-/** The published title of each row in the README's table, in order. */
-export const readmeRows: readonly string[] = [
-  "Proposals, 256 in flight",
-  "Proposals, 1 in flight",
-  "Bulk load, 16 MiB in flight",
-  "Linearizable queries, 1 in flight",
-  "Durable writes, 256 in flight on 4 connections",
-  "Writes vs. Redis, 4 connections",
-  "Web workload, 48 clients",
-  "Inserts, 1 client on the leader",
-  "Interactive TPC-B, 12 clients",
-];
-
 /** The rows that are also published with simulated delays, which make a run much slower. */
 const simulatedRows = [
-  ...readmeRows,
+  ...readmeRows.map(({ title }) => title),
   "Page loads (30 reads each), 1 client per node",
   "Reads, 1 client on the leader",
 ];
@@ -276,14 +264,14 @@ export function isOtherSystem(label = ""): boolean {
   return /^(hashicorp|etcd|Redis|PostgreSQL)/.test(label);
 }
 
-/** Returns the names of the series behind every row. */
-export function reportedSeries(): readonly string[] {
-  return seriesOf(() => true);
+/** Returns the names of the series behind every row, except for the rows titled `skipped`. */
+export function reportedSeries(skipped: readonly string[] = []): readonly string[] {
+  return seriesOf(({ title }) => !skipped.includes(title));
 }
 
-/** Returns the names of the series that are published with simulated delays. */
-export function simulatedSeries(): readonly string[] {
-  return seriesOf(({ title }) => simulatedRows.includes(title));
+/** Works like `reportedSeries`, but only for the rows that are published with simulated delays. */
+export function simulatedSeries(skipped: readonly string[] = []): readonly string[] {
+  return seriesOf(({ title }) => simulatedRows.includes(title) && !skipped.includes(title));
 }
 
 /** Returns the names of the series that the chart shows: every comparison with another system. */

@@ -104,6 +104,7 @@ test.each([
   "--pairs 3",
   "--against HEAD --delays",
   "--readme library",
+  "--new-rows core",
   "--readme --sample-ms 199",
 ])("%s is rejected with the usage", (line) => {
   expect(bench(...line.split(" "))).toMatchObject({

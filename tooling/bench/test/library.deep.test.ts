@@ -6,7 +6,13 @@ import { withoutMissingPrograms } from "../src/foreign-programs.ts";
 import { measure, select } from "../src/measure.ts";
 
 const node = () => [process.execPath, "--conditions=quorate-source"];
-const names = ["library-forward-1", "library-read-1", "library-nats-1", "library-cold"];
+const names = [
+  "library-forward-1",
+  "library-read-1",
+  "library-nats-1",
+  "library-cold",
+  "library-medium",
+];
 
 test("the library and its example complete their calls", { timeout: 300_000 }, async () => {
   const chosen = [...select(libraryBenchmarks(node), names), keyValueBenchmark(1000, node)];

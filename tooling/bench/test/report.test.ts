@@ -10,9 +10,9 @@ import { sqliteBenchmarks } from "../src/benchmarks/sqlite.ts";
 import { chartOf } from "../src/chart.ts";
 import { figuresOf } from "../src/figures.ts";
 import { producersOf } from "../src/measure.ts";
-import { describeRuns } from "../src/report.ts";
-import { chartedSeries, reportedSeries, sections } from "../src/rows.ts";
-import { rowsOf, withRun } from "../src/runs.ts";
+import { describeConditions, describeRuns } from "../src/report.ts";
+import { chartedSeries, reportedSeries, sections, simulatedSeries } from "../src/rows.ts";
+import { rowsOf, titlesIn, withRun } from "../src/runs.ts";
 
 const figures = (measured: Readonly<Record<string, number[]>>, unit = "/s") =>
   figuresOf(
@@ -78,6 +78,62 @@ test("a run replaces every row of the earlier run of its kind, and none of the o
     "- **One host:** commit new, in May",
     "- **Simulated deployment:** commit new, in May",
   ]);
+});
+
+const fullRun = runOf("old", { read: [9], "read-etcd": [3] });
+const partialRun = {
+  ...runOf("new", { read: [8], "read-etcd": [1], large: [1], "large-etcd": [2] }),
+  isPartial: true,
+} as const;
+
+test("a partial run only adds the missing rows, and is listed with its own conditions", () => {
+  expect(
+    describeRuns(withRun([fullRun], partialRun))
+      .split("\n")
+      .slice(4),
+  ).toEqual([
+    "| 512 KiB writes, 8 in flight (/s) | etcd | **Loss** 0.5× (1 vs. 2) |",
+    "| Linearizable reads, 256 in flight (/s) | etcd | **Win** 3× (9 vs. 3) |",
+    "",
+    "## Conditions",
+    "",
+    "- **One host:** commit old, in May",
+    "- **One host, rows measured separately:** commit new, in May",
+    "  - 512 KiB writes, 8 in flight",
+  ]);
+});
+
+test("a full run replaces partial runs too", () => {
+  expect(withRun([fullRun, partialRun], fullRun)).toEqual([fullRun]);
+});
+
+test("a row is only skipped by the kind of run that has published it", () => {
+  const published = [runOf("old", { write: [9], "write-etcd": [3] })];
+  expect(reportedSeries(titlesIn(published, false))).not.toContain("service-write-etcd");
+  expect(simulatedSeries(titlesIn(published, true))).toContain("service-write-etcd");
+});
+
+test.each([
+  [false, "A 4 KiB write and fsync took 0.123 ms (median)."],
+  [true, "A 4 KiB write and fsync took 0.123 ms (median, before the added delay)."],
+])("the conditions include the disk's fsync time (delays: %s)", (hasDelays, sentence) => {
+  const setting = { runs: 3, sampleMs: 200, versions: [], fsyncMs: 0.12345, hasDelays };
+  expect(describeConditions(setting)).toContain(sentence);
+});
+
+test("small, 4 KiB and bulk writes are compared with an ideal log", () => {
+  const names = producersOf(libraryBenchmarks(), chartedSeries()).map(({ name }) => name);
+  expect(names.filter((name) => name.endsWith("-ideal"))).toEqual([
+    "library-write-1-hashicorp-ideal",
+    "library-write-256-hashicorp-ideal",
+    "library-medium-hashicorp-ideal",
+    "library-bulk-hashicorp-ideal",
+  ]);
+});
+
+test("both sides of the light-load row need h2load", () => {
+  const paced = serviceBenchmarks().filter(({ group }) => group === "paced");
+  expect(paced.map(({ needs }) => needs)).toEqual([["h2load"], ["etcd", "h2load"]]);
 });
 
 test("`chart` selects both sides of every published comparison with another system, and nothing else", () => {

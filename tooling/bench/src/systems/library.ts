@@ -42,7 +42,11 @@ export function raftNode(node: NodeCommand, adapters: Adapters = {}): System {
  * Runs the store on hashicorp/raft. `electionTimeoutMs` defaults to the value that hashicorp/raft
  * itself uses. `hasIdealLog` replaces BoltDB with `ideal-log.go`, which only fsyncs once per batch.
  */
-export function hashicorp({ cachedEntries = 8192, electionTimeoutMs = 1000, hasIdealLog = false } = {}): System {
+export function hashicorp({
+  cachedEntries = 8192,
+  electionTimeoutMs = 1000,
+  hasIdealLog = false,
+} = {}): System {
   return {
     ...control,
     program: "hashicorp/raft",
