@@ -22,7 +22,7 @@ export function measureFsyncMs(
   const block = new Uint8Array(BLOCK_BYTES).fill(1);
   const timesMs = Array.from({ length: WRITES }, (_, at) => {
     const startMs = now();
-    writeSync(file, block, { position: at * BLOCK_BYTES });
+    writeSync(file, block, 0, BLOCK_BYTES, at * BLOCK_BYTES);
     sync(file);
     return now() - startMs;
   });

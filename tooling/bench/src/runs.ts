@@ -23,8 +23,8 @@ export interface ReportRow {
 }
 
 /**
- * A full run replaces every run of the same kind. A partial run only adds the rows that are missing,
- * so that nobody can rerun a single row until it wins. The runs without delays come first.
+ * A full run replaces every run of the same kind. A partial run only adds the missing rows, so that
+ * nobody can rerun a single row until it wins. The runs without delays come first.
  */
 export function withRun(earlier: readonly Run[], run: Run): readonly Run[] {
   const kept = earlier.filter(({ hasDelays }) => run.isPartial || hasDelays !== run.hasDelays);

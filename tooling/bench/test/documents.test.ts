@@ -45,8 +45,10 @@ test("the README's table shows both kinds of run, rounded to two digits", () => 
   expect(withRatios(readme, runs, "english").split("\n")).toEqual([
     "before",
     "| --- |",
-    "| Small Raft proposals, 256 in flight | hashicorp/raft with BoltDB | 2.0× (win) | 0.30× (loss) |",
-    "| Small Raft proposals, 256 in flight | hashicorp/raft with an ideal log (one fsync) | 3.1× (win) | 12× (win) |",
+    "| Small Raft proposals, 256 in flight | hashicorp/raft with BoltDB " +
+      "| 2.0× (win) | 0.30× (loss) |",
+    "| Small Raft proposals, 256 in flight | hashicorp/raft with an ideal log (one fsync) " +
+      "| 3.1× (win) | 12× (win) |",
     "after",
   ]);
 });

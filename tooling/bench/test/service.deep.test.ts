@@ -11,7 +11,7 @@ import { measure } from "../src/measure.ts";
 const briefly = { runs: 1, sampleMs: 2 };
 const patiently = { timeout: 300_000 };
 const names =
-  /^service-(start|cold|paced|paced-etcd|batch|http|read|large|failover-(busy-killed|idle-silent))$/;
+  /^service-(start|cold|paced.*|batch|http|read|large|failover-(busy-killed|idle-silent))$/;
 const chosen = serviceBenchmarks(serverCommand).filter(
   ({ name }) => names.test(name) || name.startsWith("service-read-http"),
 );
