@@ -102,7 +102,7 @@ function blocksOf(markdown: string, language: string): readonly string[] {
 async function run(command: string): Promise<string> {
   const [name = "", ...args] = command.replace(`${pnpm} `, "").split(" ");
   const env = { ...process.env, NO_COLOR: "1" };
-  const line = [scripts[name], ...args].join(" ");
+  const line = [scripts[name].replace("pnpm install >&2 && ", ""), ...args].join(" ");
   const { stdout } = await promisify(execFile)("sh", ["-c", line], { cwd: clone, env });
   return stdout.trim();
 }
