@@ -31,6 +31,7 @@ const env = {
   NODE_COMPILE_CACHE: cache,
   QUORATE_ENDPOINTS: service.url,
   LOCK: `${process.execPath} ${bin} lock --ttl-ms 600000`,
+  SHORT_LOCK: `${process.execPath} ${bin} lock --ttl-ms 3000`,
 };
 const helpers = "await() { until [ -s $1 ]; do sleep 0.02; done; }\n";
 /** A program that writes its process id to the file `started`, and runs until `end` exists. */
@@ -138,7 +139,7 @@ describe.runIf(process.platform === "linux")("in a terminal", () => {
   test("a job that stays suspended is killed before it can work without its lock", async () => {
     const output = await bash(
       `set -m; (await started; printf '\\032' >&9) &
-      $LOCK suspended --ttl-ms 3000 -c '${untilEnd}; echo worked' 2> error; echo "exit $?"
+      $SHORT_LOCK suspended -c '${untilEnd}; echo worked' 2> error; echo "exit $?"
       until grep -q zombie /proc/$(cat started)/status; do sleep 0.02; done
       touch end; fg > /dev/null; echo "exit $?"; cat error`,
       inTerminal,
