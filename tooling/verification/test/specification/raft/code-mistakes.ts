@@ -170,8 +170,8 @@ export const codeMistakes: readonly CodeMistake[] = [
   {
     name: "the backoff replaces the election timeout",
     file: `${CORE}/additions/election-backoff.ts`,
-    correct: "return timeoutMs + this.#yieldMs + share",
-    wrong: "return this.#yieldMs + share",
+    correct: "return timeoutMs + this.#yieldMs() + share",
+    wrong: "return this.#yieldMs() + share",
     differs: "role",
   },
   {
