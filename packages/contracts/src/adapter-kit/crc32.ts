@@ -37,6 +37,7 @@ export function crc32(bytes: Uint8Array, previous = 0): number {
  * @internal
  */
 export function crc32Between(bytes: Uint8Array, start: number, end: number, previous = 0): number {
+  schema.checkArgument(schema.bytes, "bytes", bytes);
   if (nativeCrc32 !== undefined && end - start >= MIN_NATIVE_BYTES) {
     const isWhole = end - start === bytes.length;
     return nativeCrc32(isWhole ? bytes : bytes.subarray(start, end), previous >>> 0);
