@@ -266,3 +266,12 @@ describe("CORS preflights", () => {
     expect(await send("PUT /a", ann)).toMatchObject({ status: 200 });
   });
 });
+
+test("a role applies to a path that follows a parameter with slashes", async () => {
+  const routes = new Hono().use("/files/:path{.+}/secret", requireRole("admin"));
+  routes.get("/files/:path{.+}", ok);
+  const { send } = await serveRoutes({ routes, access: accessFor("read", "admin") });
+  expect(await send("GET /files/a/b", as("read"))).toMatchObject({ status: 200 });
+  expect(await send("GET /files/a/b/secret", as("read"))).toMatchObject({ status: 403 });
+  expect(await send("GET /files/a/b/secret", as("admin"))).toMatchObject({ status: 200 });
+});

@@ -101,3 +101,25 @@ test("isRequestError gives onError the code and the details of a rejection", asy
   expect((await post(routes)).json).toEqual(["NEGATIVE", { name: "hits" }]);
   expect(isRequestError(Object.assign(new Error("full"), { code: "ENOSPC" }))).toBe(false);
 });
+
+test.each<[string, unknown[]]>([
+  ["status", [204]],
+  ["status", [1000]],
+  ["headers.x-shop", [200, { "x-shop": undefined }]],
+])("respond reports a wrong `%s` with problem details (%j)", async (name, rest) => {
+  const reply = await post(
+    route(async (c) => Reflect.apply(respond, undefined, [c, await read.counters.all(c), ...rest])),
+  );
+  expect(reply.json).toMatchObject({ code: "QUORATE_ARGUMENT_INVALID" });
+  expect(reply.json).toHaveProperty("detail", expect.stringContaining(name));
+});
+
+test("a length that was meant for another body doesn't cut a response short", async () => {
+  const reply = await post(
+    route(async (c) => {
+      c.header("content-length", "3");
+      return respond(c, { all: await read.counters.all(c) });
+    }),
+  );
+  expect(reply).toMatchObject({ status: 200, json: { all: {} } });
+});

@@ -84,7 +84,10 @@ export function sendJson(
   // Hono doesn't reveal which headers have been set so far, except by creating a response.
   const earlier = c.body(null).headers;
   const hasEarlier = earlier.keys().next().done !== true;
-  if (hasEarlier) for (const [name, value] of Object.entries(headers)) earlier.set(name, value);
+  if (hasEarlier) {
+    earlier.delete("content-length");
+    for (const [name, value] of Object.entries(headers)) earlier.set(name, value);
+  }
   bindings.jsonResponse = new LightResponse(text, {
     status,
     headers: hasEarlier ? earlier : headers,
