@@ -8,7 +8,7 @@ import type { NodeId } from "../data/types.ts";
  */
 type QueuedRead = {
   readonly readId: number;
-  readonly from?: NodeId | undefined;
+  readonly from?: NodeId;
   readonly holderId?: number | undefined;
 };
 
@@ -48,9 +48,8 @@ export class ReadQueue {
   startRound(readIndex: number | undefined, now: number): number {
     this.#lastRound += 1;
     if (readIndex !== undefined) {
-      const round = this.#lastRound;
-      for (const { readId, from, holderId } of this.#waiting) {
-        this.#asked.push({ readId, from, holderId, round, index: readIndex, askedAt: now });
+      for (const read of this.#waiting) {
+        this.#asked.push({ ...read, round: this.#lastRound, index: readIndex, askedAt: now });
       }
       this.#waiting = [];
     }
