@@ -27,10 +27,10 @@ export function isRefused(request: CallRequest, completion: Uint8Array): boolean
  * - `ask`: the caller has to say more precisely when its call began (see call-start.ts).
  */
 export function verdictAfterRefusal(
-  { requestId, origin, isRetry, beganMs = 0 }: CallRequest,
+  { origin, isRetry, beganMs = 0 }: CallRequest,
   { refusedAtMs, elapsedMs }: { readonly refusedAtMs: number; readonly elapsedMs: number },
 ): "ignore" | "replay" | "ask" {
   // A route only resends a call with a sequence number.
-  if (requestId !== undefined || origin !== undefined || beganMs > refusedAtMs) return "ignore";
+  if (origin !== undefined || beganMs > refusedAtMs) return "ignore";
   return isRetry === true || elapsedMs - refusedAtMs < UNCERTAIN_MS ? "replay" : "ask";
 }
