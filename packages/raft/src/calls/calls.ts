@@ -117,7 +117,7 @@ export class Calls<Query, QueryResult, Result> implements Chore {
   }
 
   /** Updates proposals and membership changes before the committed entries are applied. */
-  onEvents(ready: Ready, now: number): void {
+  beforeApply(ready: Ready, now: number): void {
     this.proposals.perform(ready, now);
     this.#forwardedProposals.perform(ready, now);
     this.#changes.perform(ready);

@@ -13,6 +13,7 @@ import { schema } from "@quorate/contracts/adapter-kit";
 import type { NodeId } from "@quorate/core";
 import type { Condition } from "../api.ts";
 import { decodeJson, encodeJson } from "../messaging/json.ts";
+import type { Chore } from "../loop/housekeeping.ts";
 import type { Loop } from "../loop/loop.ts";
 import type { PeerCalls } from "../messaging/peer-calls.ts";
 import { type Digest, type DigestParts, Digests, digestSchema } from "./digests.ts";
@@ -30,7 +31,7 @@ const TIMEOUT_MS = 3000;
 type Response = { readonly id: NodeId; readonly digest: Digest | undefined };
 type Difference = { readonly condition: Condition; readonly ids: readonly NodeId[] };
 
-export class Comparison {
+export class Comparison implements Chore {
   readonly digests: Digests;
   readonly #loop: Loop;
   readonly #peerCalls: PeerCalls;
@@ -53,14 +54,18 @@ export class Comparison {
    * Starts a comparison if one is due. This doesn't need its own timer, because a leader with peers
    * runs its loop on every heartbeat.
    */
-  tick(nowMs: number): void {
+  afterReady(_ready: unknown, nowMs: number): void {
     if (!this.#loop.raft.isLeader) {
       this.#difference = undefined;
       this.#dueMs = nowMs + AFTER_ELECTION_MS;
-    } else if (nowMs >= this.#dueMs && nowMs >= this.digests.pausedUntilMs) {
+    } else if (!this.isIdle(nowMs)) {
       this.#dueMs = nowMs + INTERVAL_MS;
       void this.#compare();
     }
+  }
+
+  isIdle(nowMs: number): boolean {
+    return !this.#loop.raft.isLeader || nowMs < Math.max(this.#dueMs, this.digests.pausedUntilMs);
   }
 
   async #compare(): Promise<void> {
