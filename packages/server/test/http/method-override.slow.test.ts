@@ -5,6 +5,7 @@ import type { Context, MiddlewareHandler } from "hono";
 import { every, except } from "hono/combine";
 import { HTTPException } from "hono/http-exception";
 import { methodOverride } from "hono/method-override";
+import { TrieRouter } from "hono/router/trie-router";
 import { Hono as TinyHono } from "hono/tiny";
 import { expect, test, vi } from "vitest";
 import {
@@ -136,4 +137,27 @@ test("an app that two nodes serve uses each one's checks, and still works by its
   expect(await open.send("POST /posts", {}, removal)).toMatchObject({ status: 200 });
   expect(await closed.send("POST /posts", {}, removal)).toMatchObject({ status: 401 });
   expect(await routes.request("/posts", { method: "DELETE" })).toHaveProperty("status", 200);
+});
+
+test.each([
+  ["DELETE", "/files/:path{.+}/secret", "/files/:path{.+}"],
+  ["ALL", "/files/:path{[a-z/]+}/secret", "/files/:name{[a-z/]+}"],
+])("an override can't skip a role for %s %s", async (method, secret, other) => {
+  const serveWith = (routes: Hono) => {
+    routes.on(method, secret, requireRole("admin"));
+    routes.delete(secret, (c) => c.text("secret"));
+    routes.post("/files/*", overrideOf(routes));
+    routes.delete(other, (c) => c.text("other"));
+    return serveRoutes({ routes, access: accessFor("write", "admin") });
+  };
+  await expect(serveWith(new Hono())).rejects.toMatchObject({
+    code: "QUORATE_OPTIONS_INVALID",
+    hint: expect.stringContaining("new Hono({ router: new TrieRouter() })"),
+  });
+
+  const { send } = await serveWith(new Hono({ router: new TrieRouter() }));
+  const line = "POST /files/a/b/secret";
+  expect(await send(line, as("write"), removal)).toMatchObject({ status: 403 });
+  expect(await send(line, as("admin"), removal)).toEqual({ status: 200, body: "secret" });
+  expect(await send("POST /files/a/b", as("write"), removal)).toMatchObject({ body: "other" });
 });

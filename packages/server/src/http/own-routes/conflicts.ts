@@ -2,15 +2,17 @@
 // mistake shows at startup rather than when the first visitor or monitoring tool arrives.
 
 import { invalidOption } from "@quorate/contracts/adapter-kit";
+import { TrieRouter } from "hono/router/trie-router";
 import { findTargetHandler } from "hono/utils/handler";
 import type { AccessControl, Account } from "../../access/access-control.ts";
 import { hasRank, type Role } from "../../access/rules.ts";
 import { defaultRoleOf, isRoute, type ListedRoute, takesNext } from "../route-list.ts";
 import { isTokenEnough } from "./guards.ts";
 import { entryRoleOf, isPathRole, needsUser, type OwnHandler } from "./own-handlers.ts";
-import { covers, overlaps } from "./path-patterns.ts";
+import { continuesAfterSlashes, covers, overlaps } from "./path-patterns.ts";
 
 export type Layout = {
+  readonly router: unknown;
   /** In the order in which they run. */
   readonly handlers: readonly OwnHandler[];
   /** Leaves out the dashboard and the health checks, which bypass middleware when they have to. */
@@ -39,6 +41,7 @@ export function checkConflicts(layout: Layout, accounts: readonly Account[]): vo
   for (const check of handlers.filter(({ isRoleCheck }) => isRoleCheck)) {
     if (isPathRole(check)) checkRoleComesFirst(check, handlers);
     else checkRoleHasRoute(check, handlers);
+    checkRoleIsMatched(check, layout);
   }
   for (const target of targetsOf(layout)) {
     for (const account of accounts) {
@@ -84,6 +87,21 @@ function checkRoleHasRoute(check: OwnHandler, handlers: readonly OwnHandler[]): 
     `"${method} ${path}" requires the "${role}" role, but passes requests on to other routes`,
     "put `requireRole` on each of those routes, or cover every method with " +
       `\`routes.use("${path}", requireRole("${role}"))\``,
+  );
+}
+
+/**
+ * Middleware such as `methodOverride` uses the application's own router rather than ours, and
+ * Hono's default one can overlook a path such as `/:path{.+}/secret`. See ../router.ts.
+ */
+function checkRoleIsMatched({ entry, role }: OwnHandler, { handlers, router }: Layout): void {
+  if (router instanceof TrieRouter || !continuesAfterSlashes(entry.path)) return;
+  if (handlers.every((other) => other.isRoleCheck || !takesNext(other.entry))) return;
+  throw invalidOption(
+    `Hono's default router can skip the "${role}" role for "${entry.path}" if middleware ` +
+      "overrides a request's method",
+    'import `TrieRouter` from "hono/router/trie-router", and create your app with ' +
+      "`new Hono({ router: new TrieRouter() })`",
   );
 }
 

@@ -2,8 +2,6 @@
 
 import { splitRoutingPath } from "hono/utils/url";
 
-const MAY_MATCH_SLASH = /[./]|\[\^|\\[SWD]/;
-
 /** Returns true if a path could match both patterns. When in doubt, it says that one could. */
 export function overlaps(first: string, second: string): boolean {
   const [left, right] = [splitRoutingPath(first), splitRoutingPath(second)];
@@ -24,10 +22,19 @@ export function covers({ outer, inner }: Record<"outer" | "inner", string>): boo
   return outer === inner || (outer.endsWith("/*") && `${inner}/`.startsWith(outer.slice(0, -1)));
 }
 
+/** Returns true if the pattern goes on after a parameter that can contain slashes. */
+export function continuesAfterSlashes(pattern: string): boolean {
+  return splitRoutingPath(pattern).slice(0, -1).some(mayMatchSlash);
+}
+
 function matchesRest(segments: readonly string[], index: number): boolean {
   const segment = segments[index] ?? "";
   const isLast = index === segments.length - 1;
-  return (isLast && segment.endsWith("*")) || MAY_MATCH_SLASH.test(regexOf(segment) ?? "");
+  return (isLast && segment.endsWith("*")) || mayMatchSlash(segment);
+}
+
+function mayMatchSlash(segment: string): boolean {
+  return /[./]|\[\^|\\[SWD]/.test(regexOf(segment) ?? "");
 }
 
 /** Returns true if the `pattern` segment could match whatever the `other` segment stands for. */
@@ -35,7 +42,7 @@ function couldMatch(pattern: string, other: string): boolean {
   if (pattern.endsWith("*")) return other.startsWith(pattern.slice(0, -1));
   if (!pattern.startsWith(":")) return pattern === other;
   const regex = regexOf(pattern);
-  if (regex === undefined || MAY_MATCH_SLASH.test(regex) || /^:|\*$/.test(other)) return true;
+  if (regex === undefined || mayMatchSlash(pattern) || /^:|\*$/.test(other)) return true;
   return new RegExp(`^(?:${regex})$`).test(other);
 }
 
