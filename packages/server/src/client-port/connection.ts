@@ -144,7 +144,7 @@ export class ClientConnection {
       this.#reader.push(bytes);
       this.#liveness.onData();
     } catch (error) {
-      this.#rejectError(error);
+      this.reject(rejectionOf(error));
     }
   }
 
@@ -265,7 +265,7 @@ export class ClientConnection {
     this.#reader.limits = {};
     caller.permissions.user().then(
       () => this.#welcome(caller),
-      (error: unknown) => this.#rejectError(error),
+      (error: unknown) => this.reject(rejectionOf(error)),
     );
   }
 
@@ -313,7 +313,7 @@ export class ClientConnection {
       }
       this.#updateReading();
     } catch (error) {
-      this.#rejectError(error);
+      this.reject(rejectionOf(error));
     }
   }
 
@@ -496,10 +496,6 @@ export class ClientConnection {
     this.#flush();
     this.#stop();
     this.#channel.end();
-  }
-
-  #rejectError(error: unknown): void {
-    this.reject(rejectionOf(error));
   }
 
   #stop(): void {

@@ -1,8 +1,12 @@
 // The state shared by a node's routes and middleware.
 
-import type { DiagnosisLine } from "@quorate/raft";
+import type { Clock } from "@quorate/contracts";
+import type { DiagnosisLine, MetricTable } from "@quorate/raft";
+import type { LastMinute } from "../node/last-minute.ts";
+import type { RequestHandler } from "../node/request-handler.ts";
 import type { ServiceNode } from "../node/service-node.ts";
 import type { ChangeStreams } from "./streams/change-streams.ts";
+import type { EventFeed } from "./streams/event-feed.ts";
 import type { EventStreams } from "./streams/event-streams.ts";
 
 /** A node together with the components that `serve` adds to it. */
@@ -13,6 +17,12 @@ export type Service = {
   /** Open watches that are streamed as server-sent events. */
   readonly events: EventStreams;
   readonly changes: ChangeStreams;
+  readonly feed: EventFeed;
+  readonly clients: RequestHandler;
+  readonly minute: Pick<LastMinute, "samples">;
+  /** The application's own metrics. */
+  readonly metrics: MetricTable | undefined;
+  readonly clock: Clock;
   /**
    * Explains why this node isn't a member or doesn't have a leader. Returns undefined if neither
    * applies.

@@ -37,11 +37,6 @@ export function checkCluster(raft: Raft, expectedId: string | undefined): void {
   throw new QuorateError({ code: "QUORATE_NO_LEADER", message });
 }
 
-/** Returns the cluster ID from a request's `Raft-Cluster-Id` header, if there is one. */
-export function expectedClusterOf({ headers }: Request): string | undefined {
-  return headers.get(clusterIdHeader) ?? undefined;
-}
-
 /**
  * Returns the `Raft-Cluster-Id` response header, or no headers if the node hasn't joined a cluster.
  */

@@ -6,7 +6,6 @@ import { shellWord } from "@quorate/contracts/internal";
 import type {
   AddressBook,
   DiagnosisLine,
-  MemberAddress,
   NodeEvent,
   NodeStatus,
   ServerEvent,
@@ -48,10 +47,10 @@ export class MembershipMonitor {
    * applies.
    */
   diagnose(): readonly DiagnosisLine[] | undefined {
-    const { node } = this.#parts;
+    const { node, addresses } = this.#parts;
     const status = node.currentStatus();
-    if (status.isRemoved) return plainLines(this.#describeRemoval());
-    if (status.isWaitingToBeAdded) return plainLines(this.#describeWaiting());
+    if (status.isRemoved) return plainLines(describeRemoval(status, addresses));
+    if (status.isWaitingToBeAdded) return plainLines(describeWaiting(status, addresses));
     return status.leaderId === undefined ? node.diagnose() : undefined;
   }
 
@@ -67,10 +66,6 @@ export class MembershipMonitor {
     this.#cancelTimer?.();
   }
 
-  get #nodeId(): string {
-    return this.#parts.node.currentStatus().id;
-  }
-
   #review(): void {
     const { node, clock } = this.#parts;
     const status = node.currentStatus();
@@ -84,11 +79,12 @@ export class MembershipMonitor {
   }
 
   #reviewPlace(status: NodeStatus): void {
+    const { addresses } = this.#parts;
     if (status.isRemoved && status.isLeaving) return;
     if (status.isRemoved) {
-      this.#changePlace("removed", this.#describeRemoval());
+      this.#changePlace("removed", describeRemoval(status, addresses));
     } else if (status.isWaitingToBeAdded) {
-      this.#changePlace("joining", this.#describeWaiting());
+      this.#changePlace("joining", describeWaiting(status, addresses));
     } else if (this.#place !== undefined && isInLog(status)) {
       this.#changePlace("joined", `node "${status.id}" is now a member of the cluster`);
     }
@@ -99,47 +95,31 @@ export class MembershipMonitor {
     this.#place = type;
     this.#parts.onEvent({ type, detail });
   }
-
-  #describeRemoval(): string {
-    const removal = `node "${this.#nodeId}" was removed from the cluster`;
-    if (this.#isAddedByLeader) {
-      return `${removal}. The leader will add it back unless the node is leaving`;
-    }
-    return `${removal}. Stop this node, or add it back by running \`${this.#commandToAdd()}\``;
-  }
-
-  #describeWaiting(): string {
-    const waiting = `node "${this.#nodeId}" is waiting to be added to the cluster`;
-    return this.#isAddedByLeader
-      ? `${waiting} by the leader`
-      : `${waiting}; to add it, run \`${this.#commandToAdd()}\``;
-  }
-
-  get #isAddedByLeader(): boolean {
-    return this.#parts.node.currentStatus().desiredVoters !== undefined;
-  }
-
-  #commandToAdd(): string {
-    const { addresses } = this.#parts;
-    const nodeId = this.#nodeId;
-    const flags = flagsFor(addresses.of(nodeId) ?? {});
-    const operand = shellWord(nodeId, "operand");
-    const words = nodeId.startsWith("-") ? [flags, operand] : [operand, flags];
-    return `quorate members add ${words.join(" ")}`;
-  }
 }
 
-/**
- * Builds the flags for `quorate members add`. The command requires `--http`, so a placeholder is
- * used if no HTTP address is configured.
- */
-function flagsFor({ peer, http = "HOST:PORT", client }: MemberAddress): string {
-  const known = { peer, http: http.replace(/^http:\/\//, ""), client };
-  return Object.entries(known)
-    .flatMap(([name, address]) =>
-      address === undefined ? [] : [`--${name} ${shellWord(address, "value")}`],
-    )
-    .join(" ");
+function describeRemoval({ id, desiredVoters }: NodeStatus, addresses: AddressBook): string {
+  const removal = `node "${id}" was removed from the cluster`;
+  return desiredVoters === undefined
+    ? `${removal}. Stop this node, or add it back by running \`${commandToAdd(id, addresses)}\``
+    : `${removal}. The leader will add it back unless the node is leaving`;
+}
+
+function describeWaiting({ id, desiredVoters }: NodeStatus, addresses: AddressBook): string {
+  const waiting = `node "${id}" is waiting to be added to the cluster`;
+  return desiredVoters === undefined
+    ? `${waiting}; to add it, run \`${commandToAdd(id, addresses)}\``
+    : `${waiting} by the leader`;
+}
+
+/** The command requires `--http`, so it gets a placeholder if no HTTP address is configured. */
+function commandToAdd(id: string, addresses: AddressBook): string {
+  const { peer, http = "HOST:PORT", client } = addresses.of(id) ?? {};
+  const flags = Object.entries({ peer, http: http.replace(/^http:\/\//, ""), client }).flatMap(
+    ([name, address]) => (address === undefined ? [] : `--${name} ${shellWord(address, "value")}`),
+  );
+  const operand = shellWord(id, "operand");
+  const words = id.startsWith("-") ? [...flags, operand] : [operand, ...flags];
+  return `quorate members add ${words.join(" ")}`;
 }
 
 /**

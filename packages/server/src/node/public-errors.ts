@@ -2,7 +2,7 @@
 // An exception's message may quote stored data, so it only goes to the node's log.
 
 import { fullCodeOf, QuorateError } from "@quorate/contracts";
-import { copyError } from "@quorate/contracts/internal";
+import { copyError, isAnyQuorateError } from "@quorate/contracts/internal";
 import {
   type CallResult,
   type Completion,
@@ -20,8 +20,7 @@ const HINT = "Check the node's log for the exception. Its stack trace shows what
  * bug and passed to `onDefect`.
  */
 export function publicErrorOf(thrown: unknown, onDefect: (error: unknown) => void): QuorateError {
-  const known = asQuorateError(thrown);
-  if (known !== undefined) return withoutExceptionText(known);
+  if (isAnyQuorateError(thrown)) return withoutExceptionText(thrown);
   onDefect(thrown);
   // The exception could come from either the application or Quorate, so don't blame either one.
   const message = "The request failed with an unexpected exception.";
@@ -38,20 +37,6 @@ export function withoutExceptionText(error: QuorateError): QuorateError {
 export function publicResultOf(result: CallResult): CallResult {
   const completion = publicCompletionOf(result, MAX_NESTING);
   return completion === result ? result : { ...result, ...completion };
-}
-
-/**
- * Also recognizes errors from a different copy of `@quorate/contracts`, which would fail an
- * `instanceof` check.
- */
-export function asQuorateError(error: unknown): QuorateError | undefined {
-  if (error instanceof QuorateError) return error;
-  const isCopy =
-    error instanceof Error &&
-    error.name === "QuorateError" &&
-    "code" in error &&
-    "outcome" in error;
-  return isCopy ? (error as QuorateError) : undefined; // same name and fields
 }
 
 function publicCompletionOf(completion: Completion, nesting: number): Completion {

@@ -48,12 +48,7 @@ export class PortTls<S extends Server> {
 
   /** Throws `QUORATE_TLS_FAILED/unusable` if the certificates can't be used. */
   constructor(tls: CertificateSet, parts: PortTlsParts<S>) {
-    const {
-      createServer,
-      maxHandshakes,
-      handshakeMs: handshakeTimeout,
-      wallClock = Date.now,
-    } = parts;
+    const { createServer, maxHandshakes, handshakeMs, wallClock = Date.now } = parts;
     this.#wallClock = wallClock;
     this.#inUse = { tls, credentials: credentialsOf(tls, wallClock()) };
     const { tlsOptions, authorities } = this.#inUse.credentials;
@@ -64,7 +59,7 @@ export class PortTls<S extends Server> {
       ...tlsOptions,
       requestCert,
       rejectUnauthorized: false,
-      handshakeTimeout,
+      handshakeTimeout: handshakeMs,
     });
     // Node.js reports a handshake timeout but leaves the socket open, so we have to destroy it
     // ourselves.

@@ -1,6 +1,6 @@
 // Resource limits and timeouts for the HTTP port.
 
-import { QuorateError } from "@quorate/contracts";
+import { invalidOption } from "@quorate/contracts/adapter-kit";
 import { checkOptionValues, type OptionTable } from "@quorate/contracts/internal";
 import { defaultsOf, limit } from "../../sockets/limit-rows.ts";
 
@@ -79,25 +79,21 @@ export const defaultHttpLimits: HttpLimits = defaultsOf(httpLimitOptions);
 export function checkHttpLimits(prefix: string, given: Partial<HttpLimits>): void {
   checkOptionValues(httpLimitOptions, given, { prefix });
   const limits = { ...defaultHttpLimits, ...given };
-  const reject = (key: keyof HttpLimits, { cause, hint }: { cause: string; hint: string }) => {
-    const option = prefix + key;
-    const message = `\`${option}\` is ${limits[key]}, ${cause}`;
-    throw new QuorateError({ code: "QUORATE_OPTIONS_INVALID", message, hint, details: { option } });
-  };
+  const named = (key: keyof HttpLimits): string => `\`${prefix}${key}\``;
   if (limits.headersTimeoutMs > limits.requestTimeoutMs) {
-    reject("headersTimeoutMs", {
-      cause: `but must not exceed \`${prefix}requestTimeoutMs\` (${limits.requestTimeoutMs})`,
-      hint:
-        "lower `headersTimeoutMs`, because the request timeout includes the time spent " +
-        "receiving headers",
-    });
+    throw invalidOption(
+      `${named("headersTimeoutMs")} is ${limits.headersTimeoutMs}, but must not exceed ` +
+        `${named("requestTimeoutMs")} (${limits.requestTimeoutMs})`,
+      "lower `headersTimeoutMs`, because the request timeout includes the time spent on headers",
+      `${prefix}headersTimeoutMs`,
+    );
   }
   if (limits.probeConnections >= limits.maxConnections) {
-    reject("probeConnections", {
-      cause: `but must be less than \`${prefix}maxConnections\` (${limits.maxConnections})`,
-      hint:
-        "lower `probeConnections` to leave some connections for " +
-        "requests other than health checks",
-    });
+    throw invalidOption(
+      `${named("probeConnections")} is ${limits.probeConnections}, but must be less than ` +
+        `${named("maxConnections")} (${limits.maxConnections})`,
+      "lower `probeConnections` to leave some connections for requests other than health checks",
+      `${prefix}probeConnections`,
+    );
   }
 }

@@ -1,6 +1,6 @@
 // Tells the operator which browser origins were rejected, in case one of them is their own site.
 
-import type { Clock, Incident } from "@quorate/contracts";
+import type { Service } from "../service.ts";
 
 /** Any website can send us requests, so limit how many rejected origins are logged per period. */
 const ORIGIN_LOG = { maxOrigins: 16, periodMs: 600_000 };
@@ -9,10 +9,7 @@ const ORIGIN_LOG = { maxOrigins: 16, periodMs: 600_000 };
  * Returns a function that reports rejected origins as incidents, at most once per origin per
  * period.
  */
-export function originReporter(
-  clock: Clock,
-  report: (incident: Incident) => void,
-): (origin: string) => void {
+export function originReporter({ node, clock }: Service): (origin: string) => void {
   const reported = new Set<string>();
   let periodStartMs = clock.now();
   return (given) => {
@@ -25,6 +22,6 @@ export function originReporter(
     reported.add(origin);
     const detail = `rejected a browser request from origin ${origin}`;
     const hint = "if this is your site, add its host name to `http.hosts`";
-    report({ code: "QUORATE_FORBIDDEN", reason: "origin", detail, hint });
+    node.reportIncident({ code: "QUORATE_FORBIDDEN", reason: "origin", detail, hint });
   };
 }

@@ -1,4 +1,4 @@
-// Counts a request's bytes and event streams against the client's limits. Also ends an event stream
+// Counts a response's bytes and event streams against the client's limits. Also ends an event stream
 // if the client loses access.
 
 import type { Context } from "hono";
@@ -6,12 +6,7 @@ import { matchedRoutes } from "hono/route";
 import { bindingsOf, scopeOf } from "../context.ts";
 import { replaceResponse } from "../responses/success.ts";
 import { isRoute } from "../route-list.ts";
-import { observeRequestBody, observedResponse, onRequestEnd } from "../streams/observed-bodies.ts";
-
-export function countRequestBytes(c: Context): void {
-  const { caller } = scopeOf(c);
-  if (caller.hasByteLimit) observeRequestBody(c, (bytes) => caller.countBytes(bytes.length));
-}
+import { observedResponse, onRequestEnd } from "../streams/observed-bodies.ts";
 
 /**
  * Counts a response against the client's limits. Throws `QUORATE_RATE_LIMITED` if it would exceed

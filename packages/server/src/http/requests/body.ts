@@ -8,7 +8,7 @@ import { findInexactNumber } from "../../json/exact-numbers.ts";
 import { isDeeperThan, type JsonValue, maxNesting, whyUnstorable } from "../../json/json-value.ts";
 import { bindingsOf, findScope, hasClientLeft, rejectIfClientLeft, scopeOf } from "../context.ts";
 import { withdrawBody } from "../listener/request-body.ts";
-import { requestError } from "../responses/problem.ts";
+import { badRequest, requestError } from "../responses/problem.ts";
 
 type NumberOptions = { readonly allowsInfinity?: boolean };
 
@@ -79,7 +79,7 @@ export async function readBody(
   rejectContentCoding(c);
   if (contentType !== undefined && !jsonType.test(contentType)) {
     const message = `The content type must be application/json, but got "${contentType}".`;
-    throw requestError("QUORATE_REQUEST_INVALID", message, { reason: "contentType" });
+    throw badRequest(message, { reason: "contentType" });
   }
 
   const bytes = await readBytes(c, MAX_BODY_BYTES);
@@ -94,7 +94,7 @@ export async function readBody(
   if (contentType === undefined) {
     const message =
       "The content type must be application/json, but the request didn't specify one.";
-    throw requestError("QUORATE_REQUEST_INVALID", message, { reason: "contentType" });
+    throw badRequest(message, { reason: "contentType" });
   }
   const text = decodeUtf8(bytes);
   keepForHono(c, text);
@@ -150,7 +150,7 @@ export async function readBytes(c: Context, maxBytes: number): Promise<Uint8Arra
     // An abandoned upload also counts as used, but that isn't the route's mistake.
     if (wasRead && !hasClientLeft(c)) throw new Error(READ_TWICE, { cause });
     const message = "The connection closed before the whole body was received.";
-    throw requestError("QUORATE_REQUEST_INVALID", message);
+    throw badRequest(message);
   }
 }
 
@@ -177,7 +177,7 @@ export function rejectContentCoding(c: Context): void {
   if (codings === undefined || /^(?:identity|[\t ,])*$/i.test(codings)) return;
   const contentEncoding = codings.slice(0, 64);
   const message = `The content encoding "${contentEncoding}" is not supported.`;
-  throw requestError("QUORATE_REQUEST_INVALID", message, {
+  throw badRequest(message, {
     reason: "contentType",
     contentEncoding,
   });
@@ -244,9 +244,7 @@ function decodeUtf8(bytes: Uint8Array): string {
   try {
     return decoder.decode(bytes);
   } catch {
-    throw requestError("QUORATE_REQUEST_INVALID", "The body is not valid UTF-8.", {
-      reason: "json",
-    });
+    throw badRequest("The body is not valid UTF-8.", { reason: "json" });
   }
 }
 
@@ -255,24 +253,18 @@ function parseJson(text: string, subject: string, options: NumberOptions): JsonV
   // Allow one extra level for the body object that wraps the value.
   if (isDeeperThan(maxNesting + 1, text)) {
     const message = `The value has arrays or objects nested more than ${maxNesting} levels deep.`;
-    throw requestError("QUORATE_REQUEST_INVALID", message);
+    throw badRequest(message);
   }
   let value: JsonValue;
   try {
     value = JSON.parse(text);
   } catch (error) {
-    throw requestError(
-      "QUORATE_REQUEST_INVALID",
-      `${subject} is not valid JSON: ${messageOf(error)}.`,
-      {
-        reason: "json",
-      },
-    );
+    throw badRequest(`${subject} is not valid JSON: ${messageOf(error)}.`, { reason: "json" });
   }
   const inexact = findInexactNumber(text, options);
   if (inexact !== undefined) {
     const { position } = inexact;
-    throw requestError("QUORATE_REQUEST_INVALID", inexact.message, { position });
+    throw badRequest(inexact.message, { position });
   }
   return value;
 }
@@ -280,7 +272,7 @@ function parseJson(text: string, subject: string, options: NumberOptions): JsonV
 function checkStorable(value: JsonValue, subject: string): void {
   const reason = whyUnstorable(value);
   if (reason === undefined) return;
-  throw requestError("QUORATE_REQUEST_INVALID", `${subject} ${unstorable}: ${reason}.`);
+  throw badRequest(`${subject} ${unstorable}: ${reason}.`);
 }
 
 function tooLarge(found: string): Error {

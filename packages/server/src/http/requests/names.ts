@@ -4,7 +4,7 @@ import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { Context } from "hono";
 import { routePath } from "hono/route";
 import { scopeOf } from "../context.ts";
-import { pathOf, requestError } from "../responses/problem.ts";
+import { badRequest, pathOf } from "../responses/problem.ts";
 
 export const maxNameBytes = 256;
 
@@ -34,14 +34,12 @@ export function checkName(name: string): string {
   checkArgument(schema.string, "name", name);
   // URL parsers strip dot segments, even when they're percent-encoded.
   if (name === "." || name === "..") {
-    throw requestError("QUORATE_REQUEST_INVALID", `The name "${name}" cannot be used.`, {
-      reason: "name",
-    });
+    throw badRequest(`The name "${name}" cannot be used.`, { reason: "name" });
   }
   const sizeBytes = Buffer.byteLength(name);
   if (sizeBytes < 1 || sizeBytes > maxNameBytes) {
     const message = `The name must be 1 to ${maxNameBytes} bytes long, but is ${sizeBytes} bytes.`;
-    throw requestError("QUORATE_REQUEST_INVALID", message, { reason: "name" });
+    throw badRequest(message, { reason: "name" });
   }
   return name;
 }
@@ -58,7 +56,7 @@ export function checkUrlIsUtf8(url: string): void {
     const message =
       `"${escapes.slice(0, 48)}" in the ${isInQuery ? "query string" : "path"} is not valid ` +
       "percent-encoded UTF-8. Convert the text to UTF-8 before you encode it.";
-    throw requestError("QUORATE_REQUEST_INVALID", message, isInQuery ? {} : { reason: "name" });
+    throw badRequest(message, isInQuery ? {} : { reason: "name" });
   }
 }
 
@@ -70,7 +68,7 @@ function checkEncoding(url: string): void {
   const [path = ""] = pathOf(url).split(/[?#]/, 1);
   if (decoded(path) !== undefined) return;
   const message = "The name in the path is not valid percent-encoded UTF-8.";
-  throw requestError("QUORATE_REQUEST_INVALID", message, { reason: "name" });
+  throw badRequest(message, { reason: "name" });
 }
 
 /**

@@ -6,7 +6,7 @@ import { validateInput } from "@quorate/state/internal";
 import type { Context, Env, MiddlewareHandler } from "hono";
 import { validator } from "hono/validator";
 import type { JsonValue } from "../../json/json-value.ts";
-import { requestError } from "../responses/problem.ts";
+import { badRequest } from "../responses/problem.ts";
 import { declaring, type Fields } from "../route-list.ts";
 import { readBody } from "./body.ts";
 import { checkSchemas } from "./schemas.ts";
@@ -60,7 +60,7 @@ export function checkQuery<F extends Fields>(c: Context, fields: F): ValuesOf<F>
     const values = c.req.queries(field) ?? [];
     if (values.length <= 1) return values[0];
     const message = `The "${field}" parameter can only be given once, but appears ${values.length} times.`;
-    throw requestError("QUORATE_REQUEST_INVALID", message, { field });
+    throw badRequest(message, { field });
   });
 }
 
@@ -77,11 +77,11 @@ export function rejectHeaders(c: Context, names: readonly string[]): void {
   const field = names.find((name) => c.req.header(name) !== undefined);
   if (field === undefined) return;
   const message = `The ${field} header isn't supported on this route.`;
-  throw requestError("QUORATE_REQUEST_INVALID", message, { field });
+  throw badRequest(message, { field });
 }
 
 export function invalidMember(field: string, problem: string): Error {
-  return requestError("QUORATE_REQUEST_INVALID", `The "${field}" field ${problem}.`, { field });
+  return badRequest(`The "${field}" field ${problem}.`, { field });
 }
 
 export function isOptional(schema: StandardSchema): boolean {
@@ -91,7 +91,7 @@ export function isOptional(schema: StandardSchema): boolean {
 function membersOf(body: JsonValue | undefined, allowed: readonly string[]): JsonObject {
   if (body === undefined) return {};
   if (typeof body !== "object" || body === null || Array.isArray(body)) {
-    throw requestError("QUORATE_REQUEST_INVALID", "The body must be a JSON object.", { field: "" });
+    throw badRequest("The body must be a JSON object.", { field: "" });
   }
   const unknown = Object.keys(body).find((name) => !allowed.includes(name));
   if (unknown === undefined) return body as JsonObject; // checked above: an object, not an array
@@ -119,7 +119,7 @@ function checkFields<F extends Fields>(
       // default to full sentences.
       const problem = /^[a-z]/.test(message) ? message : `is invalid: ${message}`;
       const subject = `The "${field}${describePath(issue?.path)}" ${place}`;
-      throw requestError("QUORATE_REQUEST_INVALID", `${subject} ${problem}.`, { field });
+      throw badRequest(`${subject} ${problem}.`, { field });
     }
     if (result.value !== undefined) values[field] = result.value;
   }

@@ -24,23 +24,20 @@ const clientErrorReasons: Readonly<Record<string, string>> = {
 type Details = { readonly reason?: string | undefined };
 
 export function earlyProblem(code: string, detail: string, details: Details = {}): Response {
-  return new Response(problemText(code, detail, details), {
-    status: describeProblem(fullCodeOf({ code, details })).status,
-    headers: problemHeaders,
-  });
+  const { status, text } = problemOf(code, detail, details);
+  return new Response(text, { status, headers: problemHeaders });
 }
 
 /** Sends an error response for a request that won't be passed to the Hono app. */
 export function sendProblem(outgoing: ServerResponse, code: string, detail: string): void {
   const { method, headers: sent } = outgoing.req;
   const header = (name: string): string | undefined => sent[name]?.toString();
-  const { status } = describeProblem(code);
+  const { status, text } = problemOf(code, detail);
   const mayResume = method === "GET" && temporaryStatuses.has(status);
   if (mayResume && willReconnect(header, { isStreamRoute: false })) {
     outgoing.writeHead(200, { ...eventStreamHeaders, "content-length": 0 }).end();
     return;
   }
-  const text = problemText(code, detail);
   const headers = {
     ...problemHeaders,
     "retry-after": "1",
@@ -75,37 +72,27 @@ export function endWithProblem(
   detail: string,
   details: Details = {},
 ): void {
-  const { status, title } = describeProblem(fullCodeOf({ code, details }));
-  const body = problemText(code, detail, details);
+  const { status, title, text } = problemOf(code, detail, details);
   // Don't read the rest of the request.
   socket.pause();
   const lines = [
     `HTTP/1.1 ${status} ${title}`,
     "connection: close",
     "content-type: application/problem+json",
-    `content-length: ${Buffer.byteLength(body)}`,
+    `content-length: ${Buffer.byteLength(text)}`,
     "",
-    body,
+    text,
   ];
   socket.end(lines.join("\r\n"));
   setTimeout(() => socket.destroy(), LINGER_MS).unref();
 }
 
-function problemText(code: string, detail: string, details: Details = {}): string {
+function problemOf(code: string, detail: string, details: Details = {}) {
   const { title, status, hint } = describeProblem(fullCodeOf({ code, details }));
   const retryable = status === 503 || status === 408;
   const outcome = code === "QUORATE_INTERNAL" ? "unknown" : "none";
+  const standard = { type: problemType(code), title, status, detail: shortenText(detail) };
   const notKnown = { instance: null, leader: null, term: null, node: null };
-  return jsonLine({
-    type: problemType(code),
-    title,
-    status,
-    detail: shortenText(detail),
-    code,
-    ...details,
-    hint,
-    retryable,
-    outcome,
-    ...notKnown,
-  });
+  const text = jsonLine({ ...standard, code, ...details, hint, retryable, outcome, ...notKnown });
+  return { status, title, text };
 }

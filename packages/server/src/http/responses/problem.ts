@@ -5,6 +5,7 @@ import { errorCatalogue, fullCodeOf, QuorateError } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import {
   copyError,
+  isAnyQuorateError,
   shortDetailsOf,
   shortenText,
   withServiceHint,
@@ -14,7 +15,7 @@ import type { Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { needsNewConnection } from "../../node/cut-off.ts";
 import { clusterHeaderOf } from "../../node/expected-cluster.ts";
-import { asQuorateError, publicErrorOf, withoutExceptionText } from "../../node/public-errors.ts";
+import { publicErrorOf, withoutExceptionText } from "../../node/public-errors.ts";
 import { findScope } from "../context.ts";
 import type { Service } from "../service.ts";
 import { problemHeaders } from "./format.ts";
@@ -141,17 +142,25 @@ export function requestError(
   });
 }
 
+export function notFound(message: string, hint: string): QuorateError {
+  return new QuorateError<string>({ code: "QUORATE_NOT_FOUND", message, hint, outcome: "none" });
+}
+
+export function badRequest(message: string, details?: QuorateError["details"]): QuorateError {
+  return requestError("QUORATE_REQUEST_INVALID", message, details);
+}
+
 /**
  * Returns true if the error has a `code` and `details` that the service can turn into problem
  * details. This covers command rejections, errors from `requestError` and all other Quorate errors.
  */
 export function isRequestError(error: unknown): error is QuorateError {
-  return asQuorateError(error) !== undefined;
+  return isAnyQuorateError(error);
 }
 
 /** Returns a field from a QuorateError's `details`, or undefined if it isn't set. */
 export function detailOf(error: unknown, name: string): unknown {
-  return asQuorateError(error)?.details[name];
+  return isAnyQuorateError(error) ? error.details[name] : undefined;
 }
 
 /** Returns the leader's ID and HTTP address, or null if either is unknown. */

@@ -1,9 +1,11 @@
 // Builds successful responses with the standard headers.
 
+import type { EntryId } from "@quorate/contracts";
+import type { NodeStatus } from "@quorate/raft";
 import type { Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
 import { clusterHeaderOf } from "../../node/expected-cluster.ts";
-import { bindingsOf, type ResponseDetails } from "../context.ts";
+import { bindingsOf, type ResponseDetails, scopeOf } from "../context.ts";
 import { jsonLine } from "./format.ts";
 
 type HeaderValues = Readonly<Record<string, string>>;
@@ -13,11 +15,7 @@ type ResponseParts = {
   readonly headers: HeaderValues;
 };
 
-type ResponseOptions = {
-  readonly details: ResponseDetails;
-  readonly status?: ContentfulStatusCode;
-  readonly headers?: HeaderValues;
-};
+type ResponseOptions = Partial<ResponseParts> & Partial<ResponseDetails>;
 
 /**
  * Headers for streaming responses. Without them, a reverse proxy may buffer or compress the stream,
@@ -38,12 +36,10 @@ const plainSuccess: ResponseParts = {
   headers: { "content-type": "application/json", "cache-control": "no-store" },
 };
 
-export function jsonResponse(
-  c: Context,
-  body: object,
-  { details, status = 200, headers: ownHeaders = {} }: ResponseOptions,
-): Response {
-  const headers = headersOf(details);
+/** Sends JSON with the `Raft-…` headers, which by default describe this node's current state. */
+export function jsonResponse(c: Context, body: object, options: ResponseOptions = {}): Response {
+  const { status = 200, headers: ownHeaders = {} } = options;
+  const headers = headersOf(c, options);
   headers["content-type"] = "application/json";
   Object.assign(headers, normalized(ownHeaders));
   return sendJson(c, body, { status, headers });
@@ -58,17 +54,22 @@ function normalized(headers: HeaderValues): HeaderValues {
 }
 
 /** Returns the headers that are sent with every response to a call or query. */
-export function headersOf(details: ResponseDetails): Record<string, string> {
-  const { clusterId, position, consistency, ageMs } = details;
+export function headersOf(c: Context, details: Partial<ResponseDetails>): Record<string, string> {
+  const { raft } = scopeOf(c).service.node;
+  const { position = appliedBy(raft.currentStatus()), consistency = "stale", ageMs } = details;
   const headers: Record<string, string> = {
     "raft-index": String(position.index),
     "raft-term": String(position.term),
     "raft-consistency": consistency,
     "cache-control": "no-store",
-    ...clusterHeaderOf({ clusterId }),
+    ...clusterHeaderOf(raft),
   };
   if (ageMs !== undefined) headers["raft-age-ms"] = String(Math.round(ageMs));
   return headers;
+}
+
+function appliedBy({ lastApplied, term }: NodeStatus): EntryId {
+  return { index: lastApplied, term };
 }
 
 /** Like `c.json`, but faster. The headers' names must be in lower case. */

@@ -4,12 +4,13 @@
 import {
   clientPath,
   type ClientRequest,
+  clusterIdHeader,
   contentType,
   decodeHttpRequest,
   keyWindowHeader,
   type StreamRequest,
 } from "@quorate/client/protocol";
-import { type Clock, messageOf } from "@quorate/contracts";
+import { messageOf } from "@quorate/contracts";
 import { encodeFailure } from "@quorate/state/protocol";
 import { type Context, Hono } from "hono";
 import type { Caller } from "../../access/access-control.ts";
@@ -22,14 +23,14 @@ import {
 } from "../../node/request-handler.ts";
 import { permitted } from "../../client-port/permitted-requests.ts";
 import { needsNewConnection } from "../../node/cut-off.ts";
-import { clusterHeaderOf, expectedClusterOf } from "../../node/expected-cluster.ts";
+import { clusterHeaderOf } from "../../node/expected-cluster.ts";
 import { hasClientLeft, scopeOf } from "../context.ts";
-import { requireRole } from "../middleware/roles.ts";
-import { operation } from "../operation.ts";
+import { builtIn } from "../middleware/roles.ts";
 import type { RequestWrites } from "../request-writes.ts";
 import { readBytes, rejectContentCoding } from "../requests/body.ts";
 import { streamHeaders } from "../responses/success.ts";
-import { requestError } from "../responses/problem.ts";
+import { badRequest, requestError } from "../responses/problem.ts";
+import type { Service } from "../service.ts";
 import { endingWithRequest, observedResponse } from "../streams/observed-bodies.ts";
 import { type Sender, WatchStreams } from "../streams/watch-streams.ts";
 
@@ -42,17 +43,14 @@ type ClientParts = {
 
 const { maxRequestBytes } = defaultClientLimits;
 
-export function clientRoutes(handler: RequestHandler, clock: Clock): Hono {
+export function clientRoutes({ clients: handler, clock }: Service): Hono {
   const streams = new WatchStreams(handler, clock);
   return new Hono().post(
     clientPath,
     // Everything but a status request needs a higher role, which is checked once the body has been
     // decoded.
-    requireRole("monitor"),
-    operation({
-      summary: "Send a request using the @quorate/client binary protocol",
+    builtIn("monitor", "Send a request using the @quorate/client binary protocol", contentType, {
       body: contentType,
-      responses: { 200: contentType },
     }),
     (c) => {
       const { caller, writes } = scopeOf(c);
@@ -70,10 +68,11 @@ export async function handleClientRequest(
   { caller, writes, handler, streams }: ClientParts,
 ): Promise<Response> {
   const request = await readRequest(c);
-  const sender = { caller, expectedClusterId: expectedClusterOf(c.req.raw) };
+  const sender = { caller, expectedClusterId: c.req.header(clusterIdHeader) };
   const onFailure = (error: unknown): void => {
     if (needsNewConnection(error)) c.header("connection", "close");
   };
+  const reply = (bytes: Uint8Array) => c.body(new Uint8Array(bytes), 200, headersOf(handler));
   switch (request.type) {
     case "open": {
       caller.require("read");
@@ -81,35 +80,24 @@ export async function handleClientRequest(
       const response = c.body(stream, 200, { ...headersOf(handler), ...streamHeaders });
       return observedResponse(response, { mustEnd: () => caller.refresh() !== undefined });
     }
-    case "change": {
+    case "change":
       caller.require("read");
-      const isDone = streams.change(request, sender);
-      return c.body(Uint8Array.of(Number(isDone)), 200, headersOf(handler));
-    }
+      return reply(Uint8Array.of(Number(streams.change(request, sender))));
     case "watch":
     case "cancel":
-      throw requestError(
-        "QUORATE_REQUEST_INVALID",
-        "Over HTTP, watches must be started and cancelled through a stream.",
-      );
+      throw badRequest("Over HTTP, watches must be started and cancelled through a stream.");
     case "cluster":
-      throw requestError(
-        "QUORATE_REQUEST_INVALID",
-        "Over HTTP, the cluster ID must be sent in the Raft-Cluster-Id header.",
-      );
+      throw badRequest("Over HTTP, the cluster ID must be sent in the Raft-Cluster-Id header.");
     case "write":
     case "transfer": {
       const writer = { ...sender, onFailure, hasLeft: () => hasClientLeft(c) };
       // Failures are encoded in the response bytes rather than thrown, so even a failed write is
       // counted as possibly having taken effect.
-      const bytes = await writes.track(() => handleSingle(handler, request, writer));
-      return c.body(new Uint8Array(bytes), 200, headersOf(handler));
+      return reply(await writes.track(() => handleSingle(handler, request, writer)));
     }
     case "query":
-    case "status": {
-      const bytes = await handleSingle(handler, request, { ...sender, onFailure });
-      return c.body(new Uint8Array(bytes), 200, headersOf(handler));
-    }
+    case "status":
+      return reply(await handleSingle(handler, request, { ...sender, onFailure }));
   }
 }
 
@@ -133,9 +121,7 @@ async function readRequest(c: Context): Promise<ClientRequest | StreamRequest> {
   rejectContentCoding(c);
   // Requiring this content type means that cross-origin requests have to pass a CORS preflight.
   if (c.req.header("content-type") !== contentType) {
-    throw requestError("QUORATE_REQUEST_INVALID", `The content type must be ${contentType}.`, {
-      reason: "contentType",
-    });
+    throw badRequest(`The content type must be ${contentType}.`, { reason: "contentType" });
   }
   const body = await readBytes(c, maxRequestBytes);
   if (body === undefined) {
@@ -147,7 +133,7 @@ async function readRequest(c: Context): Promise<ClientRequest | StreamRequest> {
   try {
     return decodeHttpRequest(body);
   } catch (error) {
-    throw requestError("QUORATE_REQUEST_INVALID", messageOf(error));
+    throw badRequest(messageOf(error));
   }
 }
 

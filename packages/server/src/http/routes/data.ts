@@ -2,22 +2,19 @@
 // other runs read-only SQL. The dashboard fetches rows, locks and jobs with ordinary queries
 // through `/v1/read`.
 
-import { codeOf, QuorateError } from "@quorate/contracts";
-import type { StateNode } from "@quorate/node";
-import type { State } from "@quorate/state";
+import { codeOf } from "@quorate/contracts";
 import { Hono } from "hono";
 import * as v from "valibot";
 import type { Caller } from "../../access/access-control.ts";
 import { tableActions } from "../../access/authorization.ts";
 import { roles } from "../../access/rules.ts";
 import { scopeOf } from "../context.ts";
-import { builtInAdminRoute, requireRole } from "../middleware/roles.ts";
-import { operation } from "../operation.ts";
+import { builtIn } from "../middleware/roles.ts";
 import { validateJson } from "../requests/validators.ts";
+import { notFound } from "../responses/problem.ts";
 import { whole } from "../responses/schemas.ts";
 import { sendJson } from "../responses/success.ts";
-
-type Node = Pick<StateNode<State>, "state" | "machine">;
+import type { Service } from "../service.ts";
 
 const MAX_SQL_LENGTH = 10_000;
 
@@ -38,18 +35,14 @@ const sql = v.pipe(
   v.maxLength(MAX_SQL_LENGTH, `must be at most ${MAX_SQL_LENGTH} characters long`),
 );
 
-export function dataRoutes({ machine }: Node): Hono {
+export function dataRoutes({ node: { machine } }: Service): Hono {
   const { database, nameOfLocks } = machine;
   const tables = Array.from(machine.tables.storedNames.keys());
   const app = new Hono();
 
   app.get(
     "/v1/data",
-    requireRole("monitor"),
-    operation({
-      summary: "List the data that this client can view in the dashboard",
-      responses: { 200: contentsSchema },
-    }),
+    builtIn("monitor", "List the data that this client can view in the dashboard", contentsSchema),
     async (c) => {
       const { caller } = scopeOf(c);
       const allowed = await Promise.all(tables.map((name) => mayRead(name, caller)));
@@ -67,14 +60,17 @@ export function dataRoutes({ machine }: Node): Hono {
 
   app.post(
     "/v1/data/sql",
-    builtInAdminRoute(),
-    operation({
-      summary: "Run a read-only statement against this node's copy of the SQLite database",
-      responses: { 200: inspectionSchema },
-    }),
+    builtIn(
+      "admin",
+      "Run a read-only statement against this node's copy of the SQLite database",
+      inspectionSchema,
+    ),
     validateJson({ sql }),
     async (c) => {
-      if (database?.inspect === undefined) throw noDatabase();
+      if (database?.inspect === undefined) {
+        const hint = "send SQL to a node that was started with `openDatabase` from @quorate/sqlite";
+        throw notFound("this node doesn't have a SQLite database", hint);
+      }
       // Ask for the same permission as Hrana does, so that one authorization rule covers both.
       const reading = { type: "query", path: "sql", input: undefined } as const;
       await scopeOf(c).caller.permissions?.require([reading]);
@@ -96,13 +92,4 @@ async function mayRead(table: string, caller: Caller): Promise<boolean> {
     if (code === "QUORATE_FORBIDDEN" || code === "QUORATE_UNAUTHENTICATED") return false;
     throw error;
   }
-}
-
-function noDatabase(): QuorateError {
-  return new QuorateError({
-    code: "QUORATE_NOT_FOUND",
-    message: "this node doesn't have a SQLite database",
-    hint: "send SQL to a node that was started with `openDatabase` from @quorate/sqlite",
-    outcome: "none",
-  });
 }

@@ -2,24 +2,20 @@
 // events.
 
 import { Hono } from "hono";
-import { requireRole } from "../middleware/roles.ts";
-import { operation } from "../operation.ts";
+import { builtIn } from "../middleware/roles.ts";
 import { lastEventIdOf } from "../requests/parameters.ts";
 import { flag, optional } from "../requests/schemas.ts";
 import { validateQuery } from "../requests/validators.ts";
 import { eventStreamHeaders } from "../responses/success.ts";
 import * as schemas from "../responses/schemas.ts";
-import type { EventFeed } from "../streams/event-feed.ts";
+import type { Service } from "../service.ts";
 import { endingWithRequest } from "../streams/observed-bodies.ts";
 
-export function eventRoutes(feed: EventFeed): Hono {
+export function eventRoutes({ feed }: Service): Hono {
   return new Hono().get(
     "/v1/events",
-    requireRole("monitor"),
-    operation({
-      summary: "Stream this node's recent events, followed by new ones",
+    builtIn("monitor", "Stream this node's recent events, followed by new ones", schemas.event, {
       kind: "watch",
-      responses: { 200: schemas.event },
     }),
     validateQuery({
       follow: optional(flag, "Set to false to end the stream after the recent events."),

@@ -6,9 +6,8 @@ import { healthOf } from "@quorate/raft";
 import { type Context, Hono } from "hono";
 import * as v from "valibot";
 import { scopeOf } from "../context.ts";
-import { builtInAdminRoute } from "../middleware/roles.ts";
-import { operation } from "../operation.ts";
-import { redirectIfPreferred } from "../requests/redirect-preference.ts";
+import { builtIn } from "../middleware/roles.ts";
+import { redirectIfPreferred } from "../requests/parameters.ts";
 import { optional } from "../requests/schemas.ts";
 import { rejectHeaders, validateJson, validateQuery } from "../requests/validators.ts";
 import { jsonResponse } from "../responses/success.ts";
@@ -33,8 +32,7 @@ const nodeId = v.pipe(
 export function leadershipRoutes(service: Service): Hono {
   return new Hono().post(
     "/v1/cluster/leader-transfer",
-    builtInAdminRoute(),
-    operation({ summary: "Transfer leadership", responses: { 200: schemas.newLeader } }),
+    builtIn("admin", "Transfer leadership", schemas.newLeader),
     validateQuery({}),
     validateJson({
       to: optional(
@@ -67,10 +65,9 @@ async function transfer(c: Context, service: Service, to: string | undefined): P
   const place = leaderOf(service, leaderId) ?? { id: leaderId, http: null };
   const name = monitor.names.of(leaderId);
   const leader = name === leaderId ? place : { ...place, name };
-  const { clusterId, lastApplied: index } = raft.currentStatus();
-  const details = { clusterId, position: { index, term }, consistency: "stale" } as const;
+  const position = { index: raft.currentStatus().lastApplied, term };
   const notice = standbyNotice(service, leaderId);
-  return jsonResponse(c, { leader, term, ...(notice && { notice }) }, { details });
+  return jsonResponse(c, { leader, term, ...(notice && { notice }) }, { position });
 }
 
 /**

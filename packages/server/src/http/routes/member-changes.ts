@@ -2,8 +2,8 @@
 
 import { codeOf, reasonOf } from "@quorate/contracts";
 import type { MembershipChange } from "@quorate/raft";
+import { emptyQuery } from "@quorate/state/protocol";
 import type { Context } from "hono";
-import { catchUp, catchUpForRead } from "../../node/catch-up.ts";
 import { checkCluster } from "../../node/expected-cluster.ts";
 import { scopeOf } from "../context.ts";
 import { parseClusterIndex } from "../requests/cluster-index.ts";
@@ -13,8 +13,8 @@ import {
   failedCondition,
   type Tags,
 } from "../requests/conditions.ts";
-import { redirectIfPreferred } from "../requests/redirect-preference.ts";
-import { problemResponse, requestError } from "../responses/problem.ts";
+import { redirectIfPreferred } from "../requests/parameters.ts";
+import { badRequest, problemResponse, requestError } from "../responses/problem.ts";
 import type { Service } from "../service.ts";
 import { memberListEtag, memberListResponse } from "./member-list.ts";
 
@@ -35,14 +35,14 @@ export async function commitChanges(
     const message =
       "The Idempotency-Key header isn't supported on this route; use `If-Match: " +
       '"<configurationIndex>"` instead.';
-    throw requestError("QUORATE_REQUEST_INVALID", message, { field: "Idempotency-Key" });
+    throw badRequest(message, { field: "Idempotency-Key" });
   }
   redirectIfPreferred(c);
   try {
     // Make a follower catch up first, so that the result is the same whichever node handles the
     // request.
     const isFollower = raft.currentStatus().role !== "leader";
-    if (isFollower) await catchUpForRead(service.node, { forward: true });
+    if (isFollower) await service.node.runQuery(emptyQuery, { forward: true });
     const changes = await planChanges();
     const expected = checkConditions(service, conditions);
     if (changes.length > 0) {
@@ -65,7 +65,7 @@ export async function commitChanges(
 async function untilApplied({ node: { raft } }: Service, minIndex: number): Promise<void> {
   if (raft.currentStatus().configurationIndex >= minIndex) return;
   const options = { consistency: "stale", minIndex, timeoutMs: 1000 } as const;
-  await catchUp(raft, options).catch(() => undefined);
+  await raft.query(emptyQuery, options).catch(() => undefined);
 }
 
 /**

@@ -2,10 +2,9 @@
 // replication progress as reported by the leader.
 
 import { keyWindowHeader } from "@quorate/client/protocol";
-import type { Replication } from "@quorate/node/internal";
+import { type Replication, replicationOf } from "@quorate/node/internal";
 import type { Consistency, NodeStatus } from "@quorate/raft";
 import type { Context } from "hono";
-import { leaderReplication, localReplication } from "../../node/replication.ts";
 import { formatClusterIndex } from "../requests/cluster-index.ts";
 import { jsonResponse } from "../responses/success.ts";
 import type { Service } from "../service.ts";
@@ -53,18 +52,22 @@ export async function memberListResponse(
   service: Service,
   consistency: Consistency,
 ): Promise<Response> {
-  const { node } = service;
-  const { raft, machine } = node;
-  // A stale read must not wait for a leader.
-  const isStale = consistency === "stale";
-  const replication = isStale ? localReplication(node) : await leaderReplication(node);
-  const { clusterId, lastApplied: index, term } = raft.currentStatus();
-  const details = { clusterId, position: { index, term }, consistency };
+  const replication = await findReplication(service, consistency);
   const headers = {
     etag: memberListEtag(service),
-    [keyWindowHeader]: String(machine.limits.keyWindowMs),
+    [keyWindowHeader]: String(service.node.machine.limits.keyWindowMs),
   };
-  return jsonResponse(c, memberList(service, replication), { details, headers });
+  return jsonResponse(c, memberList(service, replication), { consistency, headers });
+}
+
+/** Only the leader knows how far each member has replicated, and a stale read can't wait for it. */
+export async function findReplication(
+  { node }: Service,
+  consistency: Consistency,
+): Promise<Replication | undefined> {
+  const status = node.raft.currentStatus();
+  if (status.role === "leader") return replicationOf(status, node.monitor);
+  return consistency === "stale" ? undefined : (await node.leaderView())?.replication;
 }
 
 /**

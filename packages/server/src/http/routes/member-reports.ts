@@ -3,26 +3,18 @@
 // cluster through a single address, such as a load balancer.
 
 import { QuorateError } from "@quorate/contracts";
-import type { StateNode } from "@quorate/node";
 import { healthOf } from "@quorate/raft";
-import type { State } from "@quorate/state";
 import { type Context, Hono } from "hono";
 import * as v from "valibot";
 import { memberIdOf } from "../../node/status-report.ts";
-import { requireRole } from "../middleware/roles.ts";
-import { operation } from "../operation.ts";
+import { builtIn } from "../middleware/roles.ts";
 import { validateQuery } from "../requests/validators.ts";
 import { requestError } from "../responses/problem.ts";
 import { jsonResponse } from "../responses/success.ts";
 import type { Service } from "../service.ts";
 import type { ServiceEvent } from "../streams/event-feed.ts";
-import {
-  CONFIRM_TIMEOUT_MS,
-  confirmedStatusOf,
-  statusOf,
-  statusQuery,
-  statusSchema,
-} from "./status.ts";
+import { scrapeMetrics } from "./metrics.ts";
+import { CONFIRM_TIMEOUT_MS, reportStatus, statusQuery, statusSchema } from "./status.ts";
 
 /** The response body of `GET /v1/status/members/:id/diagnostics`. */
 export type MemberDiagnostics = {
@@ -34,57 +26,51 @@ export type MemberDiagnostics = {
 
 type Topic = "status" | "confirmedStatus" | "diagnostics";
 
-type Parts = {
-  readonly service: Service;
-  readonly reports: StateNode<State>["memberReports"];
-  readonly diagnostics: () => MemberDiagnostics;
-};
-
 /** Leaves the member enough time to report that it couldn't confirm its leader. */
 const TIMEOUT_MS = CONFIRM_TIMEOUT_MS + 500;
 
 const diagnosticsSchema = v.object({ events: v.array(v.unknown()), metrics: v.string() });
 
-export function memberReportRoutes(parts: Parts): Hono {
+export function memberReportRoutes(service: Service): Hono {
   return new Hono()
     .get(
       "/v1/status/members/:id",
-      requireRole("monitor"),
-      operation({
-        summary: "Get a member's view of the cluster, through any node",
-        responses: { 200: statusSchema },
-      }),
+      builtIn("monitor", "Get a member's view of the cluster, through any node", statusSchema),
       validateQuery(statusQuery),
-      (c) => respond(c, parts, c.req.valid("query").confirm ? "confirmedStatus" : "status"),
+      (c) => respond(c, service, c.req.valid("query").confirm ? "confirmedStatus" : "status"),
     )
     .get(
       "/v1/status/members/:id/diagnostics",
-      requireRole("monitor"),
-      operation({
-        summary: "Get a member's recent events and metrics, through any node",
-        responses: { 200: diagnosticsSchema },
-      }),
-      (c) => respond(c, parts, "diagnostics"),
+      builtIn(
+        "monitor",
+        "Get a member's recent events and metrics, through any node",
+        diagnosticsSchema,
+      ),
+      (c) => respond(c, service, "diagnostics"),
     );
 }
 
 /** Returns this node's own report on a topic. */
-export async function ownReport({ service, diagnostics }: Parts, topic: string): Promise<object> {
-  if (topic === "diagnostics") return diagnostics();
-  return topic === "confirmedStatus" ? confirmedStatusOf(service) : statusOf(service);
+export async function ownReport(service: Service, topic: string): Promise<object> {
+  if (topic !== "diagnostics") {
+    return reportStatus(service, { confirm: topic === "confirmedStatus" });
+  }
+  return {
+    events: service.feed.recent(),
+    metrics: scrapeMetrics(service),
+  } satisfies MemberDiagnostics;
 }
 
-async function respond(c: Context, parts: Parts, topic: Topic): Promise<Response> {
-  const { node } = parts.service;
-  const id = memberIdOf(node, c.req.param("id") ?? "");
-  const report = await (id === node.id ? ownReport(parts, topic) : peerReport(parts, id, topic));
-  const { clusterId, lastApplied: index, term } = node.raft.currentStatus();
-  const details = { clusterId, position: { index, term }, consistency: "stale" } as const;
-  return jsonResponse(c, report, { details });
-}
-
-async function peerReport({ service, reports }: Parts, id: string, topic: Topic): Promise<object> {
+async function respond(c: Context, service: Service, topic: Topic): Promise<Response> {
   const { node } = service;
+  const id = memberIdOf(node, c.req.param("id") ?? "");
+  return jsonResponse(
+    c,
+    await (id === node.id ? ownReport(service, topic) : peerReport(service, id, topic)),
+  );
+}
+
+async function peerReport({ node }: Service, id: string, topic: Topic): Promise<object> {
   const member = healthOf(node).members.find((each) => each.id === id);
   if (member === undefined) {
     throw requestError("QUORATE_NOT_FOUND", `Node "${id}" is not a member of the cluster.`);
@@ -92,7 +78,7 @@ async function peerReport({ service, reports }: Parts, id: string, topic: Topic)
   // Don't make the operator wait for a member that's already known to be unresponsive.
   const isSilent = member.state === "silent";
   const request = { to: id, topic, timeoutMs: TIMEOUT_MS };
-  const report = isSilent ? undefined : await reports.request(request);
+  const report = isSilent ? undefined : await node.memberReports.request(request);
   if (report !== undefined) return report;
   throw new QuorateError({
     code: "QUORATE_PEER_UNREACHABLE",

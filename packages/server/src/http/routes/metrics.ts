@@ -4,10 +4,10 @@
 // module.
 
 import { getHeapStatistics } from "node:v8";
-import { type MetricTable, metricsOf, type MetricValues, type MonitoredNode } from "@quorate/raft";
+import { type MetricTable, metricsOf, type MetricValues } from "@quorate/raft";
 import { Hono } from "hono";
-import { requireRole } from "../middleware/roles.ts";
-import { operation } from "../operation.ts";
+import { builtIn } from "../middleware/roles.ts";
+import type { Service } from "../service.ts";
 
 const processMetrics: MetricTable = {
   process_cpu_seconds_total: [
@@ -30,17 +30,18 @@ const headers = {
   "cache-control": "no-store",
 };
 
-export function metricsRoutes(node: MonitoredNode, ownMetrics: MetricTable): Hono {
+export function metricsRoutes(service: Service): Hono {
   return new Hono().get(
     "/metrics",
-    requireRole("monitor"),
-    operation({ summary: "Get Prometheus metrics", responses: { 200: "text/plain" } }),
-    (c) => c.body(scrapeMetrics(node, ownMetrics), 200, headers),
+    builtIn("monitor", "Get Prometheus metrics", "text/plain"),
+    (c) => c.body(scrapeMetrics(service), 200, headers),
   );
 }
 
-export function scrapeMetrics(node: MonitoredNode, ownMetrics: MetricTable): string {
-  return metricsText(metricsOf(node, { ...processMetrics, ...ownMetrics }));
+export function scrapeMetrics({ node, feed, metrics }: Service): string {
+  const help = "Total number of events missed by /v1/events readers";
+  const ofFeed: MetricTable = { quorate_events_dropped_total: [help, () => feed.dropped] };
+  return metricsText(metricsOf(node, { ...processMetrics, ...ofFeed, ...metrics }));
 }
 
 export function metricsText(metrics: readonly MetricValues[]): string {

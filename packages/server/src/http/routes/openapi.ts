@@ -2,8 +2,7 @@
 // request schemas. See the README for why we don't use a library for this.
 
 import { Hono } from "hono";
-import { requireRole } from "../middleware/roles.ts";
-import { operation } from "../operation.ts";
+import { builtIn } from "../middleware/roles.ts";
 import type { ListedRoute } from "../route-list.ts";
 import { sendJson } from "../responses/success.ts";
 
@@ -14,8 +13,7 @@ export function openApiRoutes(program: Program, allRoutes: () => readonly Listed
   let document: object | undefined;
   return new Hono().get(
     "/openapi.json",
-    requireRole("monitor"),
-    operation({ summary: "Get this OpenAPI document", responses: { 200: "application/json" } }),
+    builtIn("monitor", "Get this OpenAPI document", "application/json"),
     async (c) => {
       // Most nodes never receive this request, so load the schema converter lazily rather than at
       // startup.

@@ -2,13 +2,13 @@
 // restore` reads. POST takes a snapshot on this node and compacts its log.
 
 import { QuorateError } from "@quorate/contracts";
+import { emptyQuery } from "@quorate/state/protocol";
 import { type Context, Hono } from "hono";
-import { catchUpForRead } from "../../node/catch-up.ts";
 import { encodeHeader } from "../../snapshot-file.ts";
-import { builtInAdminRoute } from "../middleware/roles.ts";
-import { operation } from "../operation.ts";
+import { builtIn } from "../middleware/roles.ts";
 import { queryOptionsOf } from "../requests/parameters.ts";
 import { validateJson } from "../requests/validators.ts";
+import { notFound } from "../responses/problem.ts";
 import { headersOf, jsonResponse, streamHeaders } from "../responses/success.ts";
 import * as schemas from "../responses/schemas.ts";
 import type { Service } from "../service.ts";
@@ -27,110 +27,83 @@ export type TakenSnapshot = {
 
 export function snapshotRoutes(service: Service, maxDownloads: number): Hono {
   const app = new Hono();
-  const downloads = new Downloads(service, maxDownloads);
+  const downloads = { count: 0, maxCount: maxDownloads };
 
   app.get(
     "/v1/cluster/snapshot",
-    builtInAdminRoute(),
-    operation({
-      summary: "Download a snapshot of the entire state",
+    builtIn("admin", "Download a snapshot of the entire state", "application/octet-stream", {
       kind: "read",
-      responses: { 200: "application/octet-stream" },
     }),
-    (c) => downloads.start(c),
+    (c) => download(c, service, downloads),
   );
 
   app.post(
     "/v1/cluster/snapshot",
-    builtInAdminRoute(),
-    operation({
-      summary: "Take a snapshot and compact the log",
-      responses: { 200: schemas.takenSnapshot },
-    }),
+    builtIn("admin", "Take a snapshot and compact the log", schemas.takenSnapshot),
     validateJson({}),
     async (c) => {
       const { node } = service;
       const snapshot = await node.takeSnapshot();
       if (snapshot === undefined) throw noSnapshot(node.id);
       const { index, term, sizeBytes } = snapshot;
-      const { clusterId, firstIndex } = node.raft.currentStatus();
+      const { firstIndex } = node.raft.currentStatus();
       const body: TakenSnapshot = { node: node.id, index, term, sizeBytes, firstIndex };
-      const details = { clusterId, position: { index, term }, consistency: "stale" } as const;
-      return jsonResponse(c, body, { details });
+      return jsonResponse(c, body, { position: snapshot });
     },
   );
 
   return app;
 }
 
-/** Streams snapshots to clients and limits the number of concurrent downloads. */
-class Downloads {
-  readonly #service: Service;
-  readonly #maxCount: number;
-  #count = 0;
-
-  constructor(service: Service, maxCount: number) {
-    this.#service = service;
-    this.#maxCount = maxCount;
+/** The snapshot includes every acknowledged write, unless the client asked for a stale read. */
+async function download(
+  c: Context,
+  { node }: Service,
+  downloads: { count: number; readonly maxCount: number },
+): Promise<Response> {
+  const { consistency } = await node.runQuery(emptyQuery, queryOptionsOf(c));
+  // Don't take a snapshot for a HEAD request, since it's expensive and the body would be discarded.
+  if (c.req.method === "HEAD") return c.body(null);
+  if (downloads.count >= downloads.maxCount) {
+    const message = `Node "${node.id}" is already sending ${downloads.count} snapshots.`;
+    const hint = "Try again shortly, use another node, or increase `http.maxSnapshots`.";
+    throw new QuorateError({ code: "QUORATE_BUSY", message, hint });
   }
+  downloads.count += 1;
+  using slot = new DisposableStack();
+  slot.defer(() => (downloads.count -= 1));
+  const source = await node.openSnapshot();
+  if (source === undefined) throw noSnapshot(node.id);
+  const { snapshot, chunks } = source;
+  const header = encodeHeader({ ...snapshot, cluster: node.cluster, node: node.id });
+  return c.body(endingWithRequest(c, streamOf(bytesOf(header, chunks, slot.move()))), 200, {
+    "content-type": "application/octet-stream",
+    "content-length": String(header.byteLength + snapshot.sizeBytes),
+    ...headersOf(c, { position: snapshot, consistency }),
+    ...streamHeaders,
+  });
+}
 
-  /**
-   * Starts a download. The snapshot includes every acknowledged write unless the client asked for a
-   * stale read.
-   */
-  async start(c: Context): Promise<Response> {
-    const { node } = this.#service;
-    const { consistency } = await catchUpForRead(node, queryOptionsOf(c));
-    // Don't take a snapshot for a HEAD request, since it's expensive and the body would be
-    // discarded.
-    if (c.req.method === "HEAD") return c.body(null);
-    if (this.#count >= this.#maxCount) {
-      const message = `Node "${node.id}" is already sending ${this.#count} snapshots.`;
-      const hint = "Try again shortly, use another node, or increase `http.maxSnapshots`.";
-      throw new QuorateError({ code: "QUORATE_BUSY", message, hint });
-    }
-    this.#count += 1;
-    try {
-      const source = await node.openSnapshot();
-      if (source === undefined) throw noSnapshot(node.id);
-      const { snapshot, chunks } = source;
-      const header = encodeHeader({ ...snapshot, cluster: node.cluster, node: node.id });
-      const body = streamOf(this.#bytesOf(header, chunks));
-      return c.body(endingWithRequest(c, body), 200, {
-        "content-type": "application/octet-stream",
-        "content-length": String(header.byteLength + snapshot.sizeBytes),
-        ...headersOf({ clusterId: node.raft.clusterId, position: snapshot, consistency }),
-        ...streamHeaders,
-      });
-    } catch (error) {
-      this.#count -= 1;
-      throw error;
-    }
+async function* bytesOf(
+  header: Uint8Array,
+  chunks: () => AsyncIterable<Uint8Array>,
+  slot: Disposable,
+): AsyncGenerator<Uint8Array, void> {
+  using _slot = slot;
+  // Yield the header from inside the loop. If it were yielded first and the client disconnected
+  // before the loop started, the stored snapshot would never be closed.
+  let isHeaderSent = false;
+  for await (const chunk of chunks()) {
+    if (!isHeaderSent) yield header;
+    isHeaderSent = true;
+    yield chunk;
   }
-
-  async *#bytesOf(
-    header: Uint8Array,
-    chunks: () => AsyncIterable<Uint8Array>,
-  ): AsyncGenerator<Uint8Array, void> {
-    try {
-      // Yield the header from inside the loop. If it were yielded first and the client disconnected
-      // before the loop started, the stored snapshot would never be closed.
-      let isHeaderSent = false;
-      for await (const chunk of chunks()) {
-        if (!isHeaderSent) yield header;
-        isHeaderSent = true;
-        yield chunk;
-      }
-      if (!isHeaderSent) yield header;
-    } finally {
-      this.#count -= 1;
-    }
-  }
+  if (!isHeaderSent) yield header;
 }
 
 /**
  * Unlike `ReadableStream.from`, this pulls the first chunk immediately. That matters because a
- * generator that's cancelled before it starts never runs its `finally` block.
+ * generator that's cancelled before it starts never releases what it holds.
  */
 function streamOf(chunks: AsyncGenerator<Uint8Array, void>): ReadableStream<Uint8Array> {
   return new ReadableStream({
@@ -146,12 +119,9 @@ function streamOf(chunks: AsyncGenerator<Uint8Array, void>): ReadableStream<Uint
 }
 
 function noSnapshot(nodeId: string): Error {
-  return new QuorateError<string>({
-    code: "QUORATE_NOT_FOUND",
-    message: `Node "${nodeId}" doesn't have a snapshot.`,
-    hint:
-      "A node can only take a snapshot if it was started with a snapshot store and has applied " +
-      "at least one entry.",
-    outcome: "none",
-  });
+  return notFound(
+    `Node "${nodeId}" doesn't have a snapshot.`,
+    "A node can only take a snapshot if it was started with a snapshot store and has applied at " +
+      "least one entry.",
+  );
 }

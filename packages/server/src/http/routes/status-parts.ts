@@ -1,16 +1,13 @@
-// `GET /v1/status/leader` and `GET /v1/status/minute` return details that aren't in the node's own
-// status. They're separate routes so that `GET /v1/status` stays small and never has to wait for a
-// peer.
+// The routes under `/v1/status` for details that aren't in the node's own status. They're separate
+// so that `GET /v1/status` stays small, and never has to wait for a peer or a hanging disk.
 
-import type { StateNode } from "@quorate/node";
-import type { State } from "@quorate/state";
 import { Hono } from "hono";
 import * as v from "valibot";
-import type { LastMinute } from "../../node/last-minute.ts";
-import { requireRole } from "../middleware/roles.ts";
-import { operation } from "../operation.ts";
+import { type DiskUsage, measureDisk } from "../../node/disk-usage.ts";
+import { builtIn } from "../middleware/roles.ts";
 import { whole } from "../responses/schemas.ts";
 import { sendJson } from "../responses/success.ts";
+import type { Service } from "../service.ts";
 import { conditionSchema } from "./status.ts";
 
 const text = v.string();
@@ -46,18 +43,31 @@ const minuteSchema = v.object({
   ),
 });
 
-export function statusPartRoutes(
-  node: Pick<StateNode<State>, "id" | "leaderView">,
-  minute: LastMinute,
-): Hono {
+const quota = v.object({ used: whole, limit: whole });
+const usageSchema = v.object({
+  keys: whole,
+  stateBytes: quota,
+  resultBytes: quota,
+  sessions: quota,
+  disk: v.optional(v.object({ dataBytes: whole, freeBytes: whole, totalBytes: whole })),
+});
+
+export function statusPartRoutes({ node, minute }: Service): Hono {
+  // Concurrent requests share one measurement so that they can't exhaust the thread pool.
+  let measuring: Promise<DiskUsage | undefined> | undefined;
+  const measure = (directory: string) =>
+    measureDisk(directory)
+      .catch(() => undefined)
+      .finally(() => (measuring = undefined));
+
   return new Hono()
     .get(
       "/v1/status/leader",
-      requireRole("monitor"),
-      operation({
-        summary: "Get the leader's view of the cluster, or null if no leader responds",
-        responses: { 200: leaderSchema },
-      }),
+      builtIn(
+        "monitor",
+        "Get the leader's view of the cluster, or null if no leader responds",
+        leaderSchema,
+      ),
       async (c) => {
         const view = await node.leaderView();
         // Replication progress is served by the member list instead.
@@ -67,11 +77,25 @@ export function statusPartRoutes(
     )
     .get(
       "/v1/status/minute",
-      requireRole("monitor"),
-      operation({
-        summary: "Get this node's view of the cluster over the last minute",
-        responses: { 200: minuteSchema },
-      }),
+      builtIn("monitor", "Get this node's view of the cluster over the last minute", minuteSchema),
       (c) => sendJson(c, { id: node.id, samples: minute.samples() }),
+    )
+    .get(
+      "/v1/status/usage",
+      builtIn("monitor", "Get this node's disk and quota usage", usageSchema),
+      async (c) => {
+        if (node.dataDirectory !== undefined) measuring ??= measure(node.dataDirectory);
+        const disk = await measuring;
+        const size = node.machine.size();
+        const { limits } = node.machine;
+        const usage: v.InferOutput<typeof usageSchema> = {
+          keys: size.keys,
+          stateBytes: { used: size.bytes, limit: limits.maxStateBytes },
+          resultBytes: { used: size.resultBytes, limit: limits.maxResultBytes },
+          sessions: { used: size.sessions, limit: limits.maxSessions },
+          disk,
+        };
+        return sendJson(c, usage);
+      },
     );
 }

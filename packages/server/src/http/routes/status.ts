@@ -15,11 +15,10 @@ import {
   type NodeStatus as RaftNodeStatus,
 } from "@quorate/raft";
 import { joinLines } from "@quorate/raft/internal";
+import { emptyQuery } from "@quorate/state/protocol";
 import { Hono } from "hono";
 import * as v from "valibot";
-import { catchUp } from "../../node/catch-up.ts";
-import { requireRole } from "../middleware/roles.ts";
-import { operation } from "../operation.ts";
+import { builtIn } from "../middleware/roles.ts";
 import { flag, optional } from "../requests/schemas.ts";
 import { validateQuery } from "../requests/validators.ts";
 import { leader, progress, whole } from "../responses/schemas.ts";
@@ -220,25 +219,23 @@ export const statusSchema: v.GenericSchema = v.object({
 export function statusRoutes(service: Service): Hono {
   return new Hono().get(
     "/v1/status",
-    requireRole("monitor"),
-    operation({ summary: "Get this node's view of the cluster", responses: { 200: statusSchema } }),
+    builtIn("monitor", "Get this node's view of the cluster", statusSchema),
     validateQuery(statusQuery),
-    async (c) => {
-      const { confirm } = c.req.valid("query");
-      const status = confirm ? await confirmedStatusOf(service) : statusOf(service);
-      const { clusterId, lastApplied: index, term } = service.node.raft.currentStatus();
-      const details = { clusterId, position: { index, term }, consistency: "stale" } as const;
-      return jsonResponse(c, status, { details });
-    },
+    async (c) => jsonResponse(c, await reportStatus(service, c.req.valid("query"))),
   );
 }
 
 /**
- * These checks are part of the status because, behind a load balancer, a separate request could be
+ * `confirm` adds two checks. They're part of the status because, behind a load balancer, a separate request could be
  * answered by a different node.
  */
-export async function confirmedStatusOf(service: Service): Promise<NodeStatus> {
-  const reading = catchUp(service.node.raft, { forward: true, timeoutMs: CONFIRM_TIMEOUT_MS });
+export async function reportStatus(
+  service: Service,
+  { confirm }: { readonly confirm: boolean | undefined },
+): Promise<NodeStatus> {
+  if (confirm !== true) return statusOf(service);
+  const options = { forward: true, timeoutMs: CONFIRM_TIMEOUT_MS };
+  const reading = service.node.raft.query(emptyQuery, options);
   const confirming = reading.then(
     () => true,
     () => false,
@@ -250,7 +247,7 @@ export async function confirmedStatusOf(service: Service): Promise<NodeStatus> {
   return { ...statusOf(service), confirmsLeader, notReadyReasons };
 }
 
-export function statusOf(service: Service): NodeStatus {
+function statusOf(service: Service): NodeStatus {
   const { monitor } = service.node;
   const [minTimeoutMs, maxTimeoutMs] = monitor.timing.electionTimeoutMs;
   const status = service.node.raft.currentStatus();

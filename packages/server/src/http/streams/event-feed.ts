@@ -2,9 +2,14 @@
 // the node's event history. A reader that falls further behind than the history reaches is told how
 // many events it missed.
 
-import { type Clock, QuorateError } from "@quorate/contracts";
+import type { Clock } from "@quorate/contracts";
 import type { NodeMonitor, RecordedEvent } from "@quorate/raft";
-import { formatEvents, type ServerSentEvent, ServerSentEvents } from "./server-sent-events.ts";
+import {
+  formatEvents,
+  type ServerSentEvent,
+  ServerSentEvents,
+  tooManyStreams,
+} from "./server-sent-events.ts";
 
 type EventsDropped = Pick<RecordedEvent, "sequence" | "timeMs" | "level" | "text"> & {
   readonly type: "eventsDropped";
@@ -90,12 +95,8 @@ export class EventFeed {
   #follow(position: Position): ReadableStream<Uint8Array> {
     const { node, monitor } = this.#parts;
     if (this.#readers.size >= MAX_READERS) {
-      const message = `Node "${node.id}" has reached its limit of ${MAX_READERS} event readers.`;
-      throw new QuorateError({
-        code: "QUORATE_BUSY",
-        message,
-        hint: "Close another reader, or use `?follow=false`.",
-      });
+      const hint = "Close another reader, or use `?follow=false`.";
+      throw tooManyStreams(node.id, `${MAX_READERS} event readers`, hint);
     }
     return this.#streams.open(({ isReady, send, close }) => {
       const resume = (): void => {

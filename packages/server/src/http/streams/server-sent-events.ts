@@ -66,8 +66,11 @@ export function formatEvents(events: readonly ServerSentEvent[]): string {
   return text;
 }
 
-export function tooManyStreams(id: string, limit: string): QuorateError {
+export function tooManyStreams(
+  id: string,
+  limit: string,
+  hint = "Use another node, or increase `http.maxWatches`.",
+): QuorateError {
   const message = `Node "${id}" has reached its limit of ${limit}.`;
-  const hint = "Use another node, or increase `http.maxWatches`.";
   return new QuorateError({ code: "QUORATE_BUSY", message, hint });
 }
