@@ -2,7 +2,7 @@
 
 import { once } from "node:events";
 import { request } from "node:http";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { Hono, operation, strictRoutes } from "../../src/http/index.ts";
 import { listenHttp } from "../../src/index.ts";
 import { FakeService } from "../support/fake-service.ts";
@@ -48,3 +48,30 @@ test.each([
     await listener.close(0);
   }
 });
+
+describe.each<[string, (routes: Hono) => Hono]>([
+  ["a plain app", (routes) => routes],
+  ["a strict app", strictRoutes],
+  ["a strict app with onError", (routes) => strictRoutes(routes.onError(rethrow))],
+])("a read in %s", (_name, prepare) => {
+  const read = operation({ summary: "Own", kind: "read", responses: {} });
+  const routes = () => new Hono().get("/v1/own", read, (c) => c.json({}, 200, { etag: '"7"' }));
+
+  test.each([
+    [{}, 200],
+    [{ "if-none-match": '"7"' }, 304],
+    [{ "if-none-match": '"6"' }, 200],
+    [{ "if-match": '"6"' }, 412],
+  ])("with %j gets %i", async (headers, status) => {
+    const reply = await serving(prepare(routes())).request("GET", "/v1/own", { headers });
+    expect([reply.status, reply.headers.get("etag")]).toEqual([status, '"7"']);
+  });
+});
+
+test("a strict route runs its operation and its handler as one layer", () => {
+  expect(strictRoutes(ownRoutes()).routes.map(({ method }) => method)).toEqual(["GET", "DELETE"]);
+});
+
+function rethrow(error: Error): never {
+  throw error;
+}

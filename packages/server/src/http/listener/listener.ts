@@ -8,6 +8,7 @@ import type { Socket } from "node:net";
 import type { CertificateSet } from "@quorate/connection/certificates";
 import { getRequestListener, type HttpBindings, RequestError } from "@hono/node-server";
 import { checkArgument, type HostPort, schema } from "@quorate/contracts/adapter-kit";
+import type { Remote } from "../../access/access-control.ts";
 import { addressOf, PortTls } from "../../sockets/port-tls.ts";
 import { describeProblem } from "../responses/problem-catalogue.ts";
 import { listenAt } from "../../sockets/listen.ts";
@@ -127,6 +128,8 @@ function requestListener(
   tls: Pick<PortTls<never>, "remoteOf"> | undefined,
 ): ReturnType<typeof getRequestListener> {
   const LightResponse = adapterResponse();
+  const remotes = new WeakMap<Socket, Remote>();
+  const remoteOf = (socket: Socket) => tls?.remoteOf(socket) ?? { address: addressOf(socket) };
   const handle: Parameters<typeof getRequestListener>[0] = (received, bindings) => {
     // The bindings type also covers HTTP/2, which this server doesn't use.
     const { incoming, outgoing } = bindings as HttpBindings;
@@ -138,7 +141,7 @@ function requestListener(
       return earlyProblem("QUORATE_REQUEST_INVALID", CREDENTIALS);
     }
     const request = withKnownBody(received, { incoming, outgoing });
-    const remote = tls?.remoteOf(socket) ?? { address: addressOf(socket) };
+    const remote = remotes.getOrInsertComputed(socket, remoteOf);
     return handler(request, { incoming, outgoing, remote, request, LightResponse });
   };
   return getRequestListener(handle, {

@@ -54,8 +54,7 @@ export async function readJson(
   // Called only to check that `c` belongs to an authenticated request.
   scopeOf(c);
   const value = await readBody(c, { mayBeEmpty: true, allowsInfinity: true });
-  if (value !== undefined && options?.unchecked !== true) checkStorable(value, "The body");
-  return value;
+  return options?.unchecked === true ? value : checkStorable(value, "The body");
 }
 
 /** Parses a query parameter as JSON, with the same checks as `readJson`. */
@@ -63,9 +62,7 @@ export function jsonInQuery(c: Context, name: string): JsonValue | undefined {
   const text = c.req.query(name);
   if (text === undefined) return undefined;
   const subject = `The "${name}" parameter`;
-  const value = parseJson(text, subject, { allowsInfinity: true });
-  checkStorable(value, subject);
-  return value;
+  return checkStorable(parseJson(text, subject, { allowsInfinity: true }), subject);
 }
 
 /** Like `readJson`, but the caller is responsible for checking that the value can be stored. */
@@ -269,9 +266,9 @@ function parseJson(text: string, subject: string, options: NumberOptions): JsonV
   return value;
 }
 
-function checkStorable(value: JsonValue, subject: string): void {
-  const reason = whyUnstorable(value);
-  if (reason === undefined) return;
+function checkStorable(value: JsonValue | undefined, subject: string): JsonValue | undefined {
+  const reason = whyUnstorable(value ?? null);
+  if (reason === undefined) return value;
   throw badRequest(`${subject} ${unstorable}: ${reason}.`);
 }
 

@@ -80,10 +80,15 @@ export function failedCondition(
  * Middleware that checks a read's preconditions against the response's ETag. If one fails, it
  * either responds with a 304 or rejects with `QUORATE_PRECONDITION`.
  */
-export async function conditionalRead(c: Context, next: Next): Promise<void> {
-  if (!hasConditions(c)) return next();
+export function conditionalRead(c: Context, next: Next): Promise<void> {
+  return hasConditions(c) ? checkResponse(c, next) : next();
+}
+
+async function checkResponse(c: Context, next: () => Promise<Response | void>): Promise<void> {
   const conditions = conditionsOf(c);
-  await next();
+  // On a strict route, `next` may be the handler itself.
+  const returned = await next();
+  if (returned && !c.finalized) c.res = returned;
 
   const response = c.res;
   // Errors and redirects take precedence over preconditions (RFC 9110, section 13.2.1).

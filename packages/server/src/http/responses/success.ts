@@ -1,10 +1,11 @@
 // Builds successful responses with the standard headers.
 
+import { clusterIdHeader } from "@quorate/client/protocol";
 import type { EntryId } from "@quorate/contracts";
+import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
 import type { NodeStatus } from "@quorate/raft";
 import type { Context } from "hono";
 import type { ContentfulStatusCode } from "hono/utils/http-status";
-import { clusterHeaderOf } from "../../node/expected-cluster.ts";
 import { bindingsOf, type ResponseDetails, scopeOf } from "../context.ts";
 import { jsonLine } from "./format.ts";
 
@@ -14,8 +15,6 @@ type ResponseParts = {
   readonly status: ContentfulStatusCode;
   readonly headers: HeaderValues;
 };
-
-type ResponseOptions = Partial<ResponseParts> & Partial<ResponseDetails>;
 
 /**
  * Headers for streaming responses. Without them, a reverse proxy may buffer or compress the stream,
@@ -37,20 +36,26 @@ const plainSuccess: ResponseParts = {
 };
 
 /** Sends JSON with the `Raft-…` headers, which by default describe this node's current state. */
-export function jsonResponse(c: Context, body: object, options: ResponseOptions = {}): Response {
-  const { status = 200, headers: ownHeaders = {} } = options;
-  const headers = headersOf(c, options);
+export function jsonResponse(
+  c: Context,
+  body: object,
+  details: Partial<ResponseDetails> = {},
+  { status = 200, headers: own }: Partial<ResponseParts> = {},
+): Response {
+  const headers = headersOf(c, details);
   headers["content-type"] = "application/json";
-  Object.assign(headers, normalized(ownHeaders));
+  for (const name in own) addHeader(headers, name, own[name]);
   return sendJson(c, body, { status, headers });
 }
 
-/** Checks the headers and puts their names in lower case, avoiding the slow `Headers` if it can. */
-function normalized(headers: HeaderValues): HeaderValues {
-  const arePlain = Object.entries(headers).every(
-    ([name, value]) => /^[a-z-]+$/.test(name) && /^[ -~]*$/.test(value),
-  );
-  return arePlain ? headers : Object.fromEntries(new Headers(headers));
+/** Checks a header and puts its name in lower case, avoiding the slow `Headers` if it can. */
+function addHeader(headers: Record<string, string>, name: string, value: unknown): void {
+  if (typeof value === "string" && /^[a-z-]+$/.test(name) && /^[ -~]*$/.test(value)) {
+    headers[name] = value;
+    return;
+  }
+  checkArgument(schema.string, `headers.${name}`, value);
+  Object.assign(headers, Object.fromEntries(new Headers([[name, String(value)]])));
 }
 
 /** Returns the headers that are sent with every response to a call or query. */
@@ -62,8 +67,9 @@ export function headersOf(c: Context, details: Partial<ResponseDetails>): Record
     "raft-term": String(position.term),
     "raft-consistency": consistency,
     "cache-control": "no-store",
-    ...clusterHeaderOf(raft),
   };
+  const { clusterId } = raft;
+  if (clusterId !== undefined) headers[clusterIdHeader] = clusterId;
   if (ageMs !== undefined) headers["raft-age-ms"] = String(Math.round(ageMs));
   return headers;
 }

@@ -57,7 +57,7 @@ export async function memberListResponse(
     etag: memberListEtag(service),
     [keyWindowHeader]: String(service.node.machine.limits.keyWindowMs),
   };
-  return jsonResponse(c, memberList(service, replication), { consistency, headers });
+  return jsonResponse(c, memberList(service, replication), { consistency }, { headers });
 }
 
 /** Only the leader knows how far each member has replicated, and a stale read can't wait for it. */
