@@ -62,7 +62,9 @@ export function problemResponse(
   // Don't reveal anything about the cluster to unauthenticated clients.
   const isAuthenticated = scope !== undefined && !scope.caller.isStranger;
   const { monitor, raft } = service.node;
-  const named = isAuthenticated ? monitor.names.inError(withRemoval(failure, raft)) : failure;
+  // A rejection only quotes the application's data, so don't replace anything in it.
+  const namesNodes = isAuthenticated && !(fromRejection in failure.details);
+  const named = namesNodes ? monitor.names.inError(withRemoval(failure, raft)) : failure;
   const hint = options.hint ?? (named.hint === "" ? entry.hint : withServiceHint(named).hint);
   const body = {
     ...publicDetailsOf(failure),
