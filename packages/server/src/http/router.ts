@@ -5,7 +5,7 @@
 // We therefore keep the fixed paths away from it.
 //
 // The fast router can miss a match if a parameter has its own regular expression, as in
-// `/:path{.+}/secret`, and that could skip a role check. An app that has one only uses the slow one.
+// `/:path{.+}/secret`, and that could skip middleware. An app that has one only uses the slow one.
 
 import type { Hono } from "hono";
 import { RegExpRouter } from "hono/router/reg-exp-router";

@@ -5,7 +5,6 @@ import type { Context, MiddlewareHandler } from "hono";
 import { every, except } from "hono/combine";
 import { HTTPException } from "hono/http-exception";
 import { methodOverride } from "hono/method-override";
-import { TrieRouter } from "hono/router/trie-router";
 import { Hono as TinyHono } from "hono/tiny";
 import { expect, test, vi } from "vitest";
 import {
@@ -139,25 +138,29 @@ test("an app that two nodes serve uses each one's checks, and still works by its
   expect(await routes.request("/posts", { method: "DELETE" })).toHaveProperty("status", 200);
 });
 
-test.each([
-  ["DELETE", "/files/:path{.+}/secret", "/files/:path{.+}"],
-  ["ALL", "/files/:path{[a-z/]+}/secret", "/files/:name{[a-z/]+}"],
-])("an override can't skip a role for %s %s", async (method, secret, other) => {
-  const serveWith = (routes: Hono) => {
-    routes.on(method, secret, requireRole("admin"));
-    routes.delete(secret, (c) => c.text("secret"));
-    routes.post("/files/*", overrideOf(routes));
-    routes.delete(other, (c) => c.text("other"));
-    return serveRoutes({ routes, access: accessFor("write", "admin") });
-  };
-  await expect(serveWith(new Hono())).rejects.toMatchObject({
-    code: "QUORATE_OPTIONS_INVALID",
-    hint: expect.stringContaining("new Hono({ router: new TrieRouter() })"),
+test.each(["DELETE", "ALL"])("a role for %s on part of a parameter is refused", async (method) => {
+  const routes = new Hono().on(method, "/files/:path{.+}/secret", requireRole("admin"));
+  routes.delete("/files/:path{.+}/secret", (c) => c.text("secret"));
+  routes.delete("/files/:name{.+}", (c) => c.text("other"));
+  await expect(serveRoutes({ routes, access: accessFor("write") })).rejects.toMatchObject({
+    message: expect.stringContaining('by using "/files/:name{.+}"'),
+    hint: expect.stringContaining('requireRole("admin")(c, next)'),
   });
+});
 
-  const { send } = await serveWith(new Hono({ router: new TrieRouter() }));
-  const line = "POST /files/a/b/secret";
-  expect(await send(line, as("write"), removal)).toMatchObject({ status: 403 });
-  expect(await send(line, as("admin"), removal)).toEqual({ status: 200, body: "secret" });
-  expect(await send("POST /files/a/b", as("write"), removal)).toMatchObject({ body: "other" });
+test("a role that depends on a parameter holds for overrides and encoded slashes", async () => {
+  const routes = new Hono();
+  routes.post("/files/*", overrideOf(routes)).delete(
+    "/files/:path{.+}",
+    (c, next) => (c.req.param("path").endsWith("/secret") ? requireRole("admin")(c, next) : next()),
+    (c) => c.text("deleted"),
+  );
+  const { send } = await serveRoutes({ routes, access: accessFor("write", "admin") });
+
+  for (const path of ["/files/a/b/secret", "/files/a%2Fsecret"]) {
+    expect(await send(`DELETE ${path}`, as("write"))).toMatchObject({ status: 403 });
+    expect(await send(`POST ${path}`, as("write"), removal)).toMatchObject({ status: 403 });
+    expect(await send(`POST ${path}`, as("admin"), removal)).toMatchObject({ body: "deleted" });
+  }
+  expect(await send("POST /files/a/b", as("write"), removal)).toMatchObject({ body: "deleted" });
 });

@@ -267,11 +267,30 @@ describe("CORS preflights", () => {
   });
 });
 
-test("a role applies to a path that follows a parameter with slashes", async () => {
-  const routes = new Hono().use("/files/:path{.+}/secret", requireRole("admin"));
+test("middleware runs for a path that follows a parameter with slashes", async () => {
+  const routes = new Hono().use("/files/:path{.+}/secret", async (c, _next) => c.text("no", 403));
   routes.get("/files/:path{.+}", ok);
+  const { send } = await serveRoutes({ routes });
+  expect(await send("GET /files/a/b")).toMatchObject({ status: 200 });
+  expect(await send("GET /files/a/b/secret")).toMatchObject({ status: 403 });
+});
+
+test("a role may follow a parameter with slashes if no other route shares it", async () => {
+  const routes = new Hono().get("/files/:path{.+}/secret", requireRole("admin"), ok);
+  routes.put("/files/:path{.+}", ok).get("/files/*", ok);
   const { send } = await serveRoutes({ routes, access: accessFor("read", "admin") });
-  expect(await send("GET /files/a/b", as("read"))).toMatchObject({ status: 200 });
   expect(await send("GET /files/a/b/secret", as("read"))).toMatchObject({ status: 403 });
   expect(await send("GET /files/a/b/secret", as("admin"))).toMatchObject({ status: 200 });
+});
+
+test("a denied admin request is audited even if a validator comes first", async () => {
+  const routes = new Hono().post("/reset", validateQuery({}), requireRole("admin"), ok);
+  const onAudit = vi.fn<(record: object) => void>();
+  const { send } = await serveRoutes({ routes, access: accessFor("read", "write"), onAudit });
+  for (const client of ["read", "write"]) {
+    expect((await send("POST /reset", as(client))).body).toContain('the \\"admin\\" role');
+    expect(onAudit).toHaveBeenLastCalledWith(
+      expect.objectContaining({ client, action: "POST /reset", result: "QUORATE_FORBIDDEN" }),
+    );
+  }
 });

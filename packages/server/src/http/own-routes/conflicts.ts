@@ -2,17 +2,15 @@
 // mistake shows at startup rather than when the first visitor or monitoring tool arrives.
 
 import { invalidOption } from "@quorate/contracts/adapter-kit";
-import { TrieRouter } from "hono/router/trie-router";
 import { findTargetHandler } from "hono/utils/handler";
 import type { AccessControl, Account } from "../../access/access-control.ts";
 import { hasRank, type Role } from "../../access/rules.ts";
 import { defaultRoleOf, isRoute, type ListedRoute, takesNext } from "../route-list.ts";
 import { isTokenEnough } from "./guards.ts";
 import { entryRoleOf, isPathRole, needsUser, type OwnHandler } from "./own-handlers.ts";
-import { continuesAfterSlashes, covers, overlaps } from "./path-patterns.ts";
+import { covers, overlaps, placeOfSlashes } from "./path-patterns.ts";
 
 export type Layout = {
-  readonly router: unknown;
   /** In the order in which they run. */
   readonly handlers: readonly OwnHandler[];
   /** Leaves out the dashboard and the health checks, which bypass middleware when they have to. */
@@ -41,7 +39,7 @@ export function checkConflicts(layout: Layout, accounts: readonly Account[]): vo
   for (const check of handlers.filter(({ isRoleCheck }) => isRoleCheck)) {
     if (isPathRole(check)) checkRoleComesFirst(check, handlers);
     else checkRoleHasRoute(check, handlers);
-    checkRoleIsMatched(check, layout);
+    checkRoleIsMatched(check, handlers);
   }
   for (const target of targetsOf(layout)) {
     for (const account of accounts) {
@@ -91,18 +89,22 @@ function checkRoleHasRoute(check: OwnHandler, handlers: readonly OwnHandler[]): 
 }
 
 /**
- * Middleware such as `methodOverride` uses the application's own router rather than ours, and
- * Hono's default one can overlook a path such as `/:path{.+}/secret`. See ../router.ts.
+ * A request can get past a role for `/:path{.+}/secret` and reach `/:path{.+}` with the same value,
+ * either by writing its slash as `%2F` or through a method override (see ../router.ts).
  */
-function checkRoleIsMatched({ entry, role }: OwnHandler, { handlers, router }: Layout): void {
-  if (router instanceof TrieRouter || !continuesAfterSlashes(entry.path)) return;
-  if (handlers.every((other) => other.isRoleCheck || !takesNext(other.entry))) return;
-  throw invalidOption(
-    `Hono's default router can skip the "${role}" role for "${entry.path}" if middleware ` +
-      "overrides a request's method",
-    'import `TrieRouter` from "hono/router/trie-router", and create your app with ' +
-      "`new Hono({ router: new TrieRouter() })`",
-  );
+function checkRoleIsMatched(check: OwnHandler, handlers: readonly OwnHandler[]): void {
+  const { entry, role = "admin" } = check;
+  if (placeOfSlashes(entry.path) !== "middle") return;
+  for (const { entry: other, role: otherRole = "monitor" } of handlers) {
+    if (other.path === entry.path || placeOfSlashes(other.path) === "none") continue;
+    if (hasRank(otherRole, role) || !sharesMethod(entry, other)) continue;
+    if (!overlaps(entry.path, other.path)) continue;
+    throw invalidOption(
+      `a request could avoid the "${role}" role for "${entry.path}" by using "${other.path}"`,
+      "use one route, and check its parameter with middleware such as `(c, next) => " +
+        `isSecret(c.req.param("path")) ? requireRole("${role}")(c, next) : next()\``,
+    );
+  }
 }
 
 function* targetsOf({ handlers, builtIn, access }: Layout): Iterable<Target> {
@@ -148,8 +150,9 @@ function checkPath(target: Target, account: Account, access: AccessControl): voi
 /** Returns true if some requests for the target have to pass through this private handler. */
 function isInTheWay(handler: OwnHandler, { method, path, own }: Target): boolean {
   const { entry, route, isPublic, isRoleCheck } = handler;
-  const isSameMethod = entry.method === method || entry.method === "ALL" || method === "ALL";
-  if (isPublic || isRoleCheck || !isSameMethod || !overlaps(entry.path, path)) return false;
+  if (isPublic || isRoleCheck || !sharesMethod(entry, { method }) || !overlaps(entry.path, path)) {
+    return false;
+  }
   // Something private may take over a part of a public fallback, as `/api/*` does with `/*`.
   const isFallback = own?.isPublic === true && path.includes("*");
   if (isFallback && !covers({ outer: entry.path, inner: path })) return false;
@@ -171,6 +174,10 @@ function checkPreflights({ handlers, expectsPreflights }: Layout): void {
         "sites that may call the service in `origin`, or move your existing `cors` there",
     );
   }
+}
+
+function sharesMethod(...both: readonly { readonly method: string }[]): boolean {
+  return both.some(({ method }) => method === "ALL") || both[0]?.method === both[1]?.method;
 }
 
 function isLast({ entry, route }: OwnHandler): boolean {

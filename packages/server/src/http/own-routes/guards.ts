@@ -7,6 +7,7 @@ import { matchedRoutes } from "hono/route";
 import type { AccessControl } from "../../access/access-control.ts";
 import { scopeOf } from "../context.ts";
 import { checkHealthAnonymously } from "../middleware/authentication.ts";
+import { refuseAdminRoute } from "../middleware/roles.ts";
 import {
   declarationOf,
   type Entry,
@@ -69,15 +70,20 @@ function guarded(own: OwnHandler, { access, publicApp }: GuardParts): Handler {
     if (isHeadingFor(publicApp, c)) return publicApp.fetch(c.req.raw, {});
     throw error;
   };
-  return wrapping(handler, (c, next) => {
+  const checkRole = (c: Context): void => {
     const { caller } = scopeOf(c);
+    const role = entryRoleOf(own, c.req.method);
+    if (own.role === "admin" && !caller.hasRole(role)) refuseAdminRoute(c);
+    caller.require(role);
+    caller.scope?.requireRoutes(routes);
+  };
+  return wrapping(handler, (c, next) => {
     try {
-      if (asksForRole) caller.require(entryRoleOf(own, c.req.method));
-      if (asksForRole) caller.scope?.requireRoutes(routes);
+      if (asksForRole) checkRole(c);
     } catch (error) {
       return refuse(c, error);
     }
-    if (!asksForUser || caller.permissions?.hasUser === true) return handler(c, next);
+    if (!asksForUser || scopeOf(c).caller.permissions?.hasUser === true) return handler(c, next);
     return identify(c).then(
       () => handler(c, next),
       (error: unknown) => refuse(c, error),

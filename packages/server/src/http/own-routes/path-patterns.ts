@@ -22,9 +22,12 @@ export function covers({ outer, inner }: Record<"outer" | "inner", string>): boo
   return outer === inner || (outer.endsWith("/*") && `${inner}/`.startsWith(outer.slice(0, -1)));
 }
 
-/** Returns true if the pattern goes on after a parameter that can contain slashes. */
-export function continuesAfterSlashes(pattern: string): boolean {
-  return splitRoutingPath(pattern).slice(0, -1).some(mayMatchSlash);
+/** Says where a pattern has its first parameter that can contain slashes, such as `:path{.+}`. */
+export function placeOfSlashes(pattern: string): "none" | "middle" | "end" {
+  const segments = splitRoutingPath(pattern);
+  const index = segments.findIndex(mayMatchSlash);
+  if (index === -1) return "none";
+  return index === segments.length - 1 ? "end" : "middle";
 }
 
 function matchesRest(segments: readonly string[], index: number): boolean {

@@ -1,5 +1,6 @@
 // Builds successful responses with the standard headers.
 
+import { validateHeaderName, validateHeaderValue } from "node:http";
 import { clusterIdHeader } from "@quorate/client/protocol";
 import type { EntryId } from "@quorate/contracts";
 import { checkArgument, schema } from "@quorate/contracts/adapter-kit";
@@ -48,14 +49,13 @@ export function jsonResponse(
   return sendJson(c, body, { status, headers });
 }
 
-/** Checks a header and puts its name in lower case, avoiding the slow `Headers` if it can. */
-function addHeader(headers: Record<string, string>, name: string, value: unknown): void {
-  if (typeof value === "string" && /^[a-z-]+$/.test(name) && /^[ -~]*$/.test(value)) {
-    headers[name] = value;
-    return;
-  }
-  checkArgument(schema.string, `headers.${name}`, value);
-  Object.assign(headers, Object.fromEntries(new Headers([[name, String(value)]])));
+/** Checks a header now, while an invalid one can still be reported as problem details. */
+function addHeader(headers: Record<string, string>, name: string, value: string | undefined): void {
+  if (typeof value !== "string") return checkArgument(schema.string, `headers.${name}`, value);
+  validateHeaderName(name);
+  validateHeaderValue(name, value);
+  // The handler can't know the length, because we add fields to its body.
+  if (name.toLowerCase() !== "content-length") headers[name.toLowerCase()] = value;
 }
 
 /** Returns the headers that are sent with every response to a call or query. */
