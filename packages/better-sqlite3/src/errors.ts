@@ -1,6 +1,7 @@
 // Defines the errors that the driver throws. They use better-sqlite3's `SqliteError` class,
 // extended with Quorate's outcome and hint.
 
+import { withHint } from "@quorate/contracts/internal";
 import type { Failure } from "./protocol.ts";
 
 /** An error from SQLite, such as `SQLITE_CONSTRAINT_UNIQUE`, or from the cluster (`QUORATE_…`). */
@@ -34,9 +35,7 @@ export function errorOf({ code, message, hint, outcome, retryable = false }: Fai
   if (code === undefined) return new RangeError(message);
   // Append the hint, because most tools only print the message. SQLite's own messages are left
   // unchanged because tools parse them.
-  const period = /[.?]$/.test(message) ? "" : ".";
-  const remedy = hint === "" ? "" : `${period} Hint: ${hint}`;
-  const text = code.startsWith("SQLITE_") ? message : `${code}: ${message}${remedy}`;
+  const text = code.startsWith("SQLITE_") ? message : `${code}: ${withHint(message, hint)}`;
   return Object.assign(new SqliteError(text, code), { outcome, retryable, hint });
 }
 

@@ -2,6 +2,7 @@
 // dashboard has its own explanations for the common ones, so their raw messages go in a collapsible
 // details section.
 
+import { withHint } from "@quorate/contracts/internal";
 import { translated } from "./language.ts";
 import { pairTroubleOf } from "./pair.ts";
 import type { LeaderView, NodeStatus, Picture, Condition } from "./picture.ts";
@@ -31,7 +32,7 @@ export function conditionsOf(
   view: LeaderView | undefined,
   formerClusterId: string | undefined,
 ): Pick<Picture, "rejection" | "conditions" | "details" | "lacksInitialVoters" | "pairTrouble"> {
-  const reported = [...status.conditions, ...conditionsOfLeader(status, view)].map(withHint);
+  const reported = [...status.conditions, ...conditionsOfLeader(status, view)].map(mergeHint);
   // A node can refuse to bootstrap for several reasons, but the dashboard only explains a missing
   // initial voter. We can't infer that reason from unresponsive members, because a node that has
   // heard of an existing cluster won't bootstrap even if they all respond.
@@ -51,15 +52,14 @@ export function conditionsOf(
     conditions.unshift({ detail: texts().moved(status.id, formerClusterId) });
   }
   const rejecting = view?.conditions.find(({ rejectsWrites }) => rejectsWrites);
-  const rejection = rejecting && withHint(rejecting).detail;
+  const rejection = rejecting && withHint(rejecting.detail, rejecting.hint);
   const pairTrouble = pairTroubleOf({ conditions: reported });
   return { rejection, conditions, details, lacksInitialVoters, pairTrouble };
 }
 
 /** Merges a condition's hint into its detail, so that they're displayed as one paragraph. */
-function withHint({ hint, ...condition }: Condition): Condition {
-  if (hint === undefined) return condition;
-  return { ...condition, detail: `${condition.detail}. Hint: ${hint}` };
+function mergeHint({ hint, ...condition }: Condition): Condition {
+  return { ...condition, detail: withHint(condition.detail, hint) };
 }
 
 /**

@@ -3,14 +3,10 @@
 
 import { resolve } from "node:path";
 import type { Codec, TransportWithoutCodec } from "@quorate/contracts";
-import {
-  type BridgedTransport,
-  type BridgeOptions,
-  bridgeTransports,
-} from "@quorate/contracts/adapter-kit";
 import { originOf } from "@quorate/contracts/internal";
 import { memoryLogStorage, memorySnapshotStore } from "@quorate/memory";
 import type { NodeStores } from "@quorate/raft";
+import { type BridgedTransport, type BridgeOptions, bridgeTransports } from "@quorate/raft/bridge";
 import { files } from "@quorate/storage-file";
 import { DatabaseFolder } from "@quorate/storage-file/internal";
 import type { OwnOptions } from "./options.ts";

@@ -2,7 +2,7 @@
 // instead.
 
 export { healthOf, metricsOf, registerMetrics } from "@quorate/raft/health";
-export { bridgeTransports } from "@quorate/contracts/adapter-kit";
+export { bridgeTransports } from "@quorate/raft/bridge";
 export type { Archive, Logger } from "@quorate/contracts";
 export type { AdapterModule, StateNode } from "@quorate/node";
 export type { NodeEvent, NodeStores } from "@quorate/raft";

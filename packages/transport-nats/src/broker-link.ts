@@ -5,7 +5,7 @@ import { setTimeout as delay, setImmediate as nextTurn } from "node:timers/promi
 import type { Msg, NatsConnection, Subscription } from "@nats-io/transport-node";
 import { fullCodeOf, type QuorateError, type TransportEvent } from "@quorate/contracts";
 import { Dialler } from "./dialler.ts";
-import { describeBrokerError, type Failure, startError } from "./failure.ts";
+import { describeBrokerError, type Failure, type Obstacle, startError } from "./failure.ts";
 import { Liveness } from "./liveness.ts";
 import type { BrokerOptions, Settings } from "./options.ts";
 import { OwnedSockets } from "./owned-sockets.ts";
@@ -37,9 +37,6 @@ type LinkOwner = {
   onMessage(subject: string, data: Uint8Array): void;
   unconfirmedBytes(): number;
 };
-
-/** The reason the link is down, along with the underlying error if there is one. */
-type Obstacle = { readonly failure: Failure; readonly cause?: unknown };
 
 /** Connects to the broker and keeps reconnecting until `close` is called. */
 export class BrokerLink {
@@ -218,9 +215,9 @@ export class BrokerLink {
         else await this.#use(connection);
         if (!this.#isClosed) this.#connection = undefined;
       } catch (cause) {
-        const failure = this.#describe(cause);
+        const obstacle = this.#describe(cause);
         // After a connection is lost, `brokerDisconnected` has already reported the outage.
-        if (!hasConnected || failure.reason !== "unavailable") this.#fail({ failure, cause });
+        if (!hasConnected || obstacle.failure.reason !== "unavailable") this.#fail(obstacle);
       }
       // Count the time since we dialled, so that a long-lived connection is replaced immediately.
       await this.#pause(performance.now() - dialledAtMs);
@@ -325,13 +322,13 @@ export class BrokerLink {
           OwnedSockets.outside(() => this.#owner.onMessage(message.subject, message.data));
           return;
         }
-        const failure = this.#notPermitted(`subscribe to "${subject}"`);
-        this.#rejection ??= { failure, cause: error };
+        const obstacle = this.#notPermitted(`subscribe to "${subject}"`, error);
+        this.#rejection ??= obstacle;
         this.#subscriptions.delete(subject);
         if (!this.#isUp) return;
         // Our permission was revoked while the link was up, so mark the link as down and keep
         // trying to resubscribe.
-        this.#drop(failure);
+        this.#drop(obstacle.failure);
         void this.#establish(connection);
       },
     });
@@ -342,7 +339,7 @@ export class BrokerLink {
       // Rejected subscriptions are handled in `#subscribe`.
       if (error.operation !== "publish") return;
       const subject = String(error.subject);
-      const failure = this.#notPermitted(`publish to "${subject}"`);
+      const { failure } = this.#notPermitted(`publish to "${subject}"`, error);
       OwnedSockets.outside(() => this.#owner.onPublishRejected(subject, failure));
       return;
     }
@@ -352,10 +349,8 @@ export class BrokerLink {
     }
     // The only other error we need to report is a login being rejected during a reconnect. The rest
     // either leave our subscriptions intact or are followed by a disconnect.
-    const failure = this.#describe(error);
-    if (fullCodeOf(failure) === "QUORATE_BROKER_FAILED/rejected" && !this.#isUp) {
-      this.#fail({ failure, cause: error });
-    }
+    const obstacle = this.#describe(error);
+    if (obstacle.failure.reason === "rejected" && !this.#isUp) this.#fail(obstacle);
   }
 
   /**
@@ -366,7 +361,7 @@ export class BrokerLink {
     if (this.#isUp) return;
     const action = `subscribe to "${this.#owner.inbox}"`;
     const limit = "the connection has reached its subscription limit (`max_subscriptions`)";
-    this.#rejection ??= { failure: this.#notPermitted(`${action}: ${limit}`), cause };
+    this.#rejection ??= this.#notPermitted(`${action}: ${limit}`, cause);
     this.#unsubscribe();
   }
 
@@ -385,9 +380,8 @@ export class BrokerLink {
   /** Reports why the link is down, unless only the broker's address differs from last time. */
   #fail(obstacle: Obstacle): void {
     this.#first.resolve(obstacle);
-    const reason = obstacle.failure.detail.replace(this.broker, "");
-    if (this.#isClosed || this.#reported === reason) return;
-    this.#reported = reason;
+    if (this.#isClosed || this.#reported === obstacle.problem) return;
+    this.#reported = obstacle.problem;
     this.#emit({ type: "brokerUnreachable", broker: this.broker, ...obstacle.failure });
   }
 
@@ -416,21 +410,23 @@ export class BrokerLink {
     const neededBytes = this.#owner.settings.limits.maxMessageBytes;
     const brokerBytes = connection.info?.max_payload ?? neededBytes;
     if (brokerBytes >= neededBytes) return undefined;
-    const detail =
-      `${this.broker} limits messages to ${brokerBytes} bytes (\`max_payload\`), but this node ` +
-      `sends up to ${neededBytes} bytes`;
-    return { failure: { code: "QUORATE_BROKER_FAILED", reason: "payloadLimit", detail } };
+    const limit = `limits messages to ${brokerBytes} bytes (\`max_payload\`)`;
+    return this.#refusal(
+      "payloadLimit",
+      `${limit}, but this node sends up to ${neededBytes} bytes`,
+    );
   }
 
-  #notPermitted(action: string): Failure {
-    return {
-      code: "QUORATE_BROKER_FAILED",
-      reason: "rejected",
-      detail: `${this.broker} doesn't allow this user to ${action}`,
-    };
+  #notPermitted(action: string, cause: unknown): Obstacle {
+    return { ...this.#refusal("rejected", `doesn't allow this user to ${action}`), cause };
   }
 
-  #describe(error: unknown): Failure {
+  #refusal(reason: "payloadLimit" | "rejected", problem: string): Obstacle {
+    const detail = `${this.broker} ${problem}`;
+    return { failure: { code: "QUORATE_BROKER_FAILED", reason, detail }, problem };
+  }
+
+  #describe(error: unknown): Obstacle {
     return describeBrokerError(error, { broker: this.broker, inbox: this.#owner.inbox });
   }
 

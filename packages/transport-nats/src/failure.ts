@@ -11,24 +11,25 @@ export type Failure = {
   readonly detail: string;
 };
 
+/** Why the link to a broker is down. */
+export type Obstacle = {
+  readonly failure: Failure;
+  /** What went wrong, without the broker's address, so that repeats can be recognized. */
+  readonly problem: string;
+  readonly cause?: unknown;
+};
+
 /** Describes why connecting to `broker` failed or why the connection was lost. */
 export function describeBrokerError(
-  error: unknown,
+  cause: unknown,
   { broker, inbox }: { broker: string; inbox: string },
-): Failure {
-  const problem = `(inbox "${inbox}"): ${describeCause(error)}`;
-  if (isLoginRejection(error)) {
-    return {
-      code: "QUORATE_BROKER_FAILED",
-      reason: "rejected",
-      detail: `${broker} rejected the login ${problem}`,
-    };
-  }
-  return {
-    code: "QUORATE_BROKER_FAILED",
-    reason: "unavailable",
-    detail: `can't reach ${broker} ${problem}`,
-  };
+): Obstacle {
+  const problem = `(inbox "${inbox}"): ${describeCause(cause)}`;
+  const code = "QUORATE_BROKER_FAILED";
+  const failure = isLoginRejection(cause)
+    ? { code, reason: "rejected", detail: `${broker} rejected the login ${problem}` }
+    : { code, reason: "unavailable", detail: `can't reach ${broker} ${problem}` };
+  return { failure, problem, cause };
 }
 
 export function isLoginRejection(error: unknown): boolean {

@@ -2,6 +2,7 @@
 // so names are escaped to make sure they can't inject an extra token, act as a wildcard or collide
 // with another name.
 
+import { unescape } from "node:querystring";
 import type { QuorateError } from "@quorate/contracts";
 import { checkArgument, invalidOption, schema } from "@quorate/contracts/adapter-kit";
 
@@ -93,6 +94,11 @@ export class Subjects {
   /** Extracts the sender's token from an inbox subject. */
   senderToken(subject: string): string {
     return subject.slice(subject.lastIndexOf(".") + 1);
+  }
+
+  /** Returns the ID of an inbox subject's sender, by reversing `subjectToken`. */
+  sender(subject: string): string {
+    return unescape(this.senderToken(subject).replaceAll("=", "%"));
   }
 }
 

@@ -29,6 +29,7 @@ test("noise is reported with its subject and code, and nothing else happens", as
   await eventually(() =>
     expect(eventsOf(n2, "garbageReceived")[0]).toMatchObject({
       from: "raft.c-1.n2.n1",
+      peer: "n1",
       code: "QUORATE_DECODE_FAILED",
     }),
   );

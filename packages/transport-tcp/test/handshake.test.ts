@@ -191,6 +191,7 @@ test.each([
   await raw.closed;
   expect(n1.messages).toEqual([]);
   expect(eventOf(n1, "garbageReceived")?.from).toMatch(/^n2 \(127\.0\.0\.1:\d+\)$/);
+  expect(eventOf(n1, "garbageReceived")?.peer).toBe("n2");
 });
 
 test("names that do not fit into a handshake are rejected at start", async () => {

@@ -1,56 +1,10 @@
-// Finds free loopback ports for tests. The demo has its own implementation, because it's published
-// and can't depend on this package.
-import { createSocket, type Socket } from "node:dgram";
+// Finds and probes loopback ports for tests.
 import { once } from "node:events";
-import { connect, createServer, type Server } from "node:net";
+import { connect } from "node:net";
 
-/**
- * Stay below the ephemeral port range. Otherwise an outgoing connection could take a node's port
- * while the node is restarting.
- */
-const lowestPort = 15_000;
-const highestPort = 31_999;
-/**
- * A port looks free whenever its node isn't running. To stop any process from handing it out again,
- * we claim it by holding the UDP port with the same number. These are our claims, oldest first.
- */
-const claims: Socket[] = [];
-const maxClaims = 2000;
-
-/**
- * Returns `count` distinct free ports on 127.0.0.1. Each port is tested by listening on it, and
- * they're all released before the promise resolves.
- */
-export async function findFreePorts(count: number): Promise<readonly number[]> {
-  const held = new Map<number, Server>();
-  try {
-    for (let tries = 0; held.size < count; tries += 1) {
-      if (tries > count * 100) throw new Error("couldn't find a free loopback port");
-      const port = lowestPort + Math.floor(Math.random() * (highestPort - lowestPort + 1));
-      if (!(await tryClaim(port))) continue;
-      const server = await tryListen(port);
-      if (server !== undefined) held.set(port, server);
-    }
-    return [...held.keys()];
-  } finally {
-    await Promise.all([...held.values()].map((server) => server[Symbol.asyncDispose]()));
-  }
-}
-
-async function tryClaim(port: number): Promise<boolean> {
-  const socket = createSocket("udp4").bind({ port, address: "127.0.0.1", exclusive: true });
-  const isFree = await once(socket, "listening").catch(() => false);
-  if (isFree) claims.push(socket.unref());
-  else socket.close();
-  if (claims.length > maxClaims) claims.shift()?.close();
-  return Boolean(isFree);
-}
-
-async function tryListen(port: number): Promise<Server | undefined> {
-  const server = createServer().listen({ port, host: "127.0.0.1", exclusive: true });
-  const isFree = await once(server, "listening").catch(() => false);
-  return isFree ? server : undefined;
-}
+// This is a link to the demo's file. The demo is published, so it can't depend on this package, and
+// its tests already do, so the opposite dependency would be a cycle.
+export { findFreePorts } from "./demo-ports.ts";
 
 /** Returns true if a process listens on the port, even if that process is paused. */
 export async function isListening(port: number): Promise<boolean> {

@@ -2,6 +2,7 @@
 // nodes, so findings are sorted with the likely root cause first and its symptoms after it.
 
 import { fullCodeOf, type QuorateError, reasonOf } from "@quorate/contracts";
+import { asSentence, withHint } from "@quorate/contracts/internal";
 import type { Condition } from "@quorate/raft";
 import { describeCode } from "../program/exit-codes.ts";
 import { countText } from "../program/table.ts";
@@ -111,8 +112,7 @@ export function listFindings(
 }
 
 export function causeFrom({ node, detail, hint }: Finding): Cause {
-  const fact = `${detail.replace(/\.$/, "")}.`;
-  return { node, text: hint === undefined ? fact : `${fact} Hint: ${hint}` };
+  return { node, text: withHint(asSentence(detail), hint) };
 }
 
 export function needsAttention({ kind }: Finding): boolean {

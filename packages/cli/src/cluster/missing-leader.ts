@@ -4,13 +4,14 @@
 //
 // Causes are checked in order, from the most certain to the most general.
 
+import { asSentence, joinSentences, withHint } from "@quorate/contracts/internal";
 import type { Condition } from "@quorate/raft";
 import type { NodeStatus } from "@quorate/server/http";
 import { type Finding, findingOf } from "./findings.ts";
 import { foreignClusterOf } from "./cluster-identity.ts";
 import type { ClusterHealth } from "./health.ts";
 import { ADDRESS_HINT } from "./node-addresses.ts";
-import { suspensionIn, withHint } from "./node-conditions.ts";
+import { suspensionIn } from "./node-conditions.ts";
 import { livenessOf } from "./liveness.ts";
 import { mixedTransportsIn, TRANSPORT_HINT } from "./mixed-transports.ts";
 import { isBehindArchive, isSeenRunning } from "./rash-advice.ts";
@@ -145,7 +146,7 @@ function explainUnlocatedVoters(health: ClusterHealth, unlocated: readonly strin
 
 function explainMixedTransports(running: readonly NodeStatus[]): string | undefined {
   const mixed = mixedTransportsIn(running);
-  return mixed && `${mixed}. ${TRANSPORT_HINT}`;
+  return mixed && joinSentences(mixed, TRANSPORT_HINT);
 }
 
 function explainImpairedVoters(
@@ -207,7 +208,9 @@ function preventsVote({ code }: Condition, { broker }: NodeStatus): boolean {
  */
 function explanationOf(status: NodeStatus | undefined): string | undefined {
   const condition = status?.conditions.find(({ code }) => code === "QUORATE_NO_LEADER");
-  return condition?.hint === undefined ? undefined : `${withHint(condition)}.`;
+  return condition?.hint === undefined
+    ? undefined
+    : asSentence(withHint(condition.detail, condition.hint));
 }
 
 function quorumText({ quorum, voters }: ClusterHealth): string {

@@ -1,5 +1,6 @@
 // Selects and words the conditions that nodes report about themselves.
 
+import { asSentence, withHint } from "@quorate/contracts/internal";
 import type { Condition } from "@quorate/raft";
 import type { NodeStatus } from "@quorate/server/http";
 
@@ -30,10 +31,5 @@ export function suspensionIn(statuses: readonly NodeStatus[]): string | undefine
   const codes = new Set(["QUORATE_CLUSTER_MISMATCH", "QUORATE_DUPLICATE_ID"]);
   const conditions = statuses.flatMap((status) => status.conditions);
   const cause = conditions.find(({ code, rejectsWrites }) => rejectsWrites && codes.has(code));
-  return cause && `${withHint(cause)}.`;
-}
-
-/** Returns a condition's description, followed by its hint if the node sent one. */
-export function withHint({ detail, hint }: Condition): string {
-  return hint === undefined ? detail : `${detail}. Hint: ${hint}`;
+  return cause && asSentence(withHint(cause.detail, cause.hint));
 }

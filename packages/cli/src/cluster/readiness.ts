@@ -2,6 +2,7 @@
 // of load balancers and orchestrators.
 
 import { isQuorateError } from "@quorate/contracts";
+import { joinClauses } from "@quorate/contracts/internal";
 import type { ListedMember } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
 import { foreignClusterOf } from "./cluster-identity.ts";
@@ -50,8 +51,7 @@ async function ownReports(cli: Cli): Promise<readonly NodeReport[]> {
 
 function describeReasons(id: string, reasons: readonly string[]): readonly string[] {
   if (reasons.length === 0) return [];
-  const list = reasons.map((reason) => reason.replace(/\.$/, "")).join("; ");
-  return [`node "${id}" isn't ready: ${list}`];
+  return [`node "${id}" isn't ready: ${joinClauses(reasons)}`];
 }
 
 async function reasonsOf(

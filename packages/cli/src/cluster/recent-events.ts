@@ -2,48 +2,13 @@
 // faults never raise a condition: a connection that keeps closing on a message that can't be
 // decoded looks healthy again as soon as it reconnects.
 
+import { kindOf as eventKindOf } from "@quorate/raft/internal";
 import type { ServiceEvent } from "@quorate/server/http";
 import type { Finding } from "./findings.ts";
 import type { ClusterHealth } from "./health.ts";
 import { stateOf } from "./liveness.ts";
 
 const RECENT_MS = 600_000;
-
-/** Events that aren't warnings in themselves, but help to explain a failure. */
-const EXPLAINING_EVENTS = new Set([
-  "steppedDown",
-  "peerDisconnected",
-  "peerUnreachable",
-  "loopStalled",
-]);
-
-/**
- * Warnings that aren't findings, either because the node's status shows whether they still apply,
- * or because the cluster has already dealt with them.
- */
-const SETTLED_EVENTS = new Set([
-  "condition",
-  "conditionEnded",
-  "spaceChanged",
-  "brokerDisconnected",
-  "brokerUnreachable",
-  "incarnationChanged",
-  "removed",
-  "failed",
-  "archiveEmpty",
-  "resigning",
-]);
-
-/**
- * Incidents that aren't findings. A node that answers has finished waiting for its port and data
- * directory, an upgrade isn't a fault, and archive gaps are listed from the node's status.
- */
-const SETTLED_INCIDENTS = new Set([
-  "QUORATE_ADDRESS_IN_USE",
-  "QUORATE_DATA_LOCKED",
-  "QUORATE_PEER_NEWER",
-  "QUORATE_ARCHIVE_GAP",
-]);
 
 const DECODING_CODES = new Set(["QUORATE_DECODE_FAILED", "QUORATE_VERSION_MISMATCH"]);
 
@@ -58,10 +23,10 @@ export function recentEventsOf(
 ): readonly ServiceEvent[] {
   const isNotable = (event: ServiceEvent): boolean => {
     if (event.type === "electionCompleted") return event.node === event.leaderId;
-    if (EXPLAINING_EVENTS.has(event.type)) return true;
+    if (bearingOf(event) === "explains") return true;
     // Ignore garbage from strangers, such as port scanners.
     if (event.type === "garbageReceived" && isDecodingFailure(event)) {
-      return view?.members.some(({ id }) => namesSender(event.from, id)) === true;
+      return view?.members.some(({ id }) => id === event.peer) === true;
     }
     // Hide cluster mismatches while it's unclear which cluster is correct, because their hint could
     // lead the operator to wipe the wrong directory.
@@ -91,7 +56,7 @@ function isProblem(event: ServiceEvent, { leader }: ClusterHealth): boolean {
     // may be a port scanner, and if it's a member, that member is reported as unreachable.
     if (event.peer === undefined || stateOf(leader, event.peer) === "ok") return false;
   }
-  if (SETTLED_EVENTS.has(event.type) || SETTLED_INCIDENTS.has(codeOf(event))) return false;
+  if (bearingOf(event) === "settled") return false;
   return isWarning(event) || isDecodingFailure(event);
 }
 
@@ -113,9 +78,8 @@ function hintOf(event: ServiceEvent): string | undefined {
   return isDecodingFailure(event) ? DECODING_HINT : undefined;
 }
 
-/** Transports identify a sender as `ID`, `ID (ADDRESS)` or a subject that ends in `.ID`. */
-function namesSender(from: string, id: string): boolean {
-  return from === id || from.startsWith(`${id} (`) || from.endsWith(`.${id}`);
+function bearingOf(event: ServiceEvent): "explains" | "settled" | undefined {
+  return event.type === "eventsDropped" ? undefined : eventKindOf(event).bearing;
 }
 
 function isDecodingFailure(event: ServiceEvent): boolean {

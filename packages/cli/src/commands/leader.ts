@@ -1,6 +1,7 @@
 // Implements `leader show` and `leader transfer`.
 
 import { QuorateError } from "@quorate/contracts";
+import { joinClauses } from "@quorate/contracts/internal";
 import { type Cli, UsageError } from "../program/cli.ts";
 import { collectReports, type NodeReport } from "../cluster/node-reports.ts";
 import { addClusterOptions } from "../program/options.ts";
@@ -75,7 +76,7 @@ function latestClaimOf(reports: readonly NodeReport[]) {
 function noLeader(reports: readonly NodeReport[]): QuorateError {
   const describe = ({ endpoint, id = endpoint, status, error }: NodeReport): string =>
     `${id}: ${status === undefined ? error?.message : `${status.role} in term ${status.term}`}`;
-  const nodes = reports.map((report) => describe(report).replace(/\.$/, "")).join("; ");
+  const nodes = joinClauses(reports.map(describe));
   if (reports.every(({ status }) => status === undefined)) {
     const message = `None of the nodes responded. ${nodes}`;
     const hint = "Check that the nodes are running and that the endpoints are correct.";

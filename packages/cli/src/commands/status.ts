@@ -2,6 +2,7 @@
 
 import { setTimeout as pause } from "node:timers/promises";
 import { fullCodeOf } from "@quorate/contracts";
+import { withHint } from "@quorate/contracts/internal";
 import type { NodeStatus } from "@quorate/server/http";
 import type { Cli } from "../program/cli.ts";
 import { archiveLinesOf } from "../cluster/archive.ts";
@@ -10,7 +11,7 @@ import { foreignClusterOf } from "../cluster/cluster-identity.ts";
 import { databaseLinesOf, jsonOf, summaryOf } from "../cluster/health-output.ts";
 import { checkHealth, type ClusterHealth } from "../cluster/health.ts";
 import { ADDRESS_HINT, addressOf, relayLinesOf } from "../cluster/node-addresses.ts";
-import { conditionsOf, diagnosisOf, withHint } from "../cluster/node-conditions.ts";
+import { conditionsOf, diagnosisOf } from "../cluster/node-conditions.ts";
 import { wrongPortHintOf } from "../cluster/http.ts";
 import {
   isOutOfReach,
@@ -246,7 +247,11 @@ function detailsOf(health: ClusterHealth): readonly string[] {
     if (livenessOf(health, id) === "unknown") {
       details.push(`${id}: HTTP address unknown. Hint: ${ADDRESS_HINT}`);
     } else if (id === leader?.id) {
-      details.push(...leader.conditions.map((each) => `${id}: ${each.code}: ${withHint(each)}`));
+      details.push(
+        ...leader.conditions.map(
+          (each) => `${id}: ${each.code}: ${withHint(each.detail, each.hint)}`,
+        ),
+      );
     }
   }
   if (health.dispute === undefined) return details;
@@ -259,18 +264,18 @@ function nodeDetailsOf(report: NodeReport, health: ClusterHealth): readonly stri
     const failure = `${endpoint}: ${fullCodeOf(error)}: ${error?.message}`;
     const liveness = isOutOfReach(report, health) ? livenessOf(health, report.id) : undefined;
     if (liveness === "up") {
-      return [failure, `${report.id}: ${NOT_REPORTING.detail}. Hint: ${NOT_REPORTING.hint}`];
+      return [failure, `${report.id}: ${withHint(NOT_REPORTING.detail, NOT_REPORTING.hint)}`];
     }
     // Omit the CLI's connection error, which is meaningless if healthy nodes are unreachable too.
     if (liveness === "down" && !reachesAdvertisedAddresses(health)) {
-      return [`${report.id}: ${NOT_RESPONDING.detail}. Hint: ${NOT_RESPONDING.hint}`];
+      return [`${report.id}: ${withHint(NOT_RESPONDING.detail, NOT_RESPONDING.hint)}`];
     }
     const hint = wrongPortHintOf(endpoint, error?.cause);
     return hint === undefined ? [failure] : [failure, `  ${hint}`];
   }
   const foreign = foreignClusterOf(report, health.clusterId);
   const conditions = (foreign === undefined ? conditionsOf(status, health) : [foreign]).map(
-    (condition) => `${fullCodeOf(condition)}: ${withHint(condition)}`,
+    (condition) => `${fullCodeOf(condition)}: ${withHint(condition.detail, condition.hint)}`,
   );
   const fault = endpointFaultOf(report);
   if (fault !== undefined) conditions.push(`${fullCodeOf(fault)}: ${fault.message}`);

@@ -5,11 +5,8 @@
 // Some rules look at the raw configuration, because a default value mustn't be mistaken for a key
 // that the operator set.
 
-import {
-  type BridgedTransport,
-  bridgeTransports,
-  formatHostPort,
-} from "@quorate/contracts/adapter-kit";
+import { formatHostPort } from "@quorate/contracts/adapter-kit";
+import { type BridgedTransport, bridgeTransports } from "@quorate/raft/bridge";
 import type { Placement } from "@quorate/raft/internal";
 import { checkCombinations, startOptions } from "quorate/internal";
 import type { Adapters } from "../adapters.ts";

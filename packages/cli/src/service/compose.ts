@@ -8,10 +8,10 @@ import {
   QuorateError,
   type Transport,
 } from "@quorate/contracts";
-import { bridgeTransports, check, schema } from "@quorate/contracts/adapter-kit";
-import { bridgeNameOf, onNewPort } from "@quorate/contracts/internal";
+import { check, schema } from "@quorate/contracts/adapter-kit";
 import type { NodeStores } from "@quorate/raft";
-import { checkWitness, loadKeyring } from "@quorate/raft/internal";
+import { bridgeTransports } from "@quorate/raft/bridge";
+import { bridgeNameOf, checkWitness, loadKeyring, onNewPort } from "@quorate/raft/internal";
 import { archiveAt, requireArchiveKey } from "quorate/internal";
 import type { StorageContext } from "../adapters.ts";
 import type { TransportKey } from "../config/transports.ts";

@@ -16,8 +16,7 @@ const rejection = {
 
 test.each<[string, TransportEvent]>([
   ["a closed connection", { type: "peerDisconnected", peer: "n1", ...failure }],
-  ["data from a TCP peer", { type: "garbageReceived", from: "n1 (10.0.0.1:4000)", ...failure }],
-  ["data from a NATS peer", { type: "garbageReceived", from: "quorate.test.n3.n1", ...failure }],
+  ["data from a peer", { type: "garbageReceived", from: "a subject", peer: "n1", ...failure }],
 ])("a decoding failure in %s is the cause, even after a reconnection", async (_name, event) => {
   await using cluster = await OperatedCluster.start();
   cluster.report("n3", event);
@@ -49,6 +48,7 @@ test.each<[string, TransportEvent]>([
 
 test.each<[string, TransportEvent]>([
   ["garbage from a stranger", { type: "garbageReceived", from: "10.0.0.9:4000", ...failure }],
+  ["garbage from a non-member", { type: "garbageReceived", from: "n1", peer: "n9", ...failure }],
   ["a rejection of a peer that has since joined", { ...rejection, peer: "n2" }],
   ["a rejection of an anonymous caller", rejection],
   ["a finished wait for a port", { type: "incident", code: "QUORATE_ADDRESS_IN_USE", detail: "" }],

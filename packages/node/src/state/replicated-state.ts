@@ -19,7 +19,7 @@ import { CallLayer } from "../calls/call-layer.ts";
 import type { ResultsSize } from "../calls/committed/result-cache.ts";
 import type { GuardOptions } from "../calls/poison-guard/poison-guard.ts";
 import { QueryGuard } from "../calls/poison-guard/query-guard.ts";
-import { LongWork } from "../worker/long-work.ts";
+import { LongWork } from "../blocking/long-work.ts";
 import { diagnosticsOf, type StateDiagnostics } from "./diagnostics.ts";
 import { type Job, nameOfLocksIn, readJobs } from "./jobs.ts";
 

@@ -1,17 +1,14 @@
 // Moves leadership away from a node whose application has hung. The worker keeps sending heartbeats
 // during a hang, so without this the cluster would never replace a leader that can't process calls.
-//
-//   long-work.ts      exposes what the application thread is running
-//   block.ts          decides when an unresponsive thread counts as hung
-//   hang-notices.ts   notifies the other nodes of a hang
+// The files in ../blocking decide when it has hung, and tell the other nodes.
 
 import type { Clock, IncidentEvent, Transport } from "@quorate/contracts";
 import type { NodeId } from "@quorate/core";
 import type { RaftNode } from "@quorate/raft";
 import { noTransport } from "@quorate/raft/internal";
-import { Block, blockIncident, type Sample } from "./block.ts";
-import { type Culprit, encodeNotice } from "./hang-notices.ts";
-import { runningWork, type SharedLongWork } from "./long-work.ts";
+import { Block, blockIncident, type Sample } from "../blocking/block.ts";
+import { type Culprit, encodeNotice } from "../blocking/hang-notices.ts";
+import { runningWork, type SharedLongWork } from "../blocking/long-work.ts";
 
 type WatchdogParts = {
   readonly raft: Pick<

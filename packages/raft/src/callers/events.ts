@@ -88,8 +88,3 @@ export function endlessLog(nodeId: string): ConditionEvent {
       "}`. A custom state machine must start out empty until it has a snapshot",
   };
 }
-
-/** Formats a hint as a sentence. Hints from the error catalogue already end with a full stop. */
-export function formatHint(hint: string): string {
-  return hint.endsWith(".") ? `Hint: ${hint}` : `Hint: ${hint}.`;
-}

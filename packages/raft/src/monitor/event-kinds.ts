@@ -1,4 +1,4 @@
-// Defines the log level, sampling policy and description for each type of event.
+// Defines each type of event's log level, sampling policy, bearing on a diagnosis and description.
 //
 // `warn` and `error` are reserved for events that need an operator's attention. Closed connections
 // and leader changes happen in every deploy, so they're only logged at `info`. If a fault persists,
@@ -32,9 +32,20 @@ export type EventLevel = "debug" | "info" | "warn" | "error";
  */
 type Sampling = "always" | "once" | "minutely";
 
+/**
+ * What an event means for a diagnosis. By default, warnings and errors are problems that need
+ * attention, and other events are irrelevant.
+ *
+ * - `explains`: it isn't a warning in itself, but helps to explain a failure.
+ * - `settled`: it's a warning, but either the node's status shows whether it still applies, or the
+ *   cluster has already dealt with it.
+ */
+type Bearing = "explains" | "settled";
+
 type Kind<Event> = {
   readonly level: EventLevel;
   readonly sampling: Sampling;
+  readonly bearing?: Bearing;
   /** Formats the event. `previous` is the most recently recorded event of the same type. */
   readonly describe: (event: Event, previous?: Event) => string;
 };
@@ -69,6 +80,7 @@ const kinds: {
   archiveEmpty: {
     level: "warn",
     sampling: "always",
+    bearing: "settled",
     describe: (event) => `bootstrapped a new cluster because archive "${event.archive}" is empty`,
   },
   roleChanged: {
@@ -115,11 +127,13 @@ const kinds: {
   steppedDown: {
     level: "info",
     sampling: "always",
+    bearing: "explains",
     describe: (event) => `stepped down as leader in term ${event.term}: ${event.detail}`,
   },
   resigning: {
     level: "warn",
     sampling: "minutely",
+    bearing: "settled",
     describe: (event) => `giving up leadership because ${event.detail}`,
   },
   preferredVoterSkipped: {
@@ -146,6 +160,7 @@ const kinds: {
   removed: {
     level: "error",
     sampling: "always",
+    bearing: "settled",
     describe: (event) =>
       "detail" in event
         ? event.detail
@@ -154,6 +169,7 @@ const kinds: {
   incarnationChanged: {
     level: "warn",
     sampling: "once",
+    bearing: "settled",
     describe: (event) =>
       `peer "${event.peer}" came back with a new data directory; it can't vote until it is ` +
       "readmitted",
@@ -208,6 +224,7 @@ const kinds: {
   spaceChanged: {
     level: "warn",
     sampling: "always",
+    bearing: "settled",
     describe: (event) =>
       event.isDiskLow
         ? "the disk is full or the process is out of file descriptors"
@@ -216,6 +233,7 @@ const kinds: {
   loopStalled: {
     level: "debug",
     sampling: "minutely",
+    bearing: "explains",
     describe: (event) => `the process was stalled for ${event.stalledMs} ms`,
   },
   peerConnected: {
@@ -231,11 +249,13 @@ const kinds: {
   peerDisconnected: {
     level: "info",
     sampling: "once",
+    bearing: "explains",
     describe: (event) => coded(event, aboutPeer(event.peer, event.detail)),
   },
   peerUnreachable: {
     level: "info",
     sampling: "once",
+    bearing: "explains",
     describe: (event) => coded(event, aboutPeer(event.peer, event.detail)),
   },
   peerRejected: {
@@ -254,11 +274,13 @@ const kinds: {
   brokerDisconnected: {
     level: "warn",
     sampling: "once",
+    bearing: "settled",
     describe: codedDetail,
   },
   brokerUnreachable: {
     level: "warn",
     sampling: "once",
+    bearing: "settled",
     describe: codedDetail,
   },
   garbageReceived: {
@@ -277,18 +299,31 @@ const kinds: {
     sampling: "always",
     describe: (event) => `the peer certificate expires at ${new Date(event.validUntilMs).toJSON()}`,
   },
-  condition: { level: "warn", sampling: "always", describe: codedDetail },
+  condition: { level: "warn", sampling: "always", bearing: "settled", describe: codedDetail },
   // Use the same level as `condition`. Otherwise a log that only includes warnings would show a
   // condition starting but never show it being resolved.
-  conditionEnded: { level: "warn", sampling: "always", describe: describeEnd },
+  conditionEnded: { level: "warn", sampling: "always", bearing: "settled", describe: describeEnd },
   incident: { level: "warn", sampling: "always", describe: codedDetail },
   failed: {
     level: "error",
     sampling: "always",
+    bearing: "settled",
     describe: (event) => coded(event, `the node has stopped: ${event.detail}`),
   },
   joining: { level: "info", sampling: "always", describe: detail },
   joined: { level: "info", sampling: "always", describe: detail },
+};
+
+/** The incidents that differ from the rest, by code. */
+const incidents: Readonly<Record<string, Pick<Partial<Kind<never>>, "sampling" | "bearing">>> = {
+  // When the CPU is starved, almost any work blocks the thread for long enough to cause one.
+  QUORATE_SLOW: { sampling: "minutely" },
+  // A node that responds has finished waiting for its port and data directory.
+  QUORATE_ADDRESS_IN_USE: { bearing: "settled" },
+  QUORATE_DATA_LOCKED: { bearing: "settled" },
+  // An upgrade isn't a fault, and a node's status counts its archive's gaps.
+  QUORATE_PEER_NEWER: { bearing: "settled" },
+  QUORATE_ARCHIVE_GAP: { bearing: "settled" },
 };
 
 /**
@@ -300,11 +335,7 @@ export function kindOf(event: MonitoredEvent): Kind<MonitoredEvent> {
   // This cast is safe because `describe` is only ever called with an event of the matching type.
   const kind = kinds[type] as Kind<MonitoredEvent> | undefined;
   if (kind === undefined) return { level: "debug", sampling: "minutely", describe: () => type };
-  // Rate-limit these incidents, because when the CPU is starved, almost any work blocks the thread
-  // for long enough to trigger one.
-  if (type === "incident" && event.code === "QUORATE_SLOW") {
-    return { ...kind, sampling: "minutely" };
-  }
+  if (type === "incident") return { ...kind, ...incidents[event.code] };
   return isUsualInDeploys(event) ? { ...kind, level: "info" } : kind;
 }
 

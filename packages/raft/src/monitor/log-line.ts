@@ -2,8 +2,7 @@
 // so their output looks the same.
 
 import type { Logger } from "@quorate/contracts";
-import { describeThrown, oneLine } from "@quorate/contracts/internal";
-import { formatHint } from "../callers/events.ts";
+import { asSentence, describeThrown, oneLine, withHint } from "@quorate/contracts/internal";
 
 export type LogLine = {
   /** An ISO 8601 timestamp. */
@@ -28,7 +27,7 @@ export function formatLogLine(line: LogLine, usesColor = false): string {
   const label = level.toUpperCase().padEnd(5);
   const shownLabel = usesColor ? `\u001b[${ANSI_COLOURS[level]}m${label}\u001b[39m` : label;
   const fact = repeats === undefined ? text : `${text} (${repeats} similar suppressed)`;
-  const message = hint === undefined ? fact : `${fact.replace(/\.$/, "")}. ${formatHint(hint)}`;
+  const message = hint === undefined ? fact : asSentence(withHint(fact, hint));
   // Some of this text comes from clients and remote hosts, which could otherwise forge log lines or
   // send escape sequences to the terminal.
   const lines = [message, ...(stack?.split("\n") ?? [])].map(oneLine);

@@ -104,7 +104,7 @@ export const stallMutants: readonly Mutant[] = [
     stall: { of: "appendLane", members: "leader", delayMs: 5300 },
     edits: [
       {
-        file: "rules/giving-way.ts",
+        file: "additions/giving-way.ts",
         find: "if (candidate !== undefined) server.send",
         replace: "if (false) server.send",
       },

@@ -1,7 +1,7 @@
 // Defines which packages are allowed to depend on which. This graph is the project's architecture,
 // so treat any edit as a design change. In addition, `.oxlintrc.json` restricts which packages can
 // use Node.js built-ins, and only lets `contracts` import types from `core`.
-// `rules/raft-order.ts` checks the order of the directories inside `raft`.
+// `rules/import-order.ts` checks the order of the directories inside the large packages.
 
 export interface Arrows {
   /** The workspace packages that this package's source can import, by directory name. */

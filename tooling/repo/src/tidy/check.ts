@@ -5,7 +5,7 @@ import * as errorCodeRules from "./rules/error-codes.ts";
 import * as evidenceRules from "./rules/evidence.ts";
 import * as packageRules from "./rules/packages.ts";
 import * as productRules from "./rules/products.ts";
-import * as raftOrderRules from "./rules/raft-order.ts";
+import * as importOrderRules from "./rules/import-order.ts";
 import * as textRules from "./rules/texts.ts";
 
 /**
@@ -14,7 +14,7 @@ import * as textRules from "./rules/texts.ts";
  */
 export const allRules: Readonly<Record<string, Rule>> = {
   ...packageRules,
-  ...raftOrderRules,
+  ...importOrderRules,
   ...errorCodeRules,
   ...textRules,
   ...productRules,

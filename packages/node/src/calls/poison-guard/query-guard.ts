@@ -8,8 +8,8 @@ import { type Clock, QuorateError } from "@quorate/contracts";
 import type { Call } from "@quorate/state";
 import type { GuardOptions } from "./poison-guard.ts";
 import { MAX_TIMEOUTS, TIME_LIMIT_MS, type TimeLimit, vmTimeLimit } from "./time-limit.ts";
-import { blockIncident, READ_LIMIT_MS } from "../../worker/block.ts";
-import type { LongWork } from "../../worker/long-work.ts";
+import { blockIncident, READ_LIMIT_MS } from "../../blocking/block.ts";
+import type { LongWork } from "../../blocking/long-work.ts";
 
 type GuardParts = GuardOptions & {
   readonly clock: Clock;

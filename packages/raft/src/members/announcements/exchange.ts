@@ -88,7 +88,7 @@ export class AnnouncementExchange {
     if (announcement === undefined) {
       const detail = "its announcement is malformed, so it probably runs an incompatible version";
       const code = "QUORATE_DECODE_FAILED";
-      loop.publish({ type: "garbageReceived", from: nodeId, code, detail });
+      loop.publish({ type: "garbageReceived", from: nodeId, peer: nodeId, code, detail });
       return;
     }
     const peer = peers.keep(nodeId, nowMs);

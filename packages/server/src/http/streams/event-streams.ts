@@ -43,7 +43,7 @@ export class EventStreams extends OpenWatches {
    * last event came from a different cluster. For a new client, it also throws any error from the
    * query.
    */
-  open(call: Call, { lastEvent, membersOf }: EventOptions): ReadableStream<Uint8Array> | string {
+  open(call: Call, { lastEvent, membersOf }: EventOptions): ReadableStream<Uint8Array> {
     const { node, machine, maxStreams, onDefect } = this.#parts;
     if (this.count >= maxStreams) {
       throw tooManyStreams(node.currentStatus().id, `${maxStreams} watches`);
@@ -52,7 +52,7 @@ export class EventStreams extends OpenWatches {
     // stream would just end, and a browser would keep reconnecting without ever reporting the
     // problem.
     if (lastEvent === undefined || lastEvent.index === 0) machine.query(call);
-    if (!this.#mayContinue(lastEvent)) return "";
+    if (!this.#mayContinue(lastEvent)) return ReadableStream.from([]);
     const patience = { startMs: lastEvent === undefined ? FIRST_EVENT_MS : 0 };
     return this.#streams.open(({ isReady, send, close }) => {
       const onResult = (result: unknown, index: number): void => {

@@ -2,7 +2,7 @@
 // bridges discard it, so only a node that has dropped the sender's transport too early acts on it.
 // It's an announcement with fixed contents, so that every codec and transport can carry it.
 
-import type { Message } from "../message.ts";
+import type { Message } from "@quorate/contracts";
 
 const NOTICE: readonly number[] = Array.from("bridge", (letter) => letter.charCodeAt(0));
 

@@ -1,8 +1,8 @@
 // A bridge only says that it's confined to this host if both of its transports are.
 
+import type { Transport } from "@quorate/contracts";
 import { expect, test } from "vitest";
-import { bridgeTransports } from "../src/bridge/bridge-transports.ts";
-import type { Transport } from "../src/index.ts";
+import { bridgeTransports } from "../../src/index.ts";
 
 const methods = {
   maxMessageBytes: 65_536,

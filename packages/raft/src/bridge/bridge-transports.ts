@@ -1,10 +1,8 @@
 // Implements `bridgeTransports`, which lets a running cluster move from one transport to another.
 // This file validates the options and creates the two transports. bridge.ts connects them.
 
-import { invalidOption } from "../adapter-kit/invalid-option.ts";
-import { portable } from "../adapter-kit/portable.ts";
-import * as schema from "../adapter-kit/schema.ts";
-import type { Transport, TransportWithoutCodec } from "../transport.ts";
+import type { Transport, TransportWithoutCodec } from "@quorate/contracts";
+import { invalidOption, portable, schema } from "@quorate/contracts/adapter-kit";
 import { Bridge, type PortMap, withNewPort } from "./bridge.ts";
 
 type TransportFactory = (address: string) => Transport;

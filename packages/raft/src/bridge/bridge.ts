@@ -3,23 +3,22 @@
 // Apart from what it listens on, a bridge behaves like the transport that it sends on, including how
 // it discovers nodes. That's why it can join a cluster in which the others only have that one.
 
-import {
-  formatHostPort,
-  type HostPort,
-  isBrokerAddress,
-  parseHostPort,
-} from "../adapter-kit/host-port.ts";
-import { alreadyStarted } from "../adapter-kit/transport-reports.ts";
-import type { Codec } from "../codec.ts";
-import { limitOf } from "../internal/message-limit.ts";
-import type { Message } from "../message.ts";
 import type {
+  Codec,
   Discovery,
+  Message,
   PeerDirectory,
   Transport,
   TransportEvent,
   TransportReceiver,
-} from "../transport.ts";
+} from "@quorate/contracts";
+import {
+  alreadyStarted,
+  formatHostPort,
+  type HostPort,
+  parseHostPort,
+} from "@quorate/contracts/adapter-kit";
+import { isBrokerAddress, limitOf } from "@quorate/contracts/internal";
 import { isBridgeNotice, noticeFor } from "./notice.ts";
 
 /** Maps the old transport's ports to the new one's. */

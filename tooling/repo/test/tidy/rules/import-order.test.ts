@@ -1,12 +1,13 @@
-// The directories of the raft package import each other in the order that its guide lists them.
+// The directories of a large package import each other in the order that its guide lists them.
 import { expect, test } from "vitest";
-import { raftImportOrder } from "../../../src/tidy/rules/raft-order.ts";
+import { importOrder } from "../../../src/tidy/rules/import-order.ts";
 import { findingsIn } from "../fixtures.ts";
 
-function check(path: string, text: string): readonly string[] {
-  return findingsIn(raftImportOrder, {
-    "packages/raft/ARCHITECTURE.md": "| [`calls/`](src/calls) | |\n| [`loop/`](src/loop) | |\n",
-    [`packages/raft/src/${path}`]: text,
+function check(path: string, text: string, name = "raft"): readonly string[] {
+  return findingsIn(importOrder, {
+    [`packages/${name}/ARCHITECTURE.md`]:
+      "| [`calls/`](src/calls) | |\n| [`loop/`](src/loop) | |\n",
+    [`packages/${name}/src/${path}`]: text,
   });
 }
 
@@ -29,6 +30,12 @@ test.each([
 ])("%s may not say %s", (path, text) => {
   expect(check(path, text)).toEqual([
     expect.stringContaining("loop/ can only import types from calls/"),
+  ]);
+});
+
+test.each(["node", "server"])("the %s package has an order too", (name) => {
+  expect(check("loop/a.ts", 'import { b } from "../calls/b.ts";', name)).toEqual([
+    expect.stringContaining(`which is above it in packages/${name}/ARCHITECTURE.md`),
   ]);
 });
 

@@ -1,15 +1,15 @@
-// Makes a leader give way when another voter would do better. This isn't part of the Raft thesis.
+// Makes a leader give way when another voter would do better.
 //
 // The decisions come from resignation.ts, preferred-leader.ts and oversized-entries.ts. This file
-// acts on them, by starting a leadership transfer (see transfer.ts) or by stepping down.
+// acts on them, by starting a leadership transfer (see rules/transfer.ts) or by stepping down.
 
-import { isBlockedByOversizedEntry } from "../additions/oversized-entries.ts";
-import { STALL_MS } from "../additions/stalls.ts";
-import { noteAbsences } from "../additions/successors.ts";
+import { isBlockedByOversizedEntry } from "./oversized-entries.ts";
+import { STALL_MS } from "./stalls.ts";
+import { noteAbsences } from "./successors.ts";
 import type { NodeId } from "../data/types.ts";
 import type { Leader } from "../state/roles.ts";
 import type { Server } from "../state/server.ts";
-import { beginTransfer, bestSuccessor } from "./transfer.ts";
+import { beginTransfer, bestSuccessor } from "../rules/transfer.ts";
 
 /** Gives way if another voter would make a better leader. Called whenever a heartbeat is due. */
 export function reviewLeadership(server: Server, leader: Leader): void {

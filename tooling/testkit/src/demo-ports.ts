@@ -1,0 +1,1 @@
+../../../apps/demo/src/ports.ts
