@@ -1,4 +1,4 @@
-// Strapi from npm on three nodes, as in docs/sqlite/tools.md.
+// Strapi from npm on three nodes, as in docs/sqlite/better-sqlite3.md.
 
 import { temporaryFolder } from "@quorate/testkit/clean-up";
 import { afterAll, beforeAll, expect, test } from "vitest";
