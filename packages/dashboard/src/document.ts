@@ -2,6 +2,7 @@
 // files, so it's safe to send to unauthenticated clients, even as the body of a 401 response.
 
 import { createHash } from "node:crypto";
+import { demoTranslations } from "./demo-translations.ts";
 import { markUrl } from "./mark.ts";
 
 /**
@@ -39,10 +40,11 @@ async function createResponse(source: "node" | "demo"): Promise<Response> {
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>Quorate</title>
-<link rel="icon" href="${markUrl()}">
+<link rel="icon" href='${markUrl()}'>
 <style>${style}</style>
 <body data-source="${source}">
 <noscript>Enable JavaScript, or run "quorate status" instead.</noscript>
+${source === "demo" ? translationsElement() : ""}
 <script type="module">${script}</script>
 `;
   return new Response(html, {
@@ -55,6 +57,11 @@ async function createResponse(source: "node" | "demo"): Promise<Response> {
       "cache-control": "no-store",
     },
   });
+}
+
+function translationsElement(): string {
+  const pairs = demoTranslations.map(([pattern, replacement]) => [pattern.source, replacement]);
+  return `<script type="application/json" id="translations">${JSON.stringify(pairs)}</script>`;
 }
 
 /** Returns the Content-Security-Policy hash source that allows the given inline script or style. */

@@ -10,6 +10,10 @@ export const markSvg: string =
   '<circle cx="9.5" cy="26" r="3.6" fill="none"/><circle cx="22.5" cy="26" r="3.6" fill="none"/>' +
   "</svg>";
 
+/**
+ * Returns the logo as a data URL, which contains double quotes. Only `#` is escaped, so that gzip
+ * can match the URL with the script's copy of the logo.
+ */
 export function markUrl(): string {
-  return `data:image/svg+xml,${encodeURIComponent(markSvg)}`;
+  return `data:image/svg+xml,${markSvg.replaceAll("#", "%23")}`;
 }

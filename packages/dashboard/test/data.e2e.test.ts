@@ -82,6 +82,18 @@ browserTest("a table that's named after its definition doesn't repeat the name",
   await request;
 });
 
+const failingJob = { state: "idle", isFailing: true, latestDueAt: 3, running: [], incomplete: [] };
+const failedRun = { dueAt: 1, finishedAt: 1, owner: "<b>n2", status: "failed" };
+const goodRun = { ...failedRun, status: "succeeded" };
+const incomplete = [{ reason: "interrupted", dueAt: 2, owner: "n3" }];
+const jobs = [
+  { ...failingJob, name: "throws", lastRun: failedRun },
+  { ...failingJob, name: "crashes", state: "running", running: [{ owner: "n1" }], incomplete },
+  { ...failingJob, name: "threw first", state: "interrupted", lastRun: failedRun, incomplete },
+  { ...failingJob, name: "blocked", state: "blocked", lastRun: goodRun, incomplete },
+  { ...failingJob, name: "recovered", isFailing: false, lastRun: goodRun, incomplete },
+];
+
 for (const width of [390, 1280]) {
   browserTest(`at ${width} pixels, an unfolded value stays with its key`, async () => {
     const page = await open("tables", "read");
@@ -116,6 +128,61 @@ for (const width of [390, 1280]) {
     await page.locator("summary", { hasText: "xxx" }).click();
     expect(await page.getByText("the end").innerText()).toBe(whole);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+  });
+
+  browserTest(`at ${width} pixels, a failing job says whose log to read`, async () => {
+    const page = await open("jobs", "read");
+    await page.setViewportSize({ width, height: 800 });
+    await page.route("**/v1/read/**", (route) => route.fulfill({ json: { result: { jobs } } }));
+    const states = page.locator("td:nth-child(2)");
+    await states.first().waitFor();
+    expect(await states.allTextContents()).toEqual([
+      "failing · idle Look for the error in <b>n2's log.",
+      "failing · running n1Look for the error in n3's log.",
+      "failing · interrupted Look for the error in n3's log.",
+      "failing · blocked by a future due time ",
+      "idle ",
+    ]);
+    expect(await states.locator(".good").count()).toBe(0);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
+    expect(await violationsIn(page)).toEqual([]);
+    await page.getByRole("button", { name: "简体中文" }).click();
+    await page.getByRole("row", { name: /异常.*请在 <b>n2 的日志中查找错误/ }).waitFor();
+  });
+
+  browserTest(`at ${width} pixels, a long SQL value unfolds within the screen`, async () => {
+    const page = await open("sql", "admin");
+    await page.setViewportSize({ width, height: 800 });
+    await page.getByRole("button", { name: "Run" }).click();
+    const whole = page.getByText("x".repeat(500));
+    await whole.waitFor({ state: "attached" });
+    expect(await whole.isVisible()).toBe(false);
+    await page.locator("summary", { hasText: "xxx" }).click();
+    await whole.waitFor();
+    expect((await whole.boundingBox())?.width).toBeLessThan(width);
+    expect(await violationsIn(page)).toEqual([]);
+  });
+
+  browserTest(`at ${width} pixels, the SQL tab keeps its statement`, async () => {
+    const page = await open("sql", "admin");
+    await page.setViewportSize({ width, height: 800 });
+    await page.getByLabel("Statement").fill("select '<b>'");
+    await page.getByRole("link", { name: "Cluster" }).click();
+    await page.getByRole("heading", { name: "n3 is the leader in term 5" }).waitFor();
+    await page.getByRole("link", { name: "SQL" }).click();
+    expect(await page.getByLabel("Statement").inputValue()).toBe("select '<b>'");
+  });
+
+  browserTest(`at ${width} pixels, "Open n2" keeps the current tab`, async () => {
+    const page = await open("jobs", "read");
+    await page.setViewportSize({ width, height: 800 });
+    await page.getByRole("link", { name: "Locks" }).click();
+    await page.route("**/v1/status", (route) => route.abort());
+    const link = page.getByRole("link", { name: "Open n2" });
+    expect(await link.getAttribute("href")).toBe("http://n2.example#locks");
+    await page.getByRole("link", { name: "Jobs" }).click();
+    await page.getByRole("heading", { name: "Jobs" }).waitFor();
+    expect(await link.getAttribute("href")).toBe("http://n2.example#jobs");
   });
 }
 

@@ -65,6 +65,34 @@ test.each([
   expect(offered()).toEqual(before);
 });
 
+const faults = [
+  { label: "Kill", repair: /^Restart/, undo: (id: string) => session.restart(id) },
+  { label: "Pause", repair: /^Resume/, undo: async (id: string) => session.resume(id) },
+  { label: "Cut off", repair: /^Heal/, undo: () => session.heal() },
+];
+
+for (const width of [390, 1280]) {
+  for (const { label, repair, undo } of faults) {
+    browserTest(`at ${width} pixels, a double click on ${label} hits one node`, async () => {
+      const { page } = await visit(served.url, { viewport: { width, height: 900 } });
+      const posted: string[] = [];
+      await page.route("**/api/actions/*", (route, request) => {
+        posted.push(decodeURIComponent(request.url().split("/").at(-1) ?? ""));
+        return route.continue();
+      });
+      const leader = await session.observer.leader();
+      const follower = leader.id === "n1" ? "n2" : "n1";
+      await button(page, follower).click();
+      await button(page, label).dblclick();
+      await page.getByRole("button", { name: repair }).waitFor();
+      await page.waitForResponse("**/api/picture");
+      expect(posted).toEqual([`${label} ${follower}`]);
+      await undo(follower);
+      await session.catchUp(follower);
+    });
+  }
+}
+
 browserTest(
   "a click kills a node; the demo and the other nodes explain who leads then",
   async () => {

@@ -9,10 +9,12 @@ import { ClusterPage } from "./cluster-page.tsx";
 import { withTranslatedPhrases } from "./demo-phrases.ts";
 import { LanguageSwitch, startLanguage } from "./language-switch.tsx";
 import { readDemo, readNode, ResponseError, token } from "./requests.ts";
+import { SignOut } from "./sign-out.tsx";
 
 const texts = translated(
   {
     noResponse: "The server isn't responding.",
+    cannotShow: "Can't show the cluster",
     retrying: "Retrying …",
     enterToken: "Enter a token",
     demoToken: "The token is in the URL that the demo printed.",
@@ -24,6 +26,7 @@ const texts = translated(
   },
   {
     noResponse: "服务器没有响应。",
+    cannotShow: "无法查看集群",
     retrying: "正在重试……",
     enterToken: "请输入令牌",
     demoToken: "令牌包含在演示程序输出的地址中。",
@@ -63,7 +66,14 @@ async function poll(): Promise<void> {
   if (latest === undefined) {
     show(() => (
       <main class="entrance">
-        {failure} {texts().retrying}
+        <div>
+          <Brand />
+          <h1>{texts().cannotShow}</h1>
+          <p>
+            {failure} {texts().retrying}
+          </p>
+          {!isDemo && <SignOut />}
+        </div>
       </main>
     ));
   } else {

@@ -20,7 +20,7 @@ export function OtherNodes({ picture }: { readonly picture: Picture }): JSX.Elem
     <span class="row">
       {texts().tryAnother}
       {offered.map(({ id, url = "" }) => (
-        <a key={id} href={url}>
+        <a key={id} href={url + location.hash}>
           {texts().open(formatId(id))}
         </a>
       ))}

@@ -22,6 +22,7 @@ const leader: { view: LeaderView | undefined; requestedAtMs: number; isPending: 
 export const token = {
   get: (): string | null => sessionStorage.getItem("quorate-token"),
   set: (value: string): void => sessionStorage.setItem("quorate-token", value),
+  remove: (): void => sessionStorage.removeItem("quorate-token"),
 };
 
 /** An error response from the server. The message is taken from the body's `detail` field. */

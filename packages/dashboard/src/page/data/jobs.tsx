@@ -13,13 +13,17 @@ type JobPage = { readonly jobs: readonly Job[]; readonly next?: string };
 type Job = {
   readonly name: string;
   readonly state: "idle" | "running" | "interrupted" | "blocked";
+  readonly isFailing: boolean;
   readonly latestDueAt: number;
   readonly running: readonly { readonly owner: string }[];
   readonly incomplete: readonly {
     readonly reason: "interrupted" | "missed";
     readonly dueAt: number;
+    /** Only set for interrupted runs. */
+    readonly owner?: string;
   }[];
   readonly lastRun?: {
+    readonly dueAt: number;
     readonly owner: string;
     readonly finishedAt: number;
     readonly status: "succeeded" | "failed";
@@ -48,6 +52,8 @@ const texts = translated(
     interrupted: "interrupted",
     blocked: "blocked by a future due time",
     failed: "failed",
+    failing: "failing",
+    seeLog: (owner: string) => `Look for the error in ${owner}'s log.`,
   },
   {
     columns: ["任务", "状态", "最近的计划时间", "上次结束的运行", "最近未完成的运行"],
@@ -59,6 +65,8 @@ const texts = translated(
     interrupted: "中断",
     blocked: "被未来的计划时间阻塞",
     failed: "失败",
+    failing: "异常",
+    seeLog: (owner) => `请在 ${owner} 的日志中查找错误。`,
   },
 );
 
@@ -76,11 +84,21 @@ export function Jobs({ definition, isCurrent }: DefinitionProps): JSX.Element {
   );
 }
 
-function cellsOf({ name, state, latestDueAt, running, lastRun, incomplete }: Job) {
+function cellsOf(job: Job) {
+  const { name, state, isFailing, latestDueAt, running, lastRun, incomplete } = job;
+  const failedOwner = failedOwnerOf(job);
   return [
     <code key="name">{name}</code>,
     <>
-      <Word of={state} /> <small>{running.map(({ owner }) => nameOf(owner)).join(", ")}</small>
+      {isFailing ? (
+        <b class="bad">
+          {texts().failing} · {texts()[state]}
+        </b>
+      ) : (
+        <Word of={state} />
+      )}{" "}
+      <small>{running.map(({ owner }) => nameOf(owner)).join(", ")}</small>
+      {failedOwner && <small>{texts().seeLog(nameOf(failedOwner))}</small>}
     </>,
     formatDate(latestDueAt),
     lastRun && (
@@ -95,6 +113,18 @@ function cellsOf({ name, state, latestDueAt, running, lastRun, incomplete }: Job
       </p>
     )),
   ];
+}
+
+/** Returns the owner of a failing job's latest failed or interrupted run. */
+function failedOwnerOf({ isFailing, state, lastRun, incomplete }: Job): string | undefined {
+  if (!isFailing) return undefined;
+  const interrupted = incomplete.findLast(({ reason }) => reason === "interrupted");
+  if (lastRun?.status === "failed") {
+    const wasInterruptedLater = interrupted !== undefined && interrupted.dueAt > lastRun.dueAt;
+    return wasInterruptedLater ? interrupted.owner : lastRun.owner;
+  }
+  // A blocked job counts as failing even if it recovered from its interruptions long ago.
+  return state === "blocked" ? undefined : interrupted?.owner;
 }
 
 function Word({ of }: { readonly of: keyof typeof tones }): JSX.Element {

@@ -1,8 +1,11 @@
-// Components and formatters shared by the data tabs: tables, error notices and dates.
+// Components and formatters shared by the data tabs: tables, long values, error notices and dates.
 
 import type { ComponentChildren, JSX } from "preact";
 import { language, translated } from "../../language.ts";
 import { ResponseError } from "../requests.ts";
+
+/** Values longer than this are collapsed so that they don't push other rows off the screen. */
+export const UNFOLDED_LENGTH: number = 160;
 
 const texts = translated(
   {
@@ -56,6 +59,19 @@ export function Grid({ label, columns, rows, rowKeys, layout = "cards" }: GridPr
         </tbody>
       </table>
     </div>
+  );
+}
+
+/** Shows a key or value. If it's long, only the start is shown until it's unfolded. */
+export function Folded({ text }: { readonly text: string }): JSX.Element {
+  if (text.length <= UNFOLDED_LENGTH) return <code>{text}</code>;
+  return (
+    <details>
+      <summary>
+        <code>{text.slice(0, UNFOLDED_LENGTH / 2)}…</code>
+      </summary>
+      <code>{text}</code>
+    </details>
   );
 }
 

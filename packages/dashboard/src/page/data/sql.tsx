@@ -5,7 +5,7 @@ import { useState } from "preact/hooks";
 import { formatCount } from "../../format.ts";
 import { translated } from "../../language.ts";
 import { request } from "../requests.ts";
-import { Failure, formatDate, Grid } from "./parts.tsx";
+import { Failure, Folded, formatDate, Grid } from "./parts.tsx";
 import type { Loaded } from "./use-json.ts";
 
 /** The response body of `POST /v1/data/sql`. */
@@ -16,18 +16,20 @@ type Inspection = {
 };
 type Run = Loaded<Inspection> & { readonly isRunning?: boolean; readonly timeMs?: number };
 
-const FIRST_STATEMENT = "select name, type, sql from sqlite_schema order by name";
 /**
  * Longer than the node's own time limit, so that we get the node's error instead of timing out
  * first.
  */
 const TIMEOUT_MS = 30_000;
 
+/** Kept outside the component, which is unmounted when the user switches tabs. */
+let sql: string = "select name, type, sql from sqlite_schema order by name";
+
 const texts = translated(
   {
     needsAdmin: (role: string) =>
-      `SQL requires the admin role, but your token has the ${role} role. Open this page in a ` +
-      "new tab to enter another token.",
+      `SQL requires the admin role, but your token has the ${role} role. ` +
+      "Sign out to enter another token.",
     statement: "Statement",
     run: "Run",
     running: "Running …",
@@ -38,7 +40,7 @@ const texts = translated(
   },
   {
     needsAdmin: (role) =>
-      `运行 SQL 需要 admin 角色，而你的令牌是 ${role} 角色。请在新标签页中打开本页，输入其他令牌。`,
+      `运行 SQL 需要 admin 角色，而你的令牌是 ${role} 角色。请退出登录，再输入其他令牌。`,
     statement: "语句",
     run: "运行",
     running: "正在运行……",
@@ -50,14 +52,13 @@ const texts = translated(
 );
 
 export function Sql({ role }: { readonly role: string }): JSX.Element {
-  const [sql, setSql] = useState(FIRST_STATEMENT);
   const [run, setRun] = useState<Run>({});
   if (role !== "admin") return <p class="notice warning">{texts().needsAdmin(role)}</p>;
   const submit = (event: Event): void => {
     event.preventDefault();
     if (run.isRunning) return;
     setRun({ isRunning: true });
-    inspect(sql).then(
+    inspect().then(
       (body) => setRun({ body, timeMs: Date.now() }),
       (error: unknown) => setRun({ error }),
     );
@@ -74,7 +75,9 @@ export function Sql({ role }: { readonly role: string }): JSX.Element {
           spellcheck={false}
           autocapitalize="off"
           value={sql}
-          onInput={({ currentTarget }) => setSql(currentTarget.value)}
+          onInput={({ currentTarget }) => {
+            sql = currentTarget.value;
+          }}
           onKeyDown={onKeyDown}
         />
         <div class="row">
@@ -96,7 +99,7 @@ export function Sql({ role }: { readonly role: string }): JSX.Element {
   );
 }
 
-async function inspect(sql: string): Promise<Inspection> {
+async function inspect(): Promise<Inspection> {
   const response = await request("v1/data/sql", "POST", { json: { sql }, timeoutMs: TIMEOUT_MS });
   return response.json();
 }
@@ -108,5 +111,5 @@ function describeRun({ isRunning, body, timeMs = 0 }: Run): string {
 }
 
 function cellOf(value: string | null): JSX.Element {
-  return value === null ? <i class="soft">NULL</i> : <code>{value}</code>;
+  return value === null ? <i class="soft">NULL</i> : <Folded text={value} />;
 }

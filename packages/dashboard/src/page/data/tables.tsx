@@ -6,7 +6,7 @@ import { useState } from "preact/hooks";
 import { formatCount, formatDuration, formatNumber } from "../../format.ts";
 import { translated } from "../../language.ts";
 import { type Freshness, Listing } from "./listing.tsx";
-import { Failure } from "./parts.tsx";
+import { Failure, Folded, UNFOLDED_LENGTH } from "./parts.tsx";
 import { type Contents, tabTexts } from "./tabs.tsx";
 import { readPath, useJson } from "./use-json.ts";
 
@@ -18,9 +18,6 @@ type Row = {
   readonly sizeBytes: number;
   readonly remainingMs?: number;
 };
-
-/** Values longer than this are collapsed so that they don't push other rows off the screen. */
-const UNFOLDED_LENGTH = 160;
 
 const texts = translated(
   {
@@ -92,18 +89,6 @@ function cellsOf(table: string, row: Row) {
     bytesText(sizeBytes),
     remainingMs === undefined ? "" : formatDuration(remainingMs),
   ];
-}
-
-function Folded({ text }: { readonly text: string }): JSX.Element {
-  if (text.length <= UNFOLDED_LENGTH) return <code>{text}</code>;
-  return (
-    <details>
-      <summary>
-        <code>{text.slice(0, UNFOLDED_LENGTH / 2)}…</code>
-      </summary>
-      <code>{text}</code>
-    </details>
-  );
 }
 
 /** A value that the listing only has the start of. The rest is loaded while it's unfolded. */

@@ -1,0 +1,35 @@
+// Chinese translations of the text that the demo sends. `document.ts` embeds them in the demo's
+// page for `page/demo-phrases.ts`, so that they don't add to the size of a node's dashboard.
+
+/** Patterns are tried in order, and the first match wins. */
+export const demoTranslations: readonly (readonly [RegExp, string])[] = [
+  [/^Kill$/, "终止"],
+  [/^Pause$/, "暂停"],
+  [/^Cut off$/, "隔离"],
+  [/^Cut\b/, "切断"],
+  [/^Lossy$/, "丢包"],
+  [/^Slow$/, "延迟"],
+  [/^Repair$/, "修复"],
+  [/^Restart\b/, "重启"],
+  [/^Resume\b/, "恢复"],
+  [/^Split off a minority$/, "分隔出少数派"],
+  [/^Bad network$/, "恶化网络"],
+  [/^Good network$/, "恢复网络"],
+  [/^Heal all cuts$/, "修复所有断线"],
+  [/^Stop and check all writes$/, "停止并验证所有写入"],
+  [/\bkilled$/, "被终止"],
+  [/\bpaused$/, "被暂停"],
+  [/\bresumed$/, "已恢复"],
+  [/\brestarted$/, "已重启"],
+  [/\bcut off$/, "被隔离"],
+  [/\bsplit off$/, "被分隔"],
+  [/\bcut$/, "已切断"],
+  [/\blossy$/, "丢包"],
+  [/\bslow$/, "延迟"],
+  [/\brepaired$/, "已修复"],
+  [/^all cuts healed$/, "所有断线已修复"],
+  [/^network is good$/, "网络已恢复"],
+  [/^network is bad$/, "网络已恶化"],
+  [/^(\d+) nodes?, (\S+), (\S+) storage$/, "$1 个节点，传输 $2，存储 $3"],
+  [/^2 nodes and a witness, (\S+), (\S+) storage$/, "2 个节点和 1 个见证者，传输 $1，存储 $2"],
+];
