@@ -25,10 +25,15 @@ const pnpm = `npx -y ${packageManager}`;
 const commands = readme.match(/npx [^`\n]+/g) ?? [];
 
 const programs = [
-  { file: "examples/embed.ts", prints: ["2\n4\n6", "2\n4\n6"] },
-  { file: "examples/poll.ts", prints: ["1\n2\n3", "4\n5\n6"] },
+  { file: "examples/embed.ts", shownIn: "README.md", prints: ["2\n4\n6", "2\n4\n6"] },
+  {
+    file: "examples/poll.ts",
+    shownIn: "packages/quorate/README.md",
+    prints: ["1\n2\n3", "4\n5\n6"],
+  },
   {
     file: "examples/sqlite.ts",
+    shownIn: "packages/sqlite/README.md",
     prints: ["[ { id: 1, item: 'tea' } ]", "[ { id: 2, item: 'tea' } ]"],
   },
 ];
@@ -51,14 +56,13 @@ beforeEach(() => {
   return () => rmSync(clone, { recursive: true });
 });
 
-test("the README's programs are the files that it names, without their opening comments", () => {
-  const sources = programs.map(({ file }) => read(file).replace(/^.*?\n\n/s, ""));
-  expect(blocksOf(readme, "ts")).toEqual(sources);
-  expect(programs.filter(({ file }) => !readme.includes(file))).toEqual([]);
+test.each(programs)("$shownIn shows $file without its opening comment", ({ file, shownIn }) => {
+  expect(blocksOf(read(shownIn), "ts")).toContain(read(file).replace(/^.*?\n\n/s, ""));
+  expect(read(shownIn)).toContain(file);
 });
 
-test("the Raft library's README starts with the same program", () => {
-  expect(blocksOf(read("packages/raft/README.md"), "ts")[0]).toBe(blocksOf(readme, "ts")[0]);
+test("the Raft library's README starts with the README's only program", () => {
+  expect(blocksOf(readme, "ts")).toEqual([blocksOf(read("packages/raft/README.md"), "ts")[0]]);
 });
 
 test("every command calls a script of the workspace with its version of pnpm", () => {

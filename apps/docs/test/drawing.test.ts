@@ -43,7 +43,26 @@ const stepsWithLosses = chapters("en")
 
 test.for(stepsWithLosses)("$step.caption shows each lost message", ({ scene, at, step }) => {
   const dropped = step.do.flatMap((sentence) => /^drop (.*)/.exec(sentence)?.[1] ?? []);
-  expect(lossesIn(momentAt(scene, at, "en"))).toEqual(dropped);
+  const moment = momentAt(scene, at, "en");
+  const isOnCutLink = (way: string) => {
+    const [from = "", to = ""] = way.split(" to ");
+    return moment.cluster.network.isCut(from, to);
+  };
+  const expected = [...lossesIn(moment).filter(isOnCutLink), ...dropped];
+  expect(new Set(lossesIn(moment))).toEqual(new Set(expected));
+});
+
+test("no lesson draws a message on its way to a cut as if it would arrive", () => {
+  const blocked = chapters("en")
+    .flatMap(({ scenes }) => scenes)
+    .flatMap((scene) => scene.steps.map((_, at) => momentAt(scene, at, "en")))
+    .flatMap((moment) =>
+      arrowsOf(moment).filter(({ packet }) => {
+        return packet && moment.cluster.network.isCut(packet.message.from, packet.message.to);
+      }),
+    );
+  expect(blocked.length).toBeGreaterThan(0);
+  expect(blocked.filter(({ isLost }) => !isLost).map(({ lines }) => lines)).toEqual([]);
 });
 
 test("an earlier response does not return when the node of the last call stops", () => {

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { compare, shownComparisons } from "../src/home/comparisons.ts";
 import { layers, withoutScope } from "../src/home/layers.ts";
-import { readmeSection } from "../src/home/readme.ts";
+import { excerptOf } from "../src/home/excerpts.ts";
 import { publishedPackages } from "../src/reference/packages.ts";
 
 test("each published package is in one layer", () => {
@@ -24,8 +24,11 @@ test("the shown benchmarks include some that Quorate loses", () => {
   expect(shownComparisons().map(({ isAhead }) => isAhead)).toContain(false);
 });
 
-test.each(["en", "zh-cn"] as const)("the README supplies its sections: %s", (locale) => {
-  const { rows } = readmeSection("Is it for me?", locale);
-  expect(rows).toContainEqual([expect.any(String), expect.stringContaining("etcd")]);
-  expect(readmeSection("Try it", locale).commands[0]).toMatch(/ demo --once$/);
-});
+test.each(["en", "zh-cn"] as const)(
+  "the FAQ and the README supply their sections: %s",
+  (locale) => {
+    const { rows } = excerptOf("docs/faq.md", "Is it for me?", locale);
+    expect(rows).toContainEqual([expect.any(String), expect.stringContaining("etcd")]);
+    expect(excerptOf("README.md", "Try it", locale).commands[0]).toMatch(/ demo --once$/);
+  },
+);

@@ -14,29 +14,12 @@ export type {
   NodeId,
   TermRun,
 } from "@quorate/core";
+
+// Interfaces
 export type * from "./archive.ts";
 export * from "./clock.ts";
 export type { Codec } from "./codec.ts";
-export { conditionCatalogue, incidentCatalogue } from "./condition-catalogue.ts";
-export type { Condition, ConditionEvent, Incident, IncidentEvent } from "./conditions.ts";
 export type * from "./durable-state-machine.ts";
-export {
-  errorCatalogue,
-  type ErrorCode,
-  type ErrorDescription,
-  type ErrorReason,
-  type Outcome,
-} from "./error-catalogue.ts";
-export {
-  codeOf,
-  fullCodeOf,
-  isQuorateError,
-  messageOf,
-  QuorateError,
-  reasonOf,
-  rootCauseOf,
-  type ErrorFields,
-} from "./errors.ts";
 export type {
   PeerCallRequest,
   PeerCallResponse,
@@ -64,3 +47,24 @@ export type {
   TransportWithoutCodec,
 } from "./transport.ts";
 export type { Logger } from "./logger.ts";
+
+// Errors and conditions
+export {
+  errorCatalogue,
+  type ErrorCode,
+  type ErrorDescription,
+  type ErrorReason,
+  type Outcome,
+} from "./error-catalogue.ts";
+export {
+  codeOf,
+  fullCodeOf,
+  isQuorateError,
+  messageOf,
+  QuorateError,
+  reasonOf,
+  rootCauseOf,
+  type ErrorFields,
+} from "./errors.ts";
+export { conditionCatalogue, incidentCatalogue } from "./condition-catalogue.ts";
+export type { Condition, ConditionEvent, Incident, IncidentEvent } from "./conditions.ts";

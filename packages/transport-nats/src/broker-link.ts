@@ -410,20 +410,17 @@ export class BrokerLink {
     const neededBytes = this.#owner.settings.limits.maxMessageBytes;
     const brokerBytes = connection.info?.max_payload ?? neededBytes;
     if (brokerBytes >= neededBytes) return undefined;
-    const limit = `limits messages to ${brokerBytes} bytes (\`max_payload\`)`;
-    return this.#refusal(
-      "payloadLimit",
-      `${limit}, but this node sends up to ${neededBytes} bytes`,
-    );
+    const detail =
+      `${this.broker} limits messages to ${brokerBytes} bytes (\`max_payload\`), but this node ` +
+      `sends up to ${neededBytes} bytes`;
+    const failure = { code: "QUORATE_BROKER_FAILED", reason: "payloadLimit", detail };
+    return { failure, problem: `max_payload ${brokerBytes}` };
   }
 
   #notPermitted(action: string, cause: unknown): Obstacle {
-    return { ...this.#refusal("rejected", `doesn't allow this user to ${action}`), cause };
-  }
-
-  #refusal(reason: "payloadLimit" | "rejected", problem: string): Obstacle {
-    const detail = `${this.broker} ${problem}`;
-    return { failure: { code: "QUORATE_BROKER_FAILED", reason, detail }, problem };
+    const detail = `${this.broker} doesn't allow this user to ${action}`;
+    const failure = { code: "QUORATE_BROKER_FAILED", reason: "rejected", detail };
+    return { failure, problem: action, cause };
   }
 
   #describe(error: unknown): Obstacle {

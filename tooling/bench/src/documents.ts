@@ -5,7 +5,7 @@ import { root } from "@quorate/repo/workspace";
 import { chartOf, roughRatio } from "./chart.ts";
 import type { Figure, Outcome } from "./figures.ts";
 import { type Language, readmeRows } from "./readme-rows.ts";
-import { describeRuns } from "./report.ts";
+import { describeRuns, summarizeRuns } from "./report.ts";
 import { rowsOf, type Run, withRun } from "./runs.ts";
 
 /** Holds the runs that the documentation shows: one without delays, and one with them. */
@@ -39,7 +39,7 @@ export function documentsOf(runs: readonly Run[]): Readonly<Record<string, strin
     "README.md": withRatios(read("README.md"), runs, "english"),
     "README.zh-CN.md": withRatios(read("README.zh-CN.md"), runs, "chinese"),
     "docs/benchmarks.svg": chartOf(rowsOf(runs)),
-    [results]: withTables(read(results), describeRuns(runs)),
+    [results]: withTables(read(results), `${summarizeRuns(runs)}\n\n${describeRuns(runs)}`),
   };
 }
 

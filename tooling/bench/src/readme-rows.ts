@@ -23,16 +23,6 @@ export const readmeRows: readonly ReadmeRow[] = [
     chinese: ["小型 Raft 提议，256 个并发", "使用理想日志（一次 fsync）的 hashicorp/raft"],
   },
   {
-    title: "Proposals, 1 in flight",
-    english: ["Small Raft proposals, one at a time", "hashicorp/raft with BoltDB"],
-    chinese: ["小型 Raft 提议，逐个执行", "使用 BoltDB 的 hashicorp/raft"],
-  },
-  {
-    title: "Bulk load, 16 MiB in flight",
-    english: ["Bulk load of 512 KiB proposals", "hashicorp/raft with BoltDB"],
-    chinese: ["以 512 KiB 的提议批量导入", "使用 BoltDB 的 hashicorp/raft"],
-  },
-  {
     title: "Linearizable queries, 1 in flight",
     english: ["Linearizable reads, one at a time", "hashicorp/raft"],
     chinese: ["线性一致读，逐个执行", "hashicorp/raft"],
@@ -49,20 +39,5 @@ export const readmeRows: readonly ReadmeRow[] = [
       "Redis, which doesn't use consensus",
     ],
     chinese: ["键值写入（二进制客户端），256 个并发", "Redis（不使用共识算法）"],
-  },
-  {
-    title: "Web workload, 48 clients",
-    english: ["SQL web workload (90% reads), 48 clients", "Replicated PostgreSQL"],
-    chinese: ["Web 应用的 SQL 负载（读占 90%），48 个客户端", "多副本 PostgreSQL"],
-  },
-  {
-    title: "Inserts, 1 client on the leader",
-    english: ["SQL inserts, one client on the leader", "Replicated PostgreSQL"],
-    chinese: ["SQL 插入，领导者上的单个客户端", "多副本 PostgreSQL"],
-  },
-  {
-    title: "Interactive TPC-B, 12 clients",
-    english: ["Interactive SQL transactions, 12 clients", "Replicated PostgreSQL"],
-    chinese: ["交互式 SQL 事务，12 个客户端", "多副本 PostgreSQL"],
   },
 ];

@@ -9,6 +9,7 @@ import { altText, chartOf } from "./chart.ts";
 import { deployedDelays, describeDelays } from "./delays/delays.ts";
 import type { Figure } from "./figures.ts";
 import { type Result, SAMPLE_LENGTH } from "./measure.ts";
+import { summaryRows } from "./rows.ts";
 import { type ReportRow, rowsOf, type Run } from "./runs.ts";
 
 interface Setting {
@@ -59,6 +60,12 @@ export function writeReport(run: Run): void {
   console.log(`\n${tables}\n\nFull report with chart: ${file}`);
 }
 
+/** Formats the main wins and losses as one short table. */
+export function summarizeRuns(runs: readonly Run[]): string {
+  const rows = rowsOf(runs).filter(({ title }) => summaryRows.includes(title));
+  return `## Main wins and losses\n\n${tableOf(rows)}`;
+}
+
 /** Formats the results as Markdown tables, followed by the conditions of each run. */
 export function describeRuns(runs: readonly Run[]): string {
   const bySection = Map.groupBy(rowsOf(runs), ({ heading }) => heading);
@@ -88,7 +95,8 @@ function tableOf(rows: readonly ReportRow[]): string {
 }
 
 function labelOf({ title, plain, delayed }: ReportRow): string {
-  return `${title} (${(plain ?? delayed)?.unit})`;
+  const { unit, isRate } = plain ?? delayed ?? {};
+  return `${title} (${unit}, ${isRate ? "higher" : "lower"} is better)`;
 }
 
 function cellOf(figure: Figure | undefined): string {

@@ -252,9 +252,25 @@ export const sections = [
   { heading: "Small and large inputs", prefix: "", rows: sizeRows },
 ] as const;
 
+const headlineRows = [
+  ...readmeRows.map(({ title }) => title),
+  "Proposals, 1 in flight",
+  "Bulk load, 16 MiB in flight",
+  "Web workload, 48 clients",
+  "Inserts, 1 client on the leader",
+  "Interactive TPC-B, 12 clients",
+];
+
+/** The rows that the results page opens with. */
+export const summaryRows = [
+  ...headlineRows,
+  "Peak memory per node, 256 in flight",
+  "Failover time, busy leader killed",
+];
+
 /** The rows that are also published with simulated delays, which make a run much slower. */
 const simulatedRows = [
-  ...readmeRows.map(({ title }) => title),
+  ...headlineRows,
   "Page loads (30 reads each), 1 client per node",
   "Reads, 1 client on the leader",
 ];

@@ -71,7 +71,7 @@ test("a run replaces every row of the earlier run of its kind, and none of the o
     "",
     "| Workload | Compared with | One host | Simulated deployment |",
     "| --- | --- | --- | --- |",
-    "| Linearizable reads, 256 in flight (/s) | etcd | **Win** 4× (8 vs. 2) | **Loss** 0.5× (1 vs. 2) |",
+    "| Linearizable reads, 256 in flight (/s, higher is better) | etcd | **Win** 4× (8 vs. 2) | **Loss** 0.5× (1 vs. 2) |",
     "",
     "## Conditions",
     "",
@@ -92,8 +92,8 @@ test("a partial run only adds the missing rows, and is listed with its own condi
       .split("\n")
       .slice(4),
   ).toEqual([
-    "| 512 KiB writes, 8 in flight (/s) | etcd | **Loss** 0.5× (1 vs. 2) |",
-    "| Linearizable reads, 256 in flight (/s) | etcd | **Win** 3× (9 vs. 3) |",
+    "| 512 KiB writes, 8 in flight (/s, higher is better) | etcd | **Loss** 0.5× (1 vs. 2) |",
+    "| Linearizable reads, 256 in flight (/s, higher is better) | etcd | **Win** 3× (9 vs. 3) |",
     "",
     "## Conditions",
     "",

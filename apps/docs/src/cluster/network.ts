@@ -29,9 +29,7 @@ export class Network {
   /** Removes and returns the messages that arrive at `now`. Must be called every millisecond. */
   takeArrived(now: number, isStopped: (id: NodeId) => boolean): readonly Message[] {
     const hasArrived = ({ sentAt }: Packet) => now - sentAt >= LATENCY_MS;
-    this.drop(now, ({ message, sentAt }) => {
-      return now - sentAt === MIDWAY_MS && this.isCut(message.from, message.to);
-    });
+    this.drop(now, (packet) => now - packet.sentAt === MIDWAY_MS && this.isBlocked(packet, now));
     this.drop(now, (packet) => hasArrived(packet) && isStopped(packet.message.to));
     const arrived = this.packets.filter(hasArrived);
     this.packets = this.packets.filter((packet) => !hasArrived(packet));
@@ -43,6 +41,11 @@ export class Network {
       this.lost = [...this.lost, { ...packet, lostAt: now }].slice(-MAX_LOST);
     }
     this.packets = this.packets.filter((packet) => !isLost(packet));
+  }
+
+  /** Returns true if a packet's link is cut, and the packet hadn't passed the break by `now`. */
+  isBlocked({ message, sentAt }: Packet, now: number): boolean {
+    return now - sentAt <= MIDWAY_MS && this.isCut(message.from, message.to);
   }
 
   isCut(one: NodeId, other: NodeId): boolean {

@@ -1,18 +1,17 @@
-// Makes benchmark results readable on any screen. The README's chart is an image whose labels shrink
-// to a few pixels on a phone, so the site leaves it out and draws bars in the results tables instead.
+// Draws bars in the tables of benchmark results, which stay readable on a phone.
 
-const chart = /<p><img [^>]*src="[^"]*\/benchmarks\.svg"[^>]*><\/p>/g;
 /** Matches a comparison that `pnpm bench` wrote, such as "**Win** 2× (1,000 vs. 500)". */
 const comparison = /<strong>(Win|Loss|Tie)<\/strong>( [\d.,]+×) (\(([\d.,]+) vs\. ([\d.,]+)\))/g;
 
 export function withBenchmarkBars(html: string): string {
-  return html
-    .replaceAll(chart, "")
-    .replaceAll(comparison, (_, outcome: string, ratio: string, values: string, ...sides) => {
+  return html.replaceAll(
+    comparison,
+    (_, outcome: string, ratio: string, values: string, ...sides) => {
       const verdict = `<strong>${outcome}${ratio}</strong>`;
       const content = `${verdict} <small>${values}</small>${barsOf(sides.slice(0, 2))}`;
       return `<span class="comparison ${outcome.toLowerCase()}">${content}</span>`;
-    });
+    },
+  );
 }
 
 /** Draws one bar for each number, scaled so that the largest fills the cell. */

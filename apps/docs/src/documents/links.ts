@@ -1,15 +1,17 @@
 // Rewrites a document's relative links as site URLs, so that a link to a file in the repository
 // points to the page that displays that file.
-import { dirname, join } from "node:path/posix";
+import { basename, dirname, join } from "node:path/posix";
 import { fromMarkdown } from "mdast-util-from-markdown";
+import { toString } from "mdast-util-to-string";
 import { visit } from "unist-util-visit";
 import { fileAddress, type Locale, pageAddress, sourceAddress } from "../site/addresses.ts";
 import { exists } from "../site/repository.ts";
+import { translatedAnchor } from "./anchors.ts";
 import { chaptersDocument, fileFor, isDocument, originalOf, pageOf } from "./pages.ts";
 
 /** The target of a relative link. `anchor` is either empty or starts with `#`. */
 export interface Target {
-  readonly kind: "document" | "picture" | "source";
+  readonly kind: "document" | "api" | "picture" | "source";
   readonly path: string;
   readonly anchor: string;
 }
@@ -31,7 +33,11 @@ export function linksIn(markdown: string, file: string): Link[] {
       node.url,
       (node.position?.end.offset ?? 0) - node.url.length,
     );
-    links.push({ ...targetOf(node.url, file), start, end: start + node.url.length });
+    const target = targetOf(node.url, file);
+    // An API report has no heading for each export, so the link's text names the one to show.
+    const isExport = target.kind === "api" && /^\w+$/.test(toString(node));
+    const anchor = isExport ? `#${toString(node)}` : target.anchor;
+    links.push({ ...target, anchor, start, end: start + node.url.length });
   });
   return links.toSorted((one, other) => one.start - other.start);
 }
@@ -60,6 +66,7 @@ export function targetOf(url: string, file: string): Target {
         "repository.",
     );
   }
+  if (basename(path) === "api-report.md") return { kind: "api", path, anchor };
   const readme = join(path, "README.md");
   if (isDocument(readme) && exists(readme)) return { kind: "document", path: readme, anchor };
   const original = originalOf(path);
@@ -74,14 +81,16 @@ export function targetOf(url: string, file: string): Target {
 export function addressOf({ kind, path, anchor }: Target, reader: Locale): string {
   if (kind === "picture") return fileAddress(`pictures/${path}`);
   if (kind === "source") return sourceAddress(path) + anchor;
+  if (kind === "api") {
+    return pageAddress(`reference/api/${basename(dirname(path))}${anchor}`, reader);
+  }
 
   const original = originalOf(path);
   const locale = path === original ? reader : "zh-cn";
   // Drop the anchor, because the site splits this document into one page per chapter.
   if (original === chaptersDocument) return pageAddress(pageOf(original), locale);
-  // Anchors are derived from headings, so an English anchor wouldn't exist in the translation.
-  const needsOriginal = anchor !== "" && fileFor(original, locale) !== path;
-  return pageAddress(pageOf(original) + anchor, needsOriginal ? "en" : locale);
+  const shownAnchor = translatedAnchor(anchor, path, fileFor(original, locale));
+  return pageAddress(pageOf(original) + shownAnchor, locale);
 }
 
 export function isRelative(url: string): boolean {

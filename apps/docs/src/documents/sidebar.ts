@@ -43,6 +43,7 @@ export function packagesSidebar(): Group {
 export function projectSidebar(): Group {
   return group(label("Project", "项目"), [
     item("examples/README.md", label("Examples", "示例")),
+    item("UPGRADING.md", label("Upgrade steps", "升级步骤")),
     item("ARCHITECTURE.md", label("Architecture", "架构")),
     item("CONTRIBUTING.md", label("Contributing", "参与贡献")),
     item("RELEASING.md", label("Releasing", "发布")),

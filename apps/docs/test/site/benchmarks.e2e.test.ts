@@ -22,6 +22,19 @@ for (const width of [390, 1280]) {
     expect(cells.length).toBeGreaterThan(50);
     expect(cells).toEqual(cells.map(() => ({ verdict: true, bars: 2 })));
   });
+
+  browserTest(`the page opens with a few wins and losses at ${width} px`, async () => {
+    const page = await openPage(results, { width });
+    const rows = page.locator("main table").first().locator("tbody tr");
+    expect((await rows.first().boundingBox())?.y).toBeLessThan(page.viewportSize()?.height ?? 0);
+    const texts = await rows.allInnerTexts();
+    expect(texts.length).toBeLessThanOrEqual(12);
+    expect(texts.join()).toMatch(/Win.*Loss/s);
+    expect(texts.find((text) => text.includes("Failover"))).toContain("lower is better");
+    expect(texts.find((text) => text.includes("Proposals"))).toContain("higher is better");
+    const compared = await page.locator("main tr", { hasText: "×" }).allInnerTexts();
+    expect(compared.filter((text) => !/(higher|lower) is better/.test(text))).toEqual([]);
+  });
 }
 
 browserTest("no page scales the chart's image down to fit", async () => {

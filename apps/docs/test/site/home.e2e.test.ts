@@ -29,7 +29,7 @@ for (const [path, width, colorScheme] of visits) {
   });
 }
 
-browserTest("the home page says that Quorate is unreleased, and links to the FAQ", async () => {
+browserTest("the home page says that Quorate isn't on npm, and links to the FAQ", async () => {
   const page = await openPage("/", { reducedMotion: "reduce" });
   expect(await page.getByRole("main").innerText()).toContain("isn't on npm yet");
   await page.getByRole("link", { name: "FAQ" }).click();

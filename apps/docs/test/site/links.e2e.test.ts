@@ -57,6 +57,30 @@ test("every link, anchor, picture, script and style of every page exists", () =>
   expect(pages.get(`${home.href}guides/`)?.links).toContain(`${home.pathname}guides/tables/state/`);
 });
 
+test("a Chinese page only leaves the Chinese site for pages that have one language", () => {
+  const chinese = [...pages].filter(([address]) => address.startsWith(`${home.href}zh-cn/`));
+  const strays = chinese.flatMap(([address, { links }]) => {
+    const english = address.replace("/zh-cn/", "/");
+    return [...links].filter((link) => {
+      const [target = ""] = new URL(link, address).href.split("#");
+      const hasChinese = pages.has(target.replace(home.href, `${home.href}zh-cn/`));
+      return hasChinese && target !== english;
+    });
+  });
+  expect(chinese.length).toBeGreaterThan(100);
+  expect([...new Set(strays)]).toEqual([]);
+});
+
+test("the home page links to the adapter guide, which links to the API", () => {
+  const linksOf = (page: string) => [...(pages.get(home.href + page)?.links ?? [])];
+  expect(linksOf("")).toContain(`${home.pathname}guides/library/adapters/`);
+  for (const target of ["contracts/#Transport", "conformance/#transportConformance"]) {
+    expect(linksOf("zh-cn/guides/library/adapters/")).toContain(
+      `${home.pathname}zh-cn/reference/api/${target}`,
+    );
+  }
+});
+
 test("no page loads a file from another host", () => {
   const parts = new Set([...pages.values()].flatMap((page) => [...page.parts]));
   const foreign = [...parts].filter((part) => new URL(part, home).origin !== home.origin);

@@ -1,6 +1,7 @@
 // The search finds what people type: Chinese words, flags, and the text of errors.
 import { expect } from "vitest";
 import { browserTest, openPage, type Page, violationsIn } from "./browser.ts";
+import { realErrors } from "./real-errors.ts";
 
 /** Returns the paths of the first five pages that the search shows. */
 async function search(page: Page, words: string): Promise<string[]> {
@@ -67,6 +68,22 @@ for (const width of [390, 1280]) {
     ]) {
       expect.soft(await search(page, `${code}/${reason}`), code).toContain(`/errors/${code}/`);
     }
+  });
+
+  browserTest(`at ${width} pixels, a pasted line leads to its error and reason`, async () => {
+    const site = width === 390 ? "/zh-cn" : "";
+    const page = await openSearch(`${site}/guides/`, width);
+    const field = page.getByRole("dialog").getByRole("textbox");
+    const link = page.locator(".error-links a").first();
+    for (const { text, address } of await realErrors(width === 390 ? "json" : "pretty")) {
+      await field.fill("QUORATE_PEERS");
+      await link.waitFor({ state: "detached" });
+      await field.fill(text.replaceAll("\n", " "));
+      expect.soft(await link.getAttribute("href"), text).toBe(site + address);
+    }
+    expect(await violationsIn(page)).toEqual([]);
+    await link.click();
+    await page.locator("h2:target").waitFor();
   });
 }
 

@@ -83,7 +83,7 @@ function arrowOfPacket(packet: Packet, moment: Moment): Arrow {
   const { id, message, sentAt, lostAt = Infinity } = packet;
   const flightMs = Math.max(lostAt - sentAt, MIN_FLIGHT_MS);
   const share = Math.min(now - sentAt, flightMs) / LATENCY_MS;
-  const isLost = lostAt <= now;
+  const isLost = lostAt <= now || cluster.network.isBlocked(packet, now);
   const title = titleOf(message, moment);
   return {
     ...way(placeOf(cluster, message.from), placeOf(cluster, message.to), share),

@@ -1,4 +1,4 @@
-// Extracts README sections for reuse on the home page, so that the two stay in sync.
+// Extracts sections of documents for reuse on the home page, so that the two stay in sync.
 import { micromark } from "micromark";
 import { addressOf, linksIn, replaceLinks } from "../documents/links.ts";
 import { fileFor } from "../documents/pages.ts";
@@ -14,15 +14,13 @@ interface Section {
   readonly commands: readonly string[];
 }
 
-/** Looks up a README section by its English heading. Translations are matched by position. */
-export function readmeSection(heading: string, locale: Locale): Section {
-  const position = sectionsOf("README.md").findIndex((text) => text.startsWith(`${heading}\n`));
-  const file = fileFor("README.md", locale);
+/** Looks up a section by its English heading. Translations are matched by position. */
+export function excerptOf(document: string, heading: string, locale: Locale): Section {
+  const position = sectionsOf(document).findIndex((text) => text.startsWith(`${heading}\n`));
+  const file = fileFor(document, locale);
   const text = sectionsOf(file)[position];
   if (text === undefined) {
-    throw new Error(
-      `the home page uses the "## ${heading}" section, but it's missing from "${file}"`,
-    );
+    throw new Error(`the home page uses the "${heading}" section, but it's missing from "${file}"`);
   }
 
   const linked = replaceLinks(text, linksIn(text, file), (target) => addressOf(target, locale));
@@ -39,7 +37,7 @@ export function readmeSection(heading: string, locale: Locale): Section {
 }
 
 function sectionsOf(file: string): string[] {
-  return readText(file).split(/^## /m);
+  return readText(file).split(/^###? /m);
 }
 
 function inlineHtml(markdown: string): string {
