@@ -59,7 +59,7 @@ async function runNodes(cluster: Cluster, signal: AbortSignal): Promise<never> {
     const hasFailed = status.code !== null && status.code !== 0;
     if (hasFailed) console.log(node.output);
     console.log(
-      `Node "${node.id}" exited (${describeExit(status)}). Rerun this command to restart it.`,
+      `Node "${node.id}" exited (${describeExit(status)}). To restart it, press Ctrl-C and rerun this command.`,
     );
   });
   await waitUntilReady(cluster, signal);

@@ -204,3 +204,25 @@ browserTest("on a phone, the playground offers its cluster sizes first", async (
   const story = await page.locator(".story").boundingBox();
   expect(sizes?.y).toBeLessThan(story?.y ?? 0);
 });
+
+for (const width of [390, 1280]) {
+  browserTest(
+    `at ${width} px, the client's panel leaves the picture and logs in view`,
+    async () => {
+      const page = await openPage("/playground/", { width });
+      await page.locator('.node[data-role="leader"]').waitFor();
+      await page.locator(".picture").getByRole("button", { name: "Client" }).click();
+      await page.locator(".client .buttons button").first().click();
+      await page.locator('.client [data-result="ok"]').waitFor();
+      const covered = await page.locator(".node, .logs tbody tr, .client li").evaluateAll((all) =>
+        all.flatMap((element) => {
+          const { x, y, width: across, height } = element.getBoundingClientRect();
+          const top = document.elementFromPoint(x + across / 2, y + height / 2);
+          const layerOf = (each: Element | null) => each?.closest(".inspector, .stage");
+          return layerOf(top) === layerOf(element) ? [] : [element.textContent];
+        }),
+      );
+      expect(covered).toEqual([]);
+    },
+  );
+}

@@ -15,6 +15,7 @@ export function Inspector({ subject, ...controls }: Controls & { subject: Subjec
   useLayoutEffect(() => {
     opener.current = document.activeElement;
     panel.current?.focus({ preventScroll: true });
+    if (panel.current !== null) uncoverPicture(panel.current);
   }, [subject]);
   const close = () => {
     // The element that opened the inspector is gone if its message has been delivered or dropped.
@@ -38,6 +39,14 @@ export function Inspector({ subject, ...controls }: Controls & { subject: Subjec
       </button>
     </section>
   );
+}
+
+/** On a phone, the inspector floats over the page, where it could hide what its buttons do. */
+function uncoverPicture(panel: HTMLElement): void {
+  const picture = panel.parentElement?.querySelector(".picture");
+  const { left, top } = panel.getBoundingClientRect();
+  const { right = 0, bottom = 0 } = picture?.getBoundingClientRect() ?? {};
+  if (left < right && top < bottom) picture?.scrollIntoView();
 }
 
 function OpenNode({ node, ...controls }: Controls & { node: Node }) {
