@@ -1,7 +1,6 @@
 // Selects and words the conditions that nodes report about themselves.
 
 import { asSentence, withHint } from "@quorate/contracts/internal";
-import type { Condition } from "@quorate/raft";
 import type { NodeStatus } from "@quorate/server/http";
 
 /**

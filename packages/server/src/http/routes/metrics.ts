@@ -39,8 +39,12 @@ export function metricsRoutes(service: Service): Hono {
 }
 
 export function scrapeMetrics({ node, feed, metrics }: Service): string {
-  const help = "Total number of events missed by /v1/events readers";
-  const ofFeed: MetricTable = { quorate_events_dropped_total: [help, () => feed.dropped] };
+  const ofFeed: MetricTable = {
+    quorate_events_dropped_total: [
+      "Total number of events missed by /v1/events readers",
+      () => feed.dropped,
+    ],
+  };
   return metricsText(metricsOf(node, { ...processMetrics, ...ofFeed, ...metrics }));
 }
 

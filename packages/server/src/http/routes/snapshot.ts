@@ -89,7 +89,7 @@ async function* bytesOf(
   chunks: () => AsyncIterable<Uint8Array>,
   slot: Disposable,
 ): AsyncGenerator<Uint8Array, void> {
-  using _slot = slot;
+  using _ = slot;
   // Yield the header from inside the loop. If it were yielded first and the client disconnected
   // before the loop started, the stored snapshot would never be closed.
   let isHeaderSent = false;
