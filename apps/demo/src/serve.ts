@@ -58,9 +58,8 @@ async function runNodes(cluster: Cluster, signal: AbortSignal): Promise<never> {
     if (signal.aborted) return;
     const hasFailed = status.code !== null && status.code !== 0;
     if (hasFailed) console.log(node.output);
-    console.log(
-      `Node "${node.id}" exited (${describeExit(status)}). To restart it, press Ctrl-C and rerun this command.`,
-    );
+    const remedy = "To restart it, press Ctrl-C and rerun this command.";
+    console.log(`Node "${node.id}" exited (${describeExit(status)}). ${remedy}`);
   });
   await waitUntilReady(cluster, signal);
   const rows = nodes.map(({ id, pid }) => `  ${id}  ${cluster.member(id).url}  process ${pid}`);
